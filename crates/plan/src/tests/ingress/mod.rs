@@ -4,6 +4,7 @@ mod annotations;
 mod answers;
 mod class;
 mod dns;
+mod handover;
 mod harness;
 mod hostile;
 mod kept;

@@ -1,0 +1,98 @@
+//! Make before break: what stays in tunnel `old` after an edit, and whose records wait, while the new way does not answer yet.
+
+use std::collections::BTreeSet;
+
+use expect_test::{Expect, expect};
+
+use super::harness::World;
+use crate::ingress::handover::{Handover, Routes, Staying, Tunnels, routes};
+use crate::ingress::wish::{TunnelName, wishes};
+use crate::ingress::{Exposed, assemble};
+
+const BEFORE: &str = "{name: apps/web, rules: [{host: a.example.com, paths: [Prefix /api web-a:80]}]}";
+
+fn exposed(ingresses: &str) -> Vec<Exposed> {
+    World::read(&format!("ingresses: [{ingresses}]")).exposed()
+}
+
+fn routes_of(exposed: &[Exposed]) -> Routes {
+    routes(&assemble(exposed, &[], &Staying::new(), "cluster.local").rules)
+}
+
+/// [`BEFORE`] went through `old`, and these Ingresses go `through` a tunnel now. Once they have arrived, nothing may wait.
+fn check(ingresses: &str, through: &str, expected: &Expect) {
+    let (after, tunnel) =
+        (exposed(ingresses), TunnelName { id: through.to_owned(), name: through.to_owned() });
+    let wishes = wishes(&after.iter().map(|one| (one, &tunnel)).collect::<Vec<_>>(), &BTreeSet::new());
+    let all: Vec<_> = after.iter().map(|one| (one, Some(&tunnel))).collect();
+    let handover = |has_arrived| Handover::new(&all, &wishes, BTreeSet::new(), |_, _| has_arrived);
+    let (old, mut new) = (routes_of(&exposed(BEFORE)), routes_of(&after));
+    if through == "old" {
+        new.extend(old.clone());
+    }
+    let before = Tunnels::from([("old", Some(&old)), ("new", None)]);
+    let mut written = before.clone();
+    written.insert(through, Some(&new));
+
+    let waiting = handover(false);
+    let staying = waiting.staying("old", &old);
+    let indispensable = waiting.indispensable("old", &staying, &before);
+    let mut lines = Vec::new();
+    for (url @ (host, path), stay) in &staying {
+        let room = if indispensable.contains_key(url) { "also in a full tunnel" } else { "if there is room" };
+        lines.push(format!("{host} {} stays for {}, {room}\n", path.as_deref().unwrap(), stay.until.host));
+    }
+    for (when, tunnels) in [("before", &before), ("after", &written)] {
+        let frozen = waiting.frozen(tunnels, &wishes);
+        lines.extend(frozen.iter().map(|host| format!("{when} the new rules, the records of {host} wait\n")));
+    }
+    expected.assert_eq(&lines.concat());
+
+    let arrived = handover(true);
+    assert_eq!(arrived.staying("old", &old), Staying::new());
+    assert_eq!(arrived.frozen(&written, &wishes), BTreeSet::new());
+}
+
+#[test]
+fn a_host_that_moves_keeps_its_rule_also_with_a_wider_path_or_another_service() {
+    let stays = expect![[r"
+        a.example.com ^/api(/|$) stays for a.example.com, also in a full tunnel
+        before the new rules, the records of a.example.com wait
+    "]];
+    for after in [BEFORE, &BEFORE.replace("/api", "/"), &BEFORE.replace("web-a", "web-b")] {
+        check(after, "new", &stays);
+    }
+}
+
+#[test]
+fn an_old_name_keeps_rule_and_records_until_the_new_one_answers() {
+    let stays = expect![[r"
+        a.example.com ^/api(/|$) stays for b.example.com, if there is room
+        before the new rules, the records of a.example.com wait
+        after the new rules, the records of a.example.com wait
+    "]];
+    for through in ["old", "new"] {
+        check(&BEFORE.replace("a.example", "b.example"), through, &stays);
+    }
+}
+
+#[test]
+fn what_is_withdrawn_while_its_host_moves_does_not_stay_open() {
+    for (from, to) in [("/api", "/other"), ("/api", "/api/public"), ("rules:", "deleting: true, rules:")] {
+        check(&BEFORE.replace(from, to), "new", &expect![""]);
+    }
+}
+
+#[test]
+fn another_ingress_keeps_nothing_open_by_naming_its_url_or_its_service() {
+    let other = BEFORE.replace("apps/web", "apps/other");
+    check(&other.replace("web-a", "web-b"), "new", &expect![""]);
+    check(&other.replace("a.example", "b.example"), "old", &expect![""]);
+}
+
+#[test]
+fn an_edit_that_changes_neither_host_nor_tunnel_waits_for_nothing() {
+    for (from, to) in [("/api", "/"), ("web-a", "web-b")] {
+        check(&BEFORE.replace(from, to), "old", &expect![""]);
+    }
+}
