@@ -1,7 +1,8 @@
 //! What a configuration may say: the types of its fields, and which rules make sense after each other.
 //! Storing it is left to `configuration`.
 
-use regex::Regex;
+use regex_syntax::ast::ErrorKind;
+use regex_syntax::ast::parse::Parser;
 use serde_json::{Map, Value};
 
 use super::refusal::TunnelRefusal;
@@ -164,8 +165,24 @@ fn judge(rule: &Map<String, Value>, number: usize, is_last: bool) -> Result<(), 
         (false, true) => return Err(Nonsense::ForAll { number, hostname: hostname.to_owned() }),
         _ => {}
     }
-    // Go's expressions and Rust's are nearly the same.
-    Regex::new(path).map(drop).map_err(|_| Nonsense::Path { number })
+    if is_broken(path) { Err(Nonsense::Path { number }) } else { Ok(()) }
+}
+
+/// Whether an expression has one of the faults on which Rust's syntax and Go's agree. Go takes much that Rust refuses, such as
+/// `/{id}`, and no source says that the API is stricter than cloudflared.
+fn is_broken(path: &str) -> bool {
+    let Err(error) = Parser::new().parse(path) else { return false };
+    let rest = path.get(error.span().start.offset..).unwrap_or_default();
+    match error.kind() {
+        ErrorKind::ClassUnclosed => !rest.contains(']'),
+        ErrorKind::RepetitionMissing => !rest.starts_with('{'),
+        ErrorKind::GroupUnclosed
+        | ErrorKind::GroupUnopened
+        | ErrorKind::UnsupportedLookAround
+        | ErrorKind::ClassRangeInvalid
+        | ErrorKind::EscapeUnexpectedEof => true,
+        _ => false,
+    }
 }
 
 fn judge_service(service: &str) -> Result<(), Nonsense> {
