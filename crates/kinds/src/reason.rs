@@ -117,6 +117,8 @@ reasons! {
     CloudflareSynced => None,
     /// Only an Event on an Ingress: its rules or records could not be written; it is tried again.
     CloudflareSyncFailed => Fault,
+    /// Only an Event on an Ingress: it is of no class that kflare serves any more, and lost its rules and records.
+    Released => None,
     /// Only an Event on an Ingress: `spec.tls` is ignored.
     TLSIgnored => None,
     /// Only an Event on an Ingress: a rule is left out.

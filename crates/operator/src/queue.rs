@@ -263,6 +263,12 @@ impl Queue {
         self.running.contains_key(member) || self.members.get(member).is_some_and(|state| state.due > 0)
     }
 
+    /// Whether a pass over a member has begun and not ended.
+    #[must_use]
+    pub fn is_running(&self, member: &MemberId) -> bool {
+        self.running.contains_key(member)
+    }
+
     /// Takes a member out of a slice until the run of another has ended, which is due or runs.
     pub fn hold(&mut self, slice: &mut Slice, member: &MemberId, until: MemberId) {
         let (Some(due), Some(unit)) = (slice.members.remove(member), self.units.get_mut(&slice.unit)) else {

@@ -8,8 +8,9 @@ use cf_api::error::{ApiError, Class as ErrorClass};
 use kinds::limits::dns_batch;
 use plan::Outcome;
 use plan::ingress::acts::batch_len;
-use plan::ingress::dns::HostPlan;
+use plan::ingress::dns::{HostOutcome, HostPlan};
 use plan::ingress::record::RecordWrite;
+use tokio::time::Instant;
 
 use super::reading::{Trouble, Work};
 use super::records::Scene;
@@ -54,6 +55,7 @@ pub(super) async fn write<'p>(
         match work.send(of, &act).await {
             Outcome::Done(_) => {
                 writes.for_each(|write| work.metrics().wrote(operation(write), kind(write)));
+                remember(work, &scene.facts.zone.id, &hosts);
                 tracing::info!(
                     zone = scene.facts.zone.name,
                     records = act.parts.len(),
@@ -77,6 +79,12 @@ pub(super) async fn write<'p>(
         }
     }
     Ok(written)
+}
+
+/// What the next lists of the zone have to show.
+fn remember(work: &Work<'_>, zone: &str, hosts: &[&HostPlan]) {
+    let written = hosts.iter().map(|plan| (plan.host.clone(), (Instant::now(), plan.writes.clone())));
+    work.known(|known, _| known.records.get_mut(zone).map(|seen| seen.written.extend(written)));
 }
 
 const fn operation(write: &RecordWrite) -> Operation {
@@ -148,7 +156,8 @@ impl Written {
             self.trouble = Some(work.refused(error, doing));
             return;
         }
-        self.star_refused |= plan.host.starts_with("*.");
+        let is_removal = matches!(plan.outcome, HostOutcome::LetGo { .. });
+        self.star_refused |= !is_removal && plan.host.starts_with("*.");
         self.refused.insert(
             plan.host.clone(),
             Refusal { writes: hash, why: error.text(), is_full: error.exceeds_quota() },

@@ -143,6 +143,7 @@ impl Known {
         let closed = |(way, served): (&Way, &Served)| Some((way.clone(), served.hindrance()?));
         Roads {
             leads: self.leads.clone(),
+            is_unsaid: self.is_unsaid(),
             has_flags: self.config.flags.is_some(),
             open: self.served.iter().filter_map(open).collect(),
             closed: self.served.iter().filter_map(closed).collect(),

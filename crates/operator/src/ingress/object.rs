@@ -36,7 +36,7 @@ pub(super) async fn run(work: &Work<'_>) -> Result<Again, Trouble> {
     let view = picture.view(&work.config);
     let found = work.known(|known, _| Findings::of(known, &view, &key, &object)).unwrap_or_default();
     if let Some(act) = &found.act {
-        return write(work, act).await;
+        return write(work, act, found.farewell.as_ref()).await;
     }
     tell(work, &object, found);
     Ok(Again::Resync)
@@ -46,6 +46,8 @@ pub(super) async fn run(work: &Work<'_>) -> Result<Again, Trouble> {
 #[derive(Default)]
 struct Findings {
     act: Option<Act>,
+    /// What is told once that is done, since no later pass knows of it.
+    farewell: Option<Notice>,
     notices: Vec<Notice>,
     /// All that it waits for is in order, as of this count of changes.
     settled: Option<u64>,
@@ -62,12 +64,15 @@ impl Findings {
         let since = known.since(key);
         if let Some(hosts) = view.released.get(key) {
             found.act = finalizer(&member, object, false).filter(|_| known.is_gone(None, hosts, since));
+            found.farewell = (!object.is_deleting()).then_some(Notice::Released);
+            found.notices.extend(known.not_removed(hosts));
         }
         found.notices.extend(view.apart.iter().map(|(_, notice)| notice.clone()));
         let Some(Routed { way, exposed: one }) = view.exposed.first() else { return found };
         let served = way.as_ref().and_then(|way| known.of(way));
         found.notices.extend(known.notices(view, served, one, since));
         let hosts = one.hosts.clone().unwrap_or_default();
+        found.notices.extend(known.not_removed(&hosts));
         let old = known.left_behind(one, way.as_ref());
         match &one.standing {
             Standing::Going => {
@@ -102,12 +107,20 @@ impl Known {
     fn is_gone(&self, way: Option<&Way>, hosts: &BTreeSet<String>, since: u64) -> bool {
         let is_gone = |served: &Served| {
             let is_seen = served.rules.at >= Some(since) && self.records_stand(served, hosts, since);
-            served.was_never_ours() || is_seen
+            served.was_never_ours() || is_seen && !self.records.values().any(|seen| seen.may_keep(hosts))
         };
         match way {
             Some(way) => self.of(way).is_none_or(is_gone),
             None => self.served.values().all(is_gone),
         }
+    }
+
+    /// What is said of those among these hosts whose records Cloudflare refuses to take away. They hold up nobody else.
+    fn not_removed(&self, hosts: &BTreeSet<String>) -> impl Iterator<Item = Notice> {
+        let refused = self.records.values().flat_map(|seen| &seen.not_removed);
+        refused
+            .filter(|(host, _)| hosts.contains(*host))
+            .map(|(host, why)| Notice::NotRemoved { host: host.clone(), why: why.clone() })
     }
 
     /// Whether the records of every zone that these hosts may be in are in order.
@@ -165,9 +178,12 @@ pub(super) fn is_below(host: &str, zone: &str) -> bool {
 }
 
 /// Writes the Ingress. The answer is known at once, and whoever it concerns sees it.
-async fn write(work: &Work<'_>, act: &Act) -> Result<Again, Trouble> {
+async fn write(work: &Work<'_>, act: &Act, farewell: Option<&Notice>) -> Result<Again, Trouble> {
     match work.send(None, act).await {
         Outcome::Done(Reply::Kubernetes(object)) => {
+            if let Some(notice) = farewell.filter(|_| work.foresight().is_none()) {
+                publish(work, &object, notice);
+            }
             work.context.shared.lock().take_ingress_side(|known, queue| {
                 known.take(Watched::Ingress, *object, Source::Own(None), queue);
             });
@@ -186,7 +202,7 @@ const STALE: std::time::Duration = std::time::Duration::from_secs(1);
 
 /// Tells what was not told before. What stood as it should when this process came says nothing new.
 fn tell(work: &Work<'_>, object: &Resource, found: Findings) {
-    let text = |notice: &Notice| (notice.reason().name(), one_line(&notice.to_string(), NOTE_BYTES_MAX));
+    let text = |notice: &Notice| (notice.reason().name(), note(notice));
     let key = object.key();
     if let Some(foresight) = work.foresight() {
         foresight.sketch(|sketch| sketch.told.insert(key, found.notices));
@@ -211,14 +227,22 @@ fn tell(work: &Work<'_>, object: &Resource, found: Findings) {
         news
     });
     for notice in news.unwrap_or_default() {
-        let event = Event { normal: notice.is_normal(), reason: notice.reason(), note: text(&notice).1 };
-        tracing::info!(
-            namespace = object.metadata.namespace,
-            name = object.metadata.name,
-            reason = event.reason.name(),
-            note = event.note,
-            "told an Ingress"
-        );
-        work.context.publish(&Watched::Ingress.api_resource(), object, &event);
+        publish(work, object, &notice);
     }
+}
+
+fn note(notice: &Notice) -> String {
+    one_line(&notice.to_string(), NOTE_BYTES_MAX)
+}
+
+fn publish(work: &Work<'_>, object: &Resource, notice: &Notice) {
+    let event = Event { normal: notice.is_normal(), reason: notice.reason(), note: note(notice) };
+    tracing::info!(
+        namespace = object.metadata.namespace,
+        name = object.metadata.name,
+        reason = event.reason.name(),
+        note = event.note,
+        "told an Ingress"
+    );
+    work.context.publish(&Watched::Ingress.api_resource(), object, &event);
 }

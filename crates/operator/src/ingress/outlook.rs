@@ -201,7 +201,7 @@ fn answering(host: &str) -> Vec<String> {
 
 impl Known {
     /// Whether nobody said which tunnel that of the flags is.
-    fn is_unsaid(&self) -> bool {
+    pub(super) fn is_unsaid(&self) -> bool {
         self.config.flags.as_ref().is_some_and(|flags| matches!(flags.access, FlagsAccess::Unsaid))
     }
 

@@ -37,6 +37,8 @@ pub(super) struct Roads {
     pub(super) leads: Option<BTreeMap<Key, Way>>,
     /// The flags name a tunnel.
     pub(super) has_flags: bool,
+    /// They do so only for a preview's sake: a run with the same flags would have none.
+    pub(super) is_unsaid: bool,
     /// The IDs of the tunnels that are ours.
     pub(super) open: BTreeMap<Way, String>,
     /// Why nothing goes through the others, as far as that is worth telling.
@@ -156,7 +158,10 @@ impl View {
             }
             return;
         }
-        match roads.follow(selection) {
+        let leaves = roads.is_unsaid
+            && selection == Selection::Flags
+            && roads.before(&expose(&json, around)).is_some();
+        match if leaves { Road::Others } else { roads.follow(selection) } {
             Road::To(_) if object.is_deleting() && !is_prepared => {}
             Road::To(way) => {
                 let exposed = expose(&json, around);

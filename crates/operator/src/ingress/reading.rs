@@ -21,6 +21,7 @@ use plan::{Act, CredId, MemberId, Outcome, Read, ReadAnswer};
 use serde_json::Value;
 use tokio::time::Instant;
 
+use super::rules::NO_CONFIGURATION;
 use super::served::{Way, account_kind};
 use super::shelf::Watched;
 use super::{FlagsAccess, IngressConfig, Known, zone_kind};
@@ -223,6 +224,22 @@ impl<'c> Work<'c> {
         }
     }
 
+    /// Whether the tunnel of this ID may go, or went, with its Tunnel, whose pass looked for Ingresses before this pass did. Any
+    /// later pass over the Tunnel sees the Ingresses that this one has seen, and waits for them (contract I26).
+    pub(super) fn may_be_going(&self, tunnel: &str) -> bool {
+        let state = self.context.shared.lock();
+        match state.ingress.as_ref().and_then(|known| known.way_to(tunnel)) {
+            // In a preview no Ingress comes late.
+            _ if self.foresight().is_some() => false,
+            Some(Way::Tunnel(key)) => {
+                let member = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
+                state.cache.is_going(&member) && state.queue.is_running(&member)
+            }
+            Some(Way::Flags) => false,
+            None => true,
+        }
+    }
+
     /// Finds out anew which tunnels are served.
     pub(super) fn survey(&self) {
         self.context.shared.lock().survey();
@@ -267,7 +284,9 @@ impl<'c> Work<'c> {
         let read = Read { cred, members, what, request, per_page, class: self.class };
         let place = self.place(of);
         let answer = self.context.read_at(&place, &read, self.account(), &self.tokens, &self.time).await;
-        if matches!(answer, ReadAnswer::Failed(_)) {
+        let is_empty =
+            matches!(&answer, ReadAnswer::Failed(ReadFault::Api(error)) if error.has_code(NO_CONFIGURATION));
+        if matches!(answer, ReadAnswer::Failed(_)) && !is_empty {
             self.metrics().failed(of);
         }
         answer

@@ -16,10 +16,10 @@ use plan::ingress::dns::{
     HostOutcome, HostPlan, ZoneScope, needs_second_reading, plan_zone, proves_taken, unknown_tunnels,
 };
 use plan::ingress::handover::{Departure, departures};
-use plan::ingress::record::LiveRecord;
+use plan::ingress::record::{LiveRecord, shown_in};
 use plan::ingress::wish::{TunnelName, Wish, Wishes};
 use plan::ingress::zone::{Zone, zone_of};
-use plan::limits::LOOK_LAST;
+use plan::limits::{LOOK_LAST, READS_MAY_LAG};
 use serde_json::Value;
 use tokio::time::Instant;
 
@@ -27,7 +27,7 @@ use super::batches::{Written, write};
 use super::object::is_below;
 use super::picture::View;
 use super::reading::{Trouble, Work};
-use super::rules::second_reading;
+use super::rules::{BEHIND, second_reading};
 use super::seen::{Refusal, Taken, ZoneFacts};
 use super::served::{Served, Way};
 use super::tunnel::{hold_off, is_deleted};
@@ -141,7 +141,11 @@ fn begin(work: &Work<'_>, zone: &str) -> Result<Scene, Again> {
         seen.begin(&scene.wishes, scene.wished, scene.leads_to());
         Ok(scene)
     });
-    begun.ok_or(Again::Forget)?
+    let scene = begun.ok_or(Again::Forget)??;
+    if scene.leads_to().iter().any(|tunnel| work.may_be_going(tunnel)) {
+        return Err(Again::After(work.pause(BEHIND), work.class));
+    }
+    Ok(scene)
 }
 
 fn scene(known: &Known, view: View, zone: &str, class: Class) -> Result<Scene, Again> {
@@ -187,10 +191,14 @@ async fn look(work: &Work<'_>, scene: Scene) -> Result<Again, Trouble> {
     let zone = scene.facts.zone.clone();
     let request =
         Request::new(Method::Get, RECORDS, &[&zone.id]).map_err(|error| Trouble::fault(error.to_string()))?;
+    let began = Instant::now();
     let listed = work
         .list(Operation::ListDnsRecords, request, PAGE, &format!("list the records of zone {}", zone.name))
         .await?;
     let live = live(work, &listed);
+    if let Some(pause) = lags(work, &zone.id, &live, began) {
+        return Ok(Again::After(pause, Class::Retry));
+    }
     let scene = match prove(work, &scene, &live).await? {
         true => match begin(work, &zone.id) {
             Ok(scene) => scene,
@@ -243,6 +251,18 @@ async fn look(work: &Work<'_>, scene: Scene) -> Result<Again, Trouble> {
         }
         (None, None) => Ok(Again::Settled),
     }
+}
+
+/// How long to wait where a list that `began` then may be from before a write of ours, so that nothing may be decided on it
+/// (V3): as long again as the write is old. Once reads cannot lag any more, it was somebody else who undid the write.
+fn lags(work: &Work<'_>, zone: &str, live: &[LiveRecord], began: Instant) -> Option<Duration> {
+    let (lag, is_shown) = (work.pause(READS_MAY_LAG), shown_in(live));
+    let age = work.known(|known, _| {
+        let written = &mut known.records.get_mut(zone)?.written;
+        written.retain(|_, (at, _)| began < *at + lag);
+        written.values().filter(|(_, writes)| !writes.iter().all(&is_shown)).map(|(at, _)| at.elapsed()).min()
+    })??;
+    Some(age.min(lag.saturating_sub(age)).max(work.pause(BEHIND)))
 }
 
 /// The records, each with whether a resource has it for itself.
@@ -367,6 +387,9 @@ fn finish(work: &Work<'_>, scene: &Scene, plans: &[HostPlan], written: Written, 
     let conflicts: Vec<HostPlan> = plans.iter().filter_map(in_the_way).collect();
     // A DNSRecord that goes wakes this unit, and what strangers do does not.
     let is_in_the_way = conflicts.iter().any(|plan| matches!(plan.outcome, HostOutcome::Conflict(_)));
+    let let_go = plans.iter().filter(|plan| matches!(plan.outcome, HostOutcome::LetGo { .. }));
+    let not_removed = let_go.filter_map(|plan| Some((plan.host.clone(), refused(&plan.host)?))).collect();
+    let untouched = plans.iter().filter(|plan| plan.outcome == HostOutcome::Frozen);
     let is_in_order = is_whole && written.trouble.is_none();
     let is_waiting = plans.iter().any(|plan| plan.outcome == HostOutcome::Waiting);
     work.known(|known, queue| {
@@ -389,6 +412,8 @@ fn finish(work: &Work<'_>, scene: &Scene, plans: &[HostPlan], written: Written, 
         seen.due_for = seen.due_for.filter(|wished| *wished != scene.wished);
         if is_in_order {
             seen.wished = Some(scene.wished);
+            seen.not_removed = not_removed;
+            seen.untouched = untouched.map(|plan| plan.host.clone()).collect();
             if !may_land {
                 seen.tunnels = scene.leads_to();
             }

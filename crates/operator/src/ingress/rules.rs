@@ -10,8 +10,9 @@ use kinds::Key;
 use kinds::cloudflared::Configuration;
 use kinds::names::ingress::CONFIGURATION_KIND;
 use plan::ingress::acts::CONFIGURATION;
+use plan::ingress::exposure::Standing;
 use plan::ingress::handover::{Staying, live_routes, routes};
-use plan::ingress::rules::{Assembled, derived, live_rules};
+use plan::ingress::rules::{Assembled, assemble_without_growth, derived, live_rules};
 use plan::ingress::wish::TunnelName;
 use plan::ingress::{Change, Exposed, Notice, assemble, change, needs_second_reading};
 use plan::limits::{HANDOVER_MAX, READS_MAY_LAG, SECOND_READING};
@@ -21,7 +22,7 @@ use plan::{Outcome, Reply, UnitKey};
 use serde_json::Value;
 use tokio::time::Instant;
 
-use super::picture::View;
+use super::picture::{Routed, View};
 use super::reading::{Failed, Trouble, Work};
 use super::seen::{RulesSeen, Taken};
 use super::served::{Served, Way};
@@ -50,6 +51,11 @@ impl Scene {
 pub(super) async fn run(work: &mut Work<'_>) -> Result<Again, Trouble> {
     let place = work.member.key.name.clone();
     let Some(scene) = begin(work, &place) else { return Ok(Again::Forget) };
+    let is_served =
+        |one: &Routed| one.way.as_ref() == Some(&scene.way) && one.exposed.standing == Standing::Served;
+    if scene.view.exposed.iter().any(is_served) && work.may_be_going(&place) {
+        return Ok(Again::After(work.pause(BEHIND), work.class));
+    }
     let done = match heeds_holder(work, &scene).await {
         Ok(true) => Ok(Again::OnChange),
         Ok(false) => match work.open(&scene.way).await {
@@ -130,13 +136,25 @@ async fn look(work: &Work<'_>, scene: &Scene) -> Result<Again, Trouble> {
     let exposed = view.through(way);
     let (staying, done) = stay(work, scene, &rules);
     let assembled = |staying: &Staying| assemble(&exposed, &rules, staying, &work.config.cluster_domain);
-    let mut again = write(work, scene, &exposed, (&live, version), assembled(&staying)).await;
+    let mut again = write(work, scene, Some(&exposed), (&live, version), assembled(&staying)).await;
     // Where a tunnel has no room for both ways, a moment without either is better than never the new one.
     if matches!(again, Err(Unwritten::Invalid(_)))
         && let Some(least) = work.known(|known, _| known.indispensable(view, way, &staying)).flatten()
         && least != staying
     {
-        again = write(work, scene, &exposed, (&live, version), assembled(&least)).await;
+        again = write(work, scene, Some(&exposed), (&live, version), assembled(&least)).await;
+    }
+    if let Err(Unwritten::Invalid(refusal)) = &again
+        && let Some(rest) = assemble_without_growth(
+            &exposed,
+            &rules,
+            &staying,
+            &work.config.cluster_domain,
+            &refusal.notice(),
+        )
+    {
+        // However this ends, the refusal stands, and has the whole list tried again.
+        _ = write(work, scene, None, (&live, version), rest).await;
     }
     match again {
         Ok(again) => Ok(again.unwrap_or(done)),
@@ -157,11 +175,12 @@ impl From<Trouble> for Unwritten {
     }
 }
 
-/// Has these rules stand in the place of the live configuration, or says when to try again.
+/// Has these rules stand in the place of the live configuration, or says when to try again. Removals that none of those
+/// `asking` speaks of are doubted first; without any, they have been doubted already.
 async fn write(
     work: &Work<'_>,
     scene: &Scene,
-    exposed: &[Exposed],
+    asking: Option<&[Exposed]>,
     (live, version): (&Lookup<Value>, i64),
     assembled: Assembled,
 ) -> Result<Option<Again>, Unwritten> {
@@ -190,7 +209,9 @@ async fn write(
         seen(work, scene, assembled, version);
         return Ok(None);
     }
-    if let Some(again) = doubt(work, view, rules.len(), &derived(&removed, exposed)).await? {
+    if let Some(asking) = asking
+        && let Some(again) = doubt(work, view, rules.len(), &derived(&removed, asking)).await?
+    {
         return Ok(Some(again));
     }
     if let Some(again) = hold_off(work).await? {
@@ -276,7 +297,7 @@ async fn read(work: &Work<'_>, scene: &Scene) -> Result<Option<(Lookup<Value>, i
 }
 
 /// What a tunnel that never had a configuration answers.
-const NO_CONFIGURATION: i64 = 1055;
+pub(super) const NO_CONFIGURATION: i64 = 1055;
 
 fn version_of(answer: &Value) -> Option<i64> {
     answer.get("version")?.as_i64()
@@ -413,5 +434,5 @@ pub(super) async fn second_reading(
     }
 }
 
-/// How soon a watch that is behind is waited for.
-const BEHIND: std::time::Duration = std::time::Duration::from_secs(1);
+/// How soon it is looked again whether a watch, a list or another pass has caught up.
+pub(super) const BEHIND: std::time::Duration = std::time::Duration::from_secs(1);

@@ -7,6 +7,7 @@ use plan::MemberId;
 use plan::ingress::Notice;
 use plan::ingress::dns::HostPlan;
 use plan::ingress::handover::{Arrival, Departure, Routes, Url};
+use plan::ingress::record::RecordWrite;
 use plan::ingress::wish::{TunnelName, Wish, Wishes};
 use plan::ingress::zone::Zone;
 use tokio::time::Instant;
@@ -97,6 +98,12 @@ pub(super) struct RecordsSeen {
     pub(super) may_inherit_a_write: bool,
     /// Hosts that are not served, with what stands there.
     pub(super) conflicts: Vec<HostPlan>,
+    /// Hosts whose records were to go, with why Cloudflare refuses that.
+    pub(super) not_removed: BTreeMap<String, String>,
+    /// Hosts that were left as they stand, for whatever reason, when the zone was last in order.
+    pub(super) untouched: BTreeSet<String>,
+    /// What was written last of each host, and when, for as long as a list may lack it.
+    pub(super) written: BTreeMap<String, (Instant, Vec<RecordWrite>)>,
     /// What those are told who want a host through another tunnel than an older Ingress.
     pub(super) beaten: BTreeMap<Key, Vec<Notice>>,
     /// Why they are not in order.
@@ -122,6 +129,14 @@ impl RecordsSeen {
         self.tunnels.extend(tunnels);
         self.wished = self.wished.filter(|before| *before == wished);
         self.due_for = self.due_for.and(Some(wished));
+    }
+
+    /// Whether records of these hosts are yet to go: Cloudflare refuses it, or they stayed for rules that have gone since.
+    pub(super) fn may_keep(&self, hosts: &BTreeSet<String>) -> bool {
+        let is_due = self.wished.is_none() || self.due_for.is_some();
+        hosts
+            .iter()
+            .any(|host| self.not_removed.contains_key(host) || is_due && self.untouched.contains(host))
     }
 
     /// These plans were carried out.

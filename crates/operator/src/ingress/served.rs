@@ -153,6 +153,10 @@ impl Known {
         let mut of_flags = BTreeSet::new();
         for MemberId { key, .. } in cache.all(PARAMETERS_KIND) {
             let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { continue };
+            if object.is_deleting() && !object.has_finalizer() {
+                // It waits for nobody any more, so what was led there would be left behind.
+                continue;
+            }
             let facts = facts(cache, &key, &object);
             let is_named = named.contains(&key);
             if self.is_of_flags(&object, &facts) {

@@ -209,7 +209,11 @@ impl Run {
                     state.queue.finish(&slice.unit, again, *now);
                     continue;
                 }
-                slice.complete &= self.complete;
+                // Of a document that one resource decides, no entry of another can be lost.
+                let is_whole = |member: &MemberId| {
+                    kinds::kind(member.kind).is_some_and(|kind| kind.routes.whole.is_some())
+                };
+                slice.complete &= self.complete || slice.members.keys().all(is_whole);
                 slices.push(slice);
             }
             let hold_off = state.queue.depth().delayed.get(&Why::HoldOff).copied();

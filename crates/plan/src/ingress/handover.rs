@@ -202,13 +202,20 @@ impl Handover {
     }
 
     /// What of that stays even where the tunnel has no room for both ways. Old names make room, and so does what waits for a
-    /// tunnel that waits for this one. Anything else might never get a new way.
+    /// tunnel that waits for this one, also by way of others. Anything else might never get a new way.
     #[must_use]
-    pub fn indispensable(&self, tunnel: &str, staying: &Staying, tunnels: &Tunnels<'_>) -> Staying {
-        let comes_here = |stay: &Stay| stay.is_wanted && stay.until.tunnel.as_deref() == Some(tunnel);
-        let swaps = |other, routes| self.staying(other, routes).values().any(comes_here).then_some(other);
-        let swapping: BTreeSet<&str> =
-            tunnels.iter().filter_map(|(other, routes)| swaps(*other, (*routes)?)).collect();
+    pub fn indispensable<'t>(&self, tunnel: &str, staying: &Staying, tunnels: &Tunnels<'t>) -> Staying {
+        let awaited = |(other, routes): (&&'t str, &Option<&Routes>)| {
+            let wanted = self.staying(other, (*routes)?).into_values().filter(|stay| stay.is_wanted);
+            Some((*other, wanted.filter_map(|stay| stay.until.tunnel).collect()))
+        };
+        let awaited: BTreeMap<&str, BTreeSet<String>> = tunnels.iter().filter_map(awaited).collect();
+        let (mut swapping, mut open) = (BTreeSet::new(), vec![tunnel]);
+        while let Some(next) = open.pop() {
+            let waiting =
+                awaited.iter().filter(|(_, awaited)| awaited.contains(next)).map(|(other, _)| *other);
+            open.extend(waiting.filter(|other| swapping.insert(*other)));
+        }
         let mut staying = staying.clone();
         staying.retain(|_, stay| {
             stay.is_wanted && stay.until.tunnel.as_deref().is_none_or(|to| !swapping.contains(to))

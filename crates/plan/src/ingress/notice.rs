@@ -164,6 +164,21 @@ pub enum Notice {
     /// Something could not be written or read in Cloudflare.
     #[error("{0}")]
     NotWritten(String),
+    /// Cloudflare refuses to take records of ours away.
+    #[error(
+        "Cloudflare refuses to remove the records of host {host:?}, and is asked again later; they can be deleted by hand: {why}"
+    )]
+    NotRemoved {
+        /// Of the rule.
+        host: String,
+        /// In Cloudflare's words.
+        why: String,
+    },
+    /// It was served, and is of another class now.
+    #[error(
+        "it is of no class that kflare serves any more, and lost its rules and records; if that was not meant, check spec.ingressClassName and that IngressClass"
+    )]
+    Released,
     /// The controller that served Ingresses before still runs.
     #[error(
         "nothing is written while Deployment {0:?} runs the controller that served Ingresses before: scale it to 0"
@@ -199,7 +214,10 @@ impl Notice {
             Self::CertificateDepth { .. } => Reason::CertificateNotCovering,
             Self::ForeignRules(_) => Reason::TunnelConfigurationConflict,
             Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
-            Self::NotWritten(_) | Self::Rival(_) | Self::NoTunnel(_) => Reason::CloudflareSyncFailed,
+            Self::Released => Reason::Released,
+            Self::NotWritten(_) | Self::NotRemoved { .. } | Self::Rival(_) | Self::NoTunnel(_) => {
+                Reason::CloudflareSyncFailed
+            }
             Self::Synced => Reason::CloudflareSynced,
         }
     }
@@ -217,6 +235,7 @@ impl Notice {
                 | Self::ForeignRules(_)
                 | Self::TunnelHeld(_)
                 | Self::NotWritten(_)
+                | Self::NotRemoved { .. }
                 | Self::NoTunnel(_)
                 | Self::NoZone { .. }
         )
@@ -225,7 +244,7 @@ impl Notice {
     /// Whether it is only said, and nothing is wrong.
     #[must_use]
     pub const fn is_normal(&self) -> bool {
-        matches!(self, Self::Synced | Self::PathNote { note: PathNote::ReadAsRoot, .. })
+        matches!(self, Self::Synced | Self::Released | Self::PathNote { note: PathNote::ReadAsRoot, .. })
     }
 }
 

@@ -1,6 +1,7 @@
 //! Records of a zone as they stand, and the writes that they can get. A deletion cannot be built without the proof
 //! that the record is ours to delete (V4).
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use kinds::Key;
@@ -177,6 +178,20 @@ pub enum RecordWrite {
         /// Why it may be.
         proof: Proof,
     },
+}
+
+/// Whether a zone's list can be from after a write that was carried out.
+pub fn shown_in(live: &[LiveRecord]) -> impl Fn(&RecordWrite) -> bool {
+    let by_id: BTreeMap<&str, &LiveRecord> = live.iter().map(|record| (record.id.as_str(), record)).collect();
+    let names: BTreeSet<&str> = live.iter().map(|record| record.name.as_str()).collect();
+    move |write| match write {
+        RecordWrite::Create(wanted) => names.contains(wanted.name.as_str()),
+        RecordWrite::Delete { id, .. } => !by_id.contains_key(id.as_str()),
+        // Cloudflare spells a text in its own way, and a mark changes only together with its CNAME.
+        RecordWrite::Update { id, kind, fields, .. } => by_id.get(id.as_str()).is_some_and(|record| {
+            kind != "CNAME" || fields.get("content").is_none_or(|content| *content == record.content)
+        }),
+    }
 }
 
 impl fmt::Display for Ownership {

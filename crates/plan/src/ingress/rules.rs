@@ -74,7 +74,7 @@ pub enum Change {
 }
 
 impl Assembled {
-    /// Ingresses of which nothing stands here, since older ones have every host and path that they name.
+    /// Ingresses of which nothing stands here, since older ones have every host and path that they name, or there is no room.
     #[must_use]
     pub fn outdone(&self) -> BTreeSet<Key> {
         let standing = self.rules.iter().filter_map(|rule| match &rule.source {
@@ -99,6 +99,30 @@ pub fn assemble(all: &[Exposed], live: &[Value], staying: &Staying, cluster_doma
     let (last, last_owner) = last_rule(all, kept_last, &mut notices);
     let kept_hosts = winners.iter().filter(|rule| rule.kept.is_some()).filter_map(|rule| rule.host.clone());
     Assembled { kept_hosts: kept_hosts.collect(), rules: list(winners, &last, last_owner), notices }
+}
+
+/// The rules where Cloudflare refuses those of [`assemble`]: Ingresses that want a host or path which has no rule yet keep what
+/// stands and are told `why`, so that the others can change and go. Nothing where nobody wants more.
+#[must_use]
+pub fn assemble_without_growth(
+    all: &[Exposed],
+    live: &[Value],
+    staying: &Staying,
+    cluster_domain: &str,
+    why: &Notice,
+) -> Option<Assembled> {
+    let standing: BTreeSet<_> = live.iter().map(LiveRule::read).map(|rule| (rule.host, rule.path)).collect();
+    let is_new = |one: &Exposure| !standing.contains(&(one.host.as_deref(), one.expression.as_deref()));
+    let (growing, mut all): (Vec<_>, Vec<_>) =
+        all.iter().cloned().partition(|one| one.served().iter().any(is_new));
+    if growing.is_empty() {
+        return None;
+    }
+    let told: Vec<_> = growing.iter().map(|one| (one.owner.key.clone(), why.clone())).collect();
+    all.extend(growing.into_iter().map(Exposed::without_tunnel));
+    let mut assembled = assemble(&all, live, staying, cluster_domain);
+    assembled.notices.extend(told);
+    Some(assembled)
 }
 
 fn of_exposure(exposed: &Exposed, exposure: &Exposure) -> Candidate {

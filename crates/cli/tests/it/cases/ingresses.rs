@@ -1,12 +1,18 @@
 //! Many Ingresses at once, and one that changes among them; and who writes and tells what about them.
 
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use bytes::Bytes;
 use cli::scenario::simulate;
 use cli::world::{ACCOUNT_ID, Options, World};
+use http::{Request, Response};
 use kinds::names::ingress as names;
+use operator::Operator;
 use sandbox::cloudflare::Plan;
 use serde_json::{Value, json};
+use tower::ServiceExt;
+use tower::util::BoxCloneSyncService;
 
 /// Ingresses, each with one host.
 const INGRESSES: usize = 1_000;
@@ -261,6 +267,79 @@ fn b165_another_writer_of_an_ingress_status_wakes_nobody_into_writing() {
         let (writes, before) = (world.writes(), get(&world));
         world.advance(Duration::from_secs(600)).await;
         assert_eq!((world.writes(), get(&world)), (writes, before));
+    })
+    .unwrap();
+}
+
+/// An operator to which Cloudflare refuses every batch that names one of these records, as it does with read-only ones.
+fn refused_to_touch(world: &World, ids: Arc<Mutex<Vec<String>>>) -> Operator {
+    let (client, transport, config) = world.ways();
+    let refusing = tower::service_fn(move |request: Request<Bytes>| {
+        let body = String::from_utf8_lossy(request.body());
+        let (is_refused, transport) =
+            (ids.lock().unwrap().iter().any(|id| body.contains(id)), transport.clone());
+        async move {
+            if !is_refused {
+                return transport.oneshot(request).await;
+            }
+            let refusal = json!({ "success": false, "errors": [{ "code": 1043, "message": "read only" }] });
+            Ok(Response::builder().status(400).body(Bytes::from(refusal.to_string())).unwrap())
+        }
+    });
+    Operator::start(client, BoxCloneSyncService::new(refusing), config)
+}
+
+#[test]
+fn an_ingress_whose_records_cloudflare_will_not_delete_waits_alone_and_says_why() {
+    simulate(async {
+        let (world, locked) = (prepared(), Arc::default());
+        let _operator = refused_to_touch(&world, Arc::clone(&locked));
+        let minutes = |count: u64| tokio::time::sleep(Duration::from_secs(60 * count));
+        let held = || -> Vec<Value> {
+            let all = world.kubernetes.list("Ingress").into_iter().map(|one| one["metadata"].clone());
+            all.filter(|one| one["finalizers"][0] == names::FINALIZER)
+                .map(|one| one["name"].clone())
+                .collect()
+        };
+        // All three are in one zone.
+        for number in [0, 3] {
+            world.kubernetes.apply(ingress(number, 80)).unwrap();
+        }
+        minutes(5).await;
+        let records = world.cloudflare.records_anywhere();
+        locked.lock().unwrap().extend(records.iter().map(|(_, one)| one["id"].as_str().unwrap().to_owned()));
+        world.kubernetes.apply(ingress(6, 80)).unwrap();
+        minutes(5).await;
+
+        let other_class = json!({ "spec": { "ingressClassName": "other" } });
+        world.kubernetes.patch("Ingress", Some("default"), "i3", other_class).unwrap();
+        for name in ["i0", "i6"] {
+            world.kubernetes.delete("Ingress", Some("default"), name).unwrap();
+        }
+        minutes(90).await;
+        assert_eq!(held(), ["i0", "i3"]);
+        assert_eq!(world.cloudflare.records_anywhere(), records);
+        assert_eq!((events(&world, "CloudflareSyncFailed"), events(&world, "Released")), (2, 0));
+
+        locked.lock().unwrap().clear();
+        minutes(90).await;
+        assert_eq!((held().len(), world.cloudflare.records_anywhere().len()), (0, 0));
+        assert_eq!(events(&world, "Released"), 1);
+    })
+    .unwrap();
+}
+
+#[test]
+fn a_new_tunnel_without_a_configuration_is_counted_as_no_error() {
+    simulate(async {
+        let world = prepared();
+        let (client, transport, config) = world.ways();
+        let operator = Operator::start(client, transport, config);
+        tokio::time::sleep(Duration::from_secs(60)).await;
+        assert!(calls(&world, "GET", RULES) > 0);
+        let metrics = operator.metrics().text();
+        let mut errors = metrics.lines().filter(|line| line.contains("cloudflare_api_errors_total{"));
+        assert!(errors.all(|line| line.ends_with(" 0")), "{metrics}");
     })
     .unwrap();
 }
