@@ -87,6 +87,8 @@ pub(super) struct Findings {
     pub(super) has_cluster: bool,
     /// What Ingresses come to, where they are planned.
     pub(super) served: Option<Served>,
+    /// Ingresses were asked about, and those of the cluster cannot be read.
+    pub(super) lacks_ingresses: bool,
 }
 
 /// How many objects there are of each sort.
@@ -180,7 +182,16 @@ impl Findings {
             notes.extend(orphans(&objects));
             notes.extend(stood_in(&objects, &overlay.stand_ins));
         }
-        Self { objects, apart: Vec::new(), acts, reads, notes, has_cluster, served: None }
+        Self {
+            objects,
+            apart: Vec::new(),
+            acts,
+            reads,
+            notes,
+            has_cluster,
+            served: None,
+            lacks_ingresses: false,
+        }
     }
 
     pub(super) fn counts(&self) -> Counts {
@@ -219,9 +230,21 @@ impl Findings {
         !self.acts.is_empty() || self.served.as_ref().is_some_and(Served::changes_rules)
     }
 
+    /// Ingresses are shown whose tunnel nobody named, so that nobody knows whether they stand.
+    pub(super) fn has_uncompared(&self) -> bool {
+        let mut tunnels = self.served.iter().flat_map(Served::tunnels);
+        tunnels.any(|tunnel| tunnel.object.is_none() && tunnel.tunnel.name.is_empty())
+    }
+
+    /// All that was asked about was seen to stand. What was not read is not in order for that (V3).
+    pub(super) fn is_at_rest(&self) -> bool {
+        !(self.has_changes() || self.is_obstructed() || self.has_uncompared())
+    }
+
     /// Something is in the way of an object.
     pub(super) fn is_obstructed(&self) -> bool {
-        self.objects.iter().any(|object| object.obstacle.is_some())
+        self.lacks_ingresses
+            || self.objects.iter().any(|object| object.obstacle.is_some())
             || self.served.as_ref().is_some_and(Served::is_obstructed)
     }
 }

@@ -49,7 +49,7 @@ use crate::progress::{Progress, Teller};
 use crate::scenario::ObjectName;
 use crate::terminal;
 
-/// The exit code when there is something to do, and nothing in its way.
+/// The exit code when there is or may be something to do, and nothing in its way.
 const CHANGES: u8 = 2;
 
 /// The exit code when something is in the way.
@@ -88,7 +88,7 @@ pub fn execute(arguments: &PlanArguments) -> anyhow::Result<ExitCode> {
 fn exit_code(findings: &Findings) -> ExitCode {
     if findings.is_obstructed() {
         ExitCode::from(OBSTRUCTED)
-    } else if !findings.has_changes() {
+    } else if findings.is_at_rest() {
         ExitCode::SUCCESS
     } else {
         ExitCode::from(CHANGES)
@@ -176,11 +176,11 @@ async fn find(
     config: &Config,
     now: Timestamp,
 ) -> Result<Findings, OverlayError> {
-    let Asked { live, extent, unread } = Asked::read(&question, inventory, config).await?;
+    let Asked { live, extent, unread, is_lacking } = Asked::read(&question, inventory, config).await?;
     let layer = Layer::new(inventory, now)?.within(question.namespace).with_traffic(live);
     let mut overlay = layer.over(question.manifests, question.intent, question.token).await?;
     let mut laid = overlay.traffic.take();
-    // Ingresses that go with their namespace are planned as if manifests named them.
+    // Ingresses that go with their namespace, or whose Service changes, are planned as if manifests named them.
     let names_ingresses = laid.as_ref().is_some_and(|laid| !laid.named.is_empty());
     let extent = if extent == Extent::Whose && names_ingresses { Extent::Hosts } else { extent };
     let mut wanted: BTreeSet<MemberId> = overlay.named.keys().cloned().collect();
@@ -202,7 +202,7 @@ async fn find(
     let client = inventory.map(|inventory| inventory.client.clone());
     let mut found = preview(client.clone(), cloudflare.clone(), world, &scope, config).await;
     let routes = found.routes.take();
-    let mut findings = Findings::of(found, &overlay);
+    let mut findings = Findings { lacks_ingresses: is_lacking, ..Findings::of(found, &overlay) };
     let others = apart::others(&findings, &concerned);
     if !question.all && inventory.is_some() && !others.is_empty() {
         let mut before = Layer::new(inventory, now)?.over(Vec::new(), Intent::Apply, None).await?;

@@ -229,7 +229,7 @@ fn request(act: &Act) -> String {
 
 fn summary(out: &mut String, findings: &Findings, style: Style) {
     let counts = findings.counts();
-    let mut text = if !findings.has_changes() && counts.held == 0 {
+    let mut text = if findings.is_at_rest() {
         "Nothing to do".to_owned()
     } else {
         let mut text = format!("Plan: {} to create, {} to change", counts.create, counts.change);
@@ -250,8 +250,10 @@ fn summary(out: &mut String, findings: &Findings, style: Style) {
     if counts.paused > 0 {
         let _ = write!(text, ", {} paused", counts.paused);
     }
-    let mut tunnels = findings.served.iter().flat_map(ingresses::Served::tunnels);
-    if tunnels.any(|tunnel| tunnel.object.is_none() && tunnel.tunnel.name.is_empty()) {
+    if findings.lacks_ingresses {
+        text.push_str("; what becomes of Ingresses is unknown");
+    }
+    if findings.has_uncompared() {
         text.push_str("; Ingresses are not compared without --cloudflare-tunnel-name");
     }
     if !findings.has_cluster {

@@ -250,11 +250,12 @@ fn need(question: &Question<'_>, inventory: Option<&Inventory>, ingress: &Ingres
     {
         return Some(if question.all { Extent::Everywhere } else { Extent::Hosts });
     }
-    // A namespace takes along what is in it.
-    let speaks = |kind: &&str| is_about_tunnels(kind) || names_tunnels(kind) || **kind == *"Namespace";
+    // A namespace takes along what is in it, and Ingresses may lead to a Service.
+    let is_beneath = |kind: &&str| ["Namespace", Watched::Service.kind()].contains(kind);
+    let speaks = |kind: &&str| is_about_tunnels(kind) || names_tunnels(kind) || is_beneath(kind);
     let is_used = has_tunnels
         || matches!(access, Some(FlagsAccess::Account(_)))
-        || is_served && named.contains("Namespace");
+        || is_served && named.iter().any(is_beneath);
     (is_used && named.iter().any(speaks)).then_some(Extent::Whose)
 }
 
@@ -265,6 +266,8 @@ pub(super) struct Asked {
     pub(super) extent: Extent,
     /// Why they could not be read although something depends on them.
     pub(super) unread: Option<String>,
+    /// They could not be read, and the question is about them.
+    pub(super) is_lacking: bool,
 }
 
 impl Asked {
@@ -280,13 +283,13 @@ impl Asked {
         let need = config.ingress.as_ref().and_then(|ingress| need(question, inventory, ingress));
         let Some(extent) = need else { return Ok(Self::default()) };
         let Some(inventory) = inventory else {
-            return Ok(Self { live: Some(Live::default()), extent, unread: None });
+            return Ok(Self { live: Some(Live::default()), extent, ..Self::default() });
         };
         match Live::read(&inventory.client, &inventory.server, &Teller::default()).await {
-            Ok(live) => Ok(Self { live: Some(live), extent, unread: None }),
+            Ok(live) => Ok(Self { live: Some(live), extent, ..Self::default() }),
             Err(error @ (ClusterError::NoReader { .. } | ClusterError::NoSuchKinds(_))) => {
                 let unread = Some(format!("Ingresses are not planned, nor what depends on them: {error}"));
-                Ok(Self { unread, ..Self::default() })
+                Ok(Self { unread, is_lacking: extent != Extent::Whose, ..Self::default() })
             }
             Err(error) => Err(error),
         }

@@ -28,6 +28,8 @@ pub(super) struct Found {
     pub(super) connectors: Vec<ConnectorObject>,
     /// What says on Tunnels that they are kflare's.
     pub(super) notes: Vec<Act>,
+    /// The connector of a tunnel that no flag names, which may serve what nobody looked at.
+    spared: Vec<ConnectorObject>,
 }
 
 impl Found {
@@ -36,6 +38,7 @@ impl Found {
         routes: Routes,
         tunnels: &BTreeMap<Key, Resource>,
         mut connectors: Vec<ConnectorObject>,
+        spared: Vec<ConnectorObject>,
     ) -> Self {
         // A run would make the tunnel of the flags where it is missing.
         let makes =
@@ -59,7 +62,7 @@ impl Found {
             .filter(|(key, _)| !is_kept(Some(key)))
             .map(|(key, tunnel)| taken(&Projection::IngressTunnel.member(key.clone()), tunnel, None));
         let notes = notes.collect();
-        Self { routes, at_cloudflare, finalizers, connectors, notes }
+        Self { routes, at_cloudflare, finalizers, connectors, notes, spared }
     }
 
     pub(super) const fn is_empty(&self) -> bool {
@@ -71,8 +74,16 @@ impl Found {
 
     /// For people.
     pub(super) fn described(&self) -> String {
+        let stays = |ConnectorObject { target, key, .. }: &ConnectorObject| {
+            let name = key.to_string();
+            format!(
+                "{target} {} stays: name its tunnel by the flags of kflare run to have it go.\n",
+                terminal::harmless(&name)
+            )
+        };
+        let spared: String = self.spared.iter().map(stays).collect();
         if self.is_empty() {
-            return "There is nothing to take away.\n".to_owned();
+            return format!("There is nothing to take away.\n{spared}");
         }
         let mut text = shown(self.routes.clone(), terminal::size().map(|(columns, _)| columns));
         text.push_str(&format!("\nThe finalizers of {} Ingresses go.\n", self.finalizers.len()));
@@ -83,7 +94,7 @@ impl Found {
             let name = key.to_string();
             text.push_str(&format!("Tunnel {} stays, and is nobody's again.\n", terminal::harmless(&name)));
         }
-        text
+        text + &spared
     }
 }
 

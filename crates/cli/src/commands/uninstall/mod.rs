@@ -91,7 +91,7 @@ fn confirmed() -> anyhow::Result<bool> {
 }
 
 fn stays_text(stays: &[Key]) -> String {
-    let mut text = "Done: rules, records, finalizers and cloudflared are gone.\n".to_owned();
+    let mut text = "Done: these rules, records, finalizers and connectors are gone.\n".to_owned();
     if !stays.is_empty() {
         let names: Vec<String> = stays.iter().map(ToString::to_string).collect();
         text = format!(
@@ -127,8 +127,9 @@ impl Uninstall {
             bail!("{why}");
         }
         let mut connectors = connectors_of_tunnels(&self.client).await?;
+        let mut spared = connector_of_flags(&self.client, &self.namespace).await?;
         if routes.tunnels.iter().any(|tunnel| tunnel.object.is_none()) {
-            connectors.extend(connector_of_flags(&self.client, &self.namespace).await?);
+            connectors.append(&mut spared);
         }
         if routes.tunnels.is_empty() && connectors.is_empty() {
             bail!(
@@ -137,7 +138,7 @@ impl Uninstall {
                  kflare run"
             );
         }
-        Ok(Found::of(acts, routes, &tunnels, connectors))
+        Ok(Found::of(acts, routes, &tunnels, connectors, spared))
     }
 
     /// Why nothing may be done now.
@@ -183,7 +184,7 @@ impl Uninstall {
 
     async fn rounds(&self, leaving: &Leaving) -> anyhow::Result<Vec<Key>> {
         for _ in 0..ROUNDS_MAX {
-            let Found { routes, at_cloudflare, finalizers, connectors, notes } = self.look().await?;
+            let Found { routes, at_cloudflare, finalizers, connectors, notes, .. } = self.look().await?;
             if !at_cloudflare.is_empty() {
                 leaving.send(&at_cloudflare, &routes.tokens).await?;
                 continue;

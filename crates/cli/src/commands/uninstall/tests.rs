@@ -311,3 +311,15 @@ fn where_nothing_says_which_tunnel_it_was_that_is_asked_for() {
     })
     .unwrap();
 }
+
+#[test]
+fn the_connector_of_a_tunnel_that_no_flag_names_is_said_to_stay() {
+    crate::scenario::simulate(async {
+        let world = served_through_tunnels(Flags::Token).await;
+        let mut job = uninstall(&world);
+        job.config.ingress.as_mut().unwrap().flags = None;
+        let text = job.look().await.unwrap().described();
+        assert!(text.contains(&format!("{} stays", connector::DEPLOYMENT)), "{text}");
+    })
+    .unwrap();
+}

@@ -1,6 +1,7 @@
 //! Plans of Ingresses: their rules and records, where URLs lead, what is left out; and that a run then does the same.
 
 use expect_test::{Expect, expect};
+use sandbox::fault::{Fault, Target};
 
 use super::output::code;
 use super::*;
@@ -49,7 +50,8 @@ fn furnish(world: &World) -> String {
 pub(super) fn shows(findings: &Findings, expected: &Expect) {
     let style = Style { colour: false, verbose: false, columns: Some(140) };
     let text = text::render(findings, style);
-    let mut rows = text.lines().take_while(|line| !line.starts_with("Ingress "));
+    let mut rows =
+        text.lines().take_while(|line| !line.starts_with("Ingress ") && !line.starts_with("Plan: "));
     assert!(rows.all(|line| line.chars().count() <= 140), "{text}");
     expected.assert_eq(&text);
 }
@@ -78,11 +80,24 @@ fn without_an_account_the_rules_are_shown_and_nothing_is_compared() {
                   https://app.example.com/api          1     Service default/api port 8080
 
                 Note: IngressClass cloudflare-tunnel is in no manifest: it is taken for kflare's.
-                Nothing to do; Ingresses are not compared without --cloudflare-tunnel-name; what would be removed is unknown without the cluster.
+                Plan: 0 to create, 0 to change; Ingresses are not compared without --cloudflare-tunnel-name; what would be removed is unknown without the cluster.
                 0 writes would be sent to Cloudflare, and 0 patches to Kubernetes. Finding out took 0 reads.
             "#]],
         );
-        assert_eq!(code(&findings), 0);
+        assert_eq!(code(&findings), CHANGES);
+    });
+}
+
+#[test]
+fn whoever_may_not_list_ingresses_is_not_told_that_there_is_nothing_to_do() {
+    in_world(options(), async |world| {
+        furnish(world);
+        let lists = Target { path: Some("ingresses".to_owned()), ..Target::default() };
+        world.kubernetes.faults().arm(Fault::Forbidden, lists, 0, u32::MAX);
+        let findings = ask(world, Ask::apply(SHOP)).await.unwrap();
+        let text = text::render(&findings, Style::default());
+        assert!(text.contains("0 to delete; what becomes of Ingresses is unknown."), "{text}");
+        assert_eq!(code(&findings), OBSTRUCTED);
     });
 }
 

@@ -215,3 +215,49 @@ fn to_delete_a_configuration_does_not_read_as_deleting_its_tunnel() {
         assert!(text.contains("empty what it has configured at"), "{text}");
     });
 }
+
+#[test]
+fn a_service_alone_shows_what_becomes_of_the_ingresses_that_lead_to_it() {
+    with_tunnels(async |world| {
+        let service = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{name: other, port: 80}]}}";
+        for question in [Ask::apply(service), Ask::delete(service)] {
+            let findings = ask(world, question).await.unwrap();
+            let text = text::render(&findings, Style::default());
+            assert_eq!(text.matches("BackendUnavailable").count(), 3, "{text}");
+        }
+        let unused = ask(world, Ask::apply(&service.replace("web", "unused"))).await.unwrap();
+        assert_eq!(code(&unused), 0);
+    });
+}
+
+#[test]
+fn a_class_that_loses_its_tunnel_where_no_flag_names_one_is_planned_to_lose_its_records() {
+    crate::scenario::simulate(async {
+        let world = served(Flags::None, TUNNELS).await;
+        let class = serde_json::json!({
+            "apiVersion": "networking.k8s.io/v1", "kind": "IngressClass", "metadata": {"name": "one"},
+            "spec": {"controller": kinds::names::ingress::CONTROLLER, "parameters": null},
+        });
+        let findings = ask(&world, Ask::apply(&class.to_string())).await.unwrap();
+        let text = text::render(&findings, Style::default());
+        assert_eq!((findings.counts().delete, code(&findings)), (Some(2), CHANGES), "{text}");
+    })
+    .unwrap();
+}
+
+#[test]
+fn without_a_cluster_a_configuration_waits_for_no_other() {
+    in_world(Options { empty: true, ..Options::default() }, async |world| {
+        let manifests = output::account() + "\
+---
+{apiVersion: kflare.dev/v1alpha1, kind: Tunnel, metadata: {name: t}, spec: {name: t, accountRef: {name: main}}}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: TunnelConfiguration
+metadata: {name: t}
+spec: {tunnelRef: {name: t}, ingress: [{hostname: a.example.com, service: 'http://a'}]}
+";
+        let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
+        assert_eq!(code(&findings), CHANGES, "{}", text::render(&findings, Style::default()));
+    });
+}
