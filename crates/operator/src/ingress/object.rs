@@ -63,7 +63,8 @@ impl Findings {
         let member = plan::unit::Projection::IngressObject.member(key.clone());
         let since = known.since(key);
         if let Some(hosts) = view.released.get(key) {
-            found.act = finalizer(&member, object, false).filter(|_| known.is_gone(None, hosts, since));
+            let is_gone = known.is_gone(None, hosts, since) && !known.may_hide_marks(&view.retained);
+            found.act = finalizer(&member, object, false).filter(|_| is_gone);
             found.farewell = (!object.is_deleting()).then_some(Notice::Released);
             found.notices.extend(known.not_removed(hosts));
         }
@@ -77,7 +78,9 @@ impl Findings {
         match &one.standing {
             Standing::Going => {
                 let is_gone = |way| known.is_gone(way, &hosts, since);
-                let is_gone = is_gone(way.as_ref()) && (old.is_none() || is_gone(old));
+                let is_gone = is_gone(way.as_ref())
+                    && (old.is_none() || is_gone(old))
+                    && !(one.retains && known.may_hide_marks(&hosts));
                 found.act = finalizer(&member, object, false).filter(|_| is_gone);
             }
             _ if object.is_deleting() => {}
@@ -113,6 +116,14 @@ impl Known {
             Some(way) => self.of(way).is_none_or(is_gone),
             None => self.served.values().all(is_gone),
         }
+    }
+
+    /// Whether marks of these hosts may turn up that no list has shown yet. Without their Ingress they would take its CNAMEs along.
+    fn may_hide_marks(&self, hosts: &BTreeSet<String>) -> bool {
+        let holds = |id| {
+            self.zone(id).is_some_and(|(_, facts)| hosts.iter().any(|host| is_below(host, &facts.zone.name)))
+        };
+        self.records.iter().any(|(id, seen)| (seen.may_inherit_a_write || self.may_land(id)) && holds(id))
     }
 
     /// What is said of those among these hosts whose records Cloudflare refuses to take away. They hold up nobody else.

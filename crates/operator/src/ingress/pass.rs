@@ -55,6 +55,7 @@ fn after_unanswered(work: &Work<'_>, of: Projection, began: Instant, again: Agai
         }
         if has_ended {
             known.wake_left(queue);
+            known.wake_ingresses([], queue);
         }
         until
     });

@@ -71,6 +71,8 @@ pub(super) struct View {
     pub(super) apart: Vec<(Key, Notice)>,
     /// Those that carry our finalizer and are not ours any more, with the hosts that they name.
     pub(super) released: BTreeMap<Key, BTreeSet<String>>,
+    /// Those of them that are being deleted: their rules are not kept for a neighbour that is held (contract I15).
+    deleted: Vec<Exposed>,
     /// Hosts of those that are being deleted and leave their CNAMEs.
     pub(super) retained: BTreeSet<String>,
     /// One of them names a class that does not exist.
@@ -87,6 +89,7 @@ impl Picture {
             exposed: Vec::new(),
             apart: Vec::new(),
             released: BTreeMap::new(),
+            deleted: Vec::new(),
             retained: BTreeSet::new(),
             is_class_gone: false,
             forsaken: BTreeSet::new(),
@@ -227,9 +230,12 @@ impl View {
             self.exposed.push(Routed { way: None, exposed });
             return;
         }
-        let hosts = exposed.hosts.unwrap_or_default();
-        if exposed.standing == Standing::Going && exposed.retains {
-            self.retained.extend(hosts.iter().cloned());
+        let hosts = exposed.hosts.clone().unwrap_or_default();
+        if exposed.standing == Standing::Going {
+            if exposed.retains {
+                self.retained.extend(hosts.iter().cloned());
+            }
+            self.deleted.push(exposed);
         }
         self.released.insert(key.clone(), hosts);
     }
@@ -237,7 +243,7 @@ impl View {
     /// The Ingresses of a way, with those that may be of any.
     pub(super) fn through(&self, way: &Way) -> Vec<Exposed> {
         let is_its = |one: &&Routed| one.way.as_ref().is_none_or(|one| one == way);
-        self.exposed.iter().filter(is_its).map(|one| one.exposed.clone()).collect()
+        self.exposed.iter().filter(is_its).map(|one| &one.exposed).chain(&self.deleted).cloned().collect()
     }
 }
 

@@ -309,7 +309,8 @@ impl<'c> Work<'c> {
         {
             self.metrics().failed(of);
         }
-        if of.is_some() && matches!(outcome, Outcome::Unknown(_)) {
+        let is_unsure = matches!(&outcome, Outcome::Refused(error) if error.may_have_happened());
+        if of.is_some() && (is_unsure || matches!(outcome, Outcome::Unknown(_))) {
             self.known(|known, _| known.unanswered.insert(self.member.clone(), Instant::now()));
         }
         outcome

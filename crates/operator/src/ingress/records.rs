@@ -28,7 +28,7 @@ use super::object::is_below;
 use super::picture::View;
 use super::reading::{Trouble, Work};
 use super::rules::{BEHIND, second_reading};
-use super::seen::{Refusal, Taken, ZoneFacts};
+use super::seen::{RecordsSeen, Refusal, Taken, ZoneFacts};
 use super::served::{Served, Way};
 use super::tunnel::{hold_off, is_deleted};
 use super::{Known, taken};
@@ -164,7 +164,8 @@ fn scene(known: &Known, view: View, zone: &str, class: Class) -> Result<Scene, A
     let wishes = known.wishes(&view, account).unwrap_or_default();
     let way = known.writer(&wishes, &view, account, &facts.zone);
     let way = way.or_else(|| asked.first().map(|(way, _)| way.clone())).ok_or(Again::OnChange)?;
-    let seen = known.records.get(zone).cloned().unwrap_or_default();
+    let unseen = RecordsSeen::default();
+    let seen = known.records.get(zone).unwrap_or(&unseen);
     let may_ask_again =
         class == Class::Drift && seen.refused_at.is_none_or(|asked| asked.elapsed() >= ASKED_AGAIN);
     Ok(Scene {
@@ -177,8 +178,8 @@ fn scene(known: &Known, view: View, zone: &str, class: Class) -> Result<Scene, A
             .flat_map(|(_, served)| served.deleted_tunnels.iter().cloned())
             .collect(),
         hashes_wildcards: seen.hashes_wildcards,
-        refused: if may_ask_again { BTreeMap::new() } else { seen.refused },
-        doubted: seen.doubted,
+        refused: if may_ask_again { BTreeMap::new() } else { seen.refused.clone() },
+        doubted: seen.doubted.clone(),
         facts: facts.clone(),
         tunnels,
         asked,

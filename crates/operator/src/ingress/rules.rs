@@ -119,7 +119,7 @@ async fn heeds_holder(work: &Work<'_>, scene: &Scene) -> Result<bool, Trouble> {
 }
 
 async fn look(work: &Work<'_>, scene: &Scene) -> Result<Again, Trouble> {
-    let Scene { view, way, tunnel } = scene;
+    let Scene { view, tunnel, .. } = scene;
     let Some((live, version)) = read(work, scene).await? else { return Ok(Again::OnChange) };
     if let Some(foresight) = work.foresight() {
         foresight.sketch(|sketch| {
@@ -133,33 +133,55 @@ async fn look(work: &Work<'_>, scene: &Scene) -> Result<Again, Trouble> {
     if !is_taken(work, scene, &rules).await? {
         return Ok(Again::OnChange);
     }
-    let exposed = view.through(way);
     let (staying, done) = stay(work, scene, &rules);
-    let assembled = |staying: &Staying| assemble(&exposed, &rules, staying, &work.config.cluster_domain);
-    let mut again = write(work, scene, Some(&exposed), (&live, version), assembled(&staying)).await;
-    // Where a tunnel has no room for both ways, a moment without either is better than never the new one.
-    if matches!(again, Err(Unwritten::Invalid(_)))
-        && let Some(least) = work.known(|known, _| known.indispensable(view, way, &staying)).flatten()
-        && least != staying
-    {
-        again = write(work, scene, Some(&exposed), (&live, version), assembled(&least)).await;
-    }
-    if let Err(Unwritten::Invalid(refusal)) = &again
-        && let Some(rest) = assemble_without_growth(
-            &exposed,
-            &rules,
-            &staying,
-            &work.config.cluster_domain,
-            &refusal.notice(),
-        )
-    {
-        // However this ends, the refusal stands, and has the whole list tried again.
-        _ = write(work, scene, None, (&live, version), rest).await;
-    }
-    match again {
-        Ok(again) => Ok(again.unwrap_or(done)),
+    match write_what_fits(work, scene, (&live, version), &staying).await {
+        Ok(Some(again)) => Ok(again),
+        Ok(None) => {
+            let exposures = view.exposed.iter().map(|one| one.exposed.served().len()).sum();
+            work.metrics().synced((work.context.clock)(), exposures);
+            Ok(done)
+        }
         Err(Unwritten::Invalid(trouble) | Unwritten::Other(trouble)) => Err(trouble),
     }
+}
+
+/// Writes the rules of all Ingresses with those that stay, and where Cloudflare refuses that list, shorter ones.
+async fn write_what_fits(
+    work: &Work<'_>,
+    scene: &Scene,
+    live: (&Lookup<Value>, i64),
+    staying: &Staying,
+) -> Result<Option<Again>, Unwritten> {
+    let Scene { view, way, .. } = scene;
+    let (exposed, domain) = (view.through(way), &work.config.cluster_domain);
+    let rules = live.0.found().map(live_rules).unwrap_or_default();
+    let routes =
+        work.known(|known, _| scene.served(known)?.rules.routes.clone()).flatten().unwrap_or_default();
+    let whole = assemble(&exposed, rules, staying, domain);
+    forget_what_goes(work, scene, &whole);
+    let mut again = write(work, scene, Some(&exposed), live, whole).await;
+    // Where a tunnel has no room for both ways, a moment without either is better than never the new one.
+    if matches!(again, Err(Unwritten::Invalid(_)))
+        && let Some(least) = work.known(|known, _| known.indispensable(view, way, staying)).flatten()
+        && least != *staying
+    {
+        let least = assemble(&exposed, rules, &least, domain);
+        again = write(work, scene, Some(&exposed), live, least.clone()).await;
+        // Not before: this list may be refused, too, and then the records of the old way are needed still.
+        if matches!(again, Err(Unwritten::Other(_)))
+            && work.known(|known, _| known.unanswered.contains_key(&work.member)) == Some(true)
+        {
+            forget_what_goes(work, scene, &least);
+        }
+    }
+    if let Err(Unwritten::Invalid(refusal)) = &again
+        && let Some(rest) =
+            assemble_without_growth(&exposed, (rules, &routes), staying, domain, &refusal.notice())
+    {
+        // However this ends, the refusal stands, and has the whole list tried again.
+        _ = write(work, scene, None, live, rest).await;
+    }
+    again
 }
 
 /// Why rules were not written.
@@ -185,7 +207,6 @@ async fn write(
     assembled: Assembled,
 ) -> Result<Option<Again>, Unwritten> {
     let Scene { view, way, tunnel } = scene;
-    forget_what_goes(work, scene, &assembled);
     let rules = live.found().map(live_rules).unwrap_or_default();
     let (config, removed) = match change(live, &assembled.rules) {
         Change::Nothing => {
@@ -311,8 +332,6 @@ fn seen(work: &Work<'_>, scene: &Scene, assembled: Assembled, version: i64) {
     for (key, notice) in assembled.notices {
         notices.entry(key).or_default().push(notice);
     }
-    let exposures = scene.view.exposed.iter().map(|one| one.exposed.served().len()).sum();
-    work.metrics().synced((work.context.clock)(), exposures);
     work.known(|known, queue| {
         let Some(served) = scene.served(known) else { return };
         let told = std::mem::take(&mut served.rules.notices);

@@ -170,7 +170,9 @@ impl Known {
             ours().flat_map(|(_, served)| served.rules.kept_hosts.iter().cloned()).collect();
         let mut wishes = wishes(&all, &kept);
         for host in &view.retained {
-            wishes.hosts.entry(host.clone()).or_insert(Wish::Retain);
+            if !wishes.named_by.contains_key(host) || wishes.hosts.get(host) == Some(&Wish::LetGo) {
+                wishes.hosts.insert(host.clone(), Wish::Retain);
+            }
         }
         // Where hosts of rules that are kept for held ones are not known and would count, nothing goes.
         wishes.is_complete &= is_seen || !all.iter().any(|(exposed, _)| exposed.is_held());

@@ -176,6 +176,11 @@ impl Exposed {
         matches!(self.standing, Standing::Held(_))
     }
 
+    /// The same Ingress, with nothing to serve but its default backend.
+    pub(super) fn without_paths(&self) -> Self {
+        Self { exposures: Vec::new(), ..self.clone() }
+    }
+
     /// The same Ingress, held until it carries our finalizer.
     #[must_use]
     pub fn without_finalizer(mut self) -> Self {

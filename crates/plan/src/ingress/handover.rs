@@ -26,7 +26,7 @@ pub type Routes = BTreeMap<Url, Route>;
 pub struct Route {
     service: String,
     /// Nothing where this process never saw an Ingress stand for it.
-    owner: Option<Key>,
+    pub(super) owner: Option<Key>,
 }
 
 /// Our tunnels of an account by ID, with their routes as far as those were read.
@@ -202,20 +202,19 @@ impl Handover {
     }
 
     /// What of that stays even where the tunnel has no room for both ways. Old names make room, and so does what waits for a
-    /// tunnel that waits for this one, also by way of others. Anything else might never get a new way.
+    /// tunnel that hands over to this one as many rules as it is to take. Anything else might never get a new way.
     #[must_use]
-    pub fn indispensable<'t>(&self, tunnel: &str, staying: &Staying, tunnels: &Tunnels<'t>) -> Staying {
-        let awaited = |(other, routes): (&&'t str, &Option<&Routes>)| {
-            let wanted = self.staying(other, (*routes)?).into_values().filter(|stay| stay.is_wanted);
-            Some((*other, wanted.filter_map(|stay| stay.until.tunnel).collect()))
+    pub fn indispensable(&self, tunnel: &str, staying: &Staying, tunnels: &Tunnels<'_>) -> Staying {
+        let comes_here = |stay: &Stay| stay.is_wanted && stay.until.tunnel.as_deref() == Some(tunnel);
+        let swaps = |other, routes: &Routes| {
+            let leaving = self.staying(other, routes).values().filter(|stay| comes_here(stay)).count();
+            let goes_there = |(arrival, _): &(Arrival, String)| arrival.tunnel.as_deref() == Some(other);
+            let new = self.by_url.iter().filter(|(url, _)| !routes.contains_key(*url));
+            let coming = new.filter(|(_, arrivals)| arrivals.iter().any(goes_there)).count();
+            (leaving > 0 && coming <= leaving).then_some(other)
         };
-        let awaited: BTreeMap<&str, BTreeSet<String>> = tunnels.iter().filter_map(awaited).collect();
-        let (mut swapping, mut open) = (BTreeSet::new(), vec![tunnel]);
-        while let Some(next) = open.pop() {
-            let waiting =
-                awaited.iter().filter(|(_, awaited)| awaited.contains(next)).map(|(other, _)| *other);
-            open.extend(waiting.filter(|other| swapping.insert(*other)));
-        }
+        let swapping: BTreeSet<&str> =
+            tunnels.iter().filter_map(|(other, routes)| swaps(*other, (*routes)?)).collect();
         let mut staying = staying.clone();
         staying.retain(|_, stay| {
             stay.is_wanted && stay.until.tunnel.as_deref().is_none_or(|to| !swapping.contains(to))

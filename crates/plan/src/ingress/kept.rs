@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::backend::UNAVAILABLE;
 use super::exposure::{Exposed, Exposure, LastResort, Outside, Owner};
-use super::handover::{Staying, Url};
+use super::handover::{Routes, Staying, Url};
 use super::order::{Candidate, Place};
 use super::path::{Path, matches_all};
 use super::rules::NOT_FOUND;
@@ -160,6 +160,30 @@ pub(super) fn kept(live: &[Value], all: &[Exposed], staying: &Staying, cluster_d
         }
     }
     kept
+}
+
+/// The live rules of Ingresses whose new ones were `refused`, but for those that `others` speak of. Unlike one that is held,
+/// such an Ingress keeps nothing open that a neighbour withdraws: the routes say whose a rule is, after a restart its host does.
+pub(super) fn kept_for_refused(
+    live: &[Value],
+    routes: &Routes,
+    refused: &[Exposed],
+    others: &[Exposed],
+) -> Vec<Candidate> {
+    let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
+    let kept = |(index, rule): (usize, &LiveRule<'_>)| {
+        let owner = rule.url().and_then(|url| routes.get(&url)?.owner.as_ref());
+        let its = refused.iter().find(|one| match owner {
+            Some(owner) => *owner == one.owner.key,
+            None => one.named().iter().any(|exposure| exposure.host.as_deref() == rule.host),
+        })?;
+        // What it names itself is between it and the others, by age.
+        let names_it = |one: &Exposed| one.named().iter().any(|exposure| rule.is_of(exposure));
+        let is_free = names_it(its) || !others.iter().any(names_it);
+        let stays = is_free && !rule.is_last() && !is_guard(index, &rules) && is_taken(rule);
+        stays.then(|| candidate(rule, its.named(), &its.owner))
+    };
+    rules.iter().enumerate().filter_map(kept).collect()
 }
 
 /// A rule that stays for a handover, unless an Ingress of this tunnel speaks of its host and path.

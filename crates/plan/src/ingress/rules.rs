@@ -8,8 +8,8 @@ use kinds::Key;
 use serde_json::{Map, Value, json};
 
 use super::exposure::{Exposed, Exposure, Owner};
-use super::handover::Staying;
-use super::kept::{Kept, LastRule, LiveRule, kept};
+use super::handover::{Routes, Staying};
+use super::kept::{Kept, LastRule, LiveRule, kept, kept_for_refused};
 use super::notice::Notice;
 use super::order::{Beaten, Candidate, Place, settle, unguarded};
 use crate::snapshot::Lookup;
@@ -90,7 +90,10 @@ impl Assembled {
 /// The rules of all these Ingresses, given the live ones and which of those stay for a handover.
 #[must_use]
 pub fn assemble(all: &[Exposed], live: &[Value], staying: &Staying, cluster_domain: &str) -> Assembled {
-    let Kept { rules: kept_rules, last: kept_last } = kept(live, all, staying, cluster_domain);
+    assemble_with(all, kept(live, all, staying, cluster_domain))
+}
+
+fn assemble_with(all: &[Exposed], Kept { rules: kept_rules, last: kept_last }: Kept) -> Assembled {
     let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| of_exposure(one, exposure)));
     let (winners, beaten) = settle(wanted.chain(kept_rules).collect());
     let mut notices: Vec<(Key, Notice)> = beaten.into_iter().filter_map(told).collect();
@@ -106,7 +109,7 @@ pub fn assemble(all: &[Exposed], live: &[Value], staying: &Staying, cluster_doma
 #[must_use]
 pub fn assemble_without_growth(
     all: &[Exposed],
-    live: &[Value],
+    (live, routes): (&[Value], &Routes),
     staying: &Staying,
     cluster_domain: &str,
     why: &Notice,
@@ -118,10 +121,12 @@ pub fn assemble_without_growth(
     if growing.is_empty() {
         return None;
     }
-    let told: Vec<_> = growing.iter().map(|one| (one.owner.key.clone(), why.clone())).collect();
-    all.extend(growing.into_iter().map(Exposed::without_tunnel));
-    let mut assembled = assemble(&all, live, staying, cluster_domain);
-    assembled.notices.extend(told);
+    let theirs = kept_for_refused(live, routes, &growing, &all);
+    all.extend(growing.iter().map(Exposed::without_paths));
+    let mut kept = kept(live, &all, staying, cluster_domain);
+    kept.rules.extend(theirs);
+    let mut assembled = assemble_with(&all, kept);
+    assembled.notices.extend(growing.into_iter().map(|one| (one.owner.key, why.clone())));
     Some(assembled)
 }
 

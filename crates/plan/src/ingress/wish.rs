@@ -83,7 +83,10 @@ pub fn wishes(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<String>) ->
         }
     }
     for host in kept_hosts {
-        wishes.add(host, Wish::Freeze);
+        // The CNAME stays either way, and once its Ingress is gone nobody knows that it is to stay for good.
+        if wishes.hosts.get(host) != Some(&Wish::Retain) {
+            wishes.add(host, Wish::Freeze);
+        }
     }
     wishes
 }
