@@ -141,12 +141,16 @@ impl Known {
     fn roads(&self) -> Roads {
         let open = |(way, served): (&Way, &Served)| Some((way.clone(), served.ours()?.id.clone()));
         let closed = |(way, served): (&Way, &Served)| Some((way.clone(), served.hindrance()?));
+        let going = |(way, served): (&Way, &Served)| {
+            served.is_going.then(|| (way.clone(), served.tunnel.as_ref().map(|tunnel| tunnel.id.clone())))
+        };
         Roads {
             leads: self.leads.clone(),
             is_unsaid: self.is_unsaid(),
             has_flags: self.config.flags.is_some(),
             open: self.served.iter().filter_map(open).collect(),
             closed: self.served.iter().filter_map(closed).collect(),
+            going: self.served.iter().filter_map(going).collect(),
         }
     }
 

@@ -90,8 +90,9 @@ impl Findings {
                 let has_records = stands.is_some_and(|served| known.records_stand(served, &hosts, since))
                     && known.records.values().all(|seen| seen.frozen.is_disjoint(&hosts));
                 // The address tells where hosts lead, also after a restart: it follows their records.
-                let tunnel =
-                    stands.filter(|_| old.is_none() || has_records).and_then(|served| served.tunnel.as_ref());
+                let has_moved =
+                    old.is_none_or(|old| has_records && !known.is_kept_at(old, &hosts, &found.notices));
+                let tunnel = stands.filter(|_| has_moved).and_then(|served| served.tunnel.as_ref());
                 let leads = stands.is_some_and(|served| !served.rules.outdone.contains(key));
                 found.act =
                     finalizer(&member, object, true).or_else(|| address(&member, object, &tunnel?.id, leads));
@@ -116,6 +117,17 @@ impl Known {
             Some(way) => self.of(way).is_none_or(is_gone),
             None => self.served.values().all(is_gone),
         }
+    }
+
+    /// Whether older Ingresses keep all these hosts at the tunnel of a way, by what theirs is told.
+    fn is_kept_at(&self, way: &Way, hosts: &BTreeSet<String>, notices: &[Notice]) -> bool {
+        let name = self.of(way).and_then(Served::ours).map(|tunnel| &tunnel.name);
+        let kept = notices.iter().filter_map(|notice| match notice {
+            Notice::HostElsewhere { host, tunnel, .. } if Some(tunnel) == name => Some(host),
+            _ => None,
+        });
+        let kept: BTreeSet<&String> = kept.collect();
+        !kept.is_empty() && hosts.iter().all(|host| kept.contains(host))
     }
 
     /// Whether marks of these hosts may turn up that no list has shown yet. Without their Ingress they would take its CNAMEs along.

@@ -43,6 +43,8 @@ pub(super) struct Roads {
     pub(super) open: BTreeMap<Way, String>,
     /// Why nothing goes through the others, as far as that is worth telling.
     pub(super) closed: BTreeMap<Way, Notice>,
+    /// Those whose Tunnel is being deleted, each with the ID of its tunnel if it has one.
+    pub(super) going: BTreeMap<Way, Option<String>>,
 }
 
 /// An Ingress that goes through a tunnel, or stays there for now.
@@ -202,8 +204,20 @@ impl View {
         }
     }
 
-    /// An Ingress goes the way of its class, but leaves no tunnel for one that cannot serve it yet.
+    /// An Ingress goes the way of its class, but leaves no tunnel for one that cannot serve it yet, or not for long.
     fn lead(&mut self, exposed: Exposed, way: Way, roads: &Roads) {
+        if let Way::Tunnel(tunnel) = &way
+            && exposed.standing == Standing::Served
+            && roads.going.get(&way).is_some_and(|id| exposed.went_elsewhere(id.as_deref()))
+        {
+            // The delete may be on its way already. A move that had begun stops where it is, in both tunnels.
+            let why = format!(
+                "its class names Tunnel {tunnel}, which is being deleted: its hosts stay where they are; name another class or Tunnel"
+            );
+            self.apart.push((exposed.owner.key.clone(), Notice::NoTunnel(why)));
+            self.exposed.push(Routed { way: None, exposed: exposed.without_tunnel() });
+            return;
+        }
         let old = if roads.open.contains_key(&way) { None } else { roads.before(&exposed) };
         let routed = match (&exposed.standing, old) {
             // Its class may have led elsewhere when what stands for it was written.

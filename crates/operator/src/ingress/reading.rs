@@ -94,6 +94,12 @@ impl Trouble {
     }
 }
 
+/// Whether a write that is not known to be done may take effect all the same.
+pub(super) fn may_land(outcome: &Outcome) -> bool {
+    matches!(outcome, Outcome::Unknown(_))
+        || matches!(outcome, Outcome::Refused(error) if error.may_have_happened())
+}
+
 /// How a read of something that may not be there failed.
 pub(super) enum Failed {
     /// Cloudflare says that it is not there.
@@ -309,8 +315,7 @@ impl<'c> Work<'c> {
         {
             self.metrics().failed(of);
         }
-        let is_unsure = matches!(&outcome, Outcome::Refused(error) if error.may_have_happened());
-        if of.is_some() && (is_unsure || matches!(outcome, Outcome::Unknown(_))) {
+        if of.is_some() && may_land(&outcome) {
             self.known(|known, _| known.unanswered.insert(self.member.clone(), Instant::now()));
         }
         outcome

@@ -11,8 +11,8 @@ use kinds::cloudflared::Configuration;
 use kinds::names::ingress::CONFIGURATION_KIND;
 use plan::ingress::acts::CONFIGURATION;
 use plan::ingress::exposure::Standing;
-use plan::ingress::handover::{Staying, live_routes, routes};
-use plan::ingress::rules::{Assembled, assemble_without_growth, derived, live_rules};
+use plan::ingress::handover::{Staying, Url, live_routes, routes};
+use plan::ingress::rules::{Assembled, assemble_without_suspects, derived, live_rules};
 use plan::ingress::wish::TunnelName;
 use plan::ingress::{Change, Exposed, Notice, assemble, change, needs_second_reading};
 use plan::limits::{HANDOVER_MAX, READS_MAY_LAG, SECOND_READING};
@@ -23,7 +23,7 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 use super::picture::{Routed, View};
-use super::reading::{Failed, Trouble, Work};
+use super::reading::{Failed, Trouble, Work, may_land};
 use super::seen::{RulesSeen, Taken};
 use super::served::{Served, Way};
 use super::tunnel::{hold_off, is_deleted};
@@ -141,7 +141,9 @@ async fn look(work: &Work<'_>, scene: &Scene) -> Result<Again, Trouble> {
             work.metrics().synced((work.context.clock)(), exposures);
             Ok(done)
         }
-        Err(Unwritten::Invalid(trouble) | Unwritten::Other(trouble)) => Err(trouble),
+        Err(Unwritten::Invalid(trouble) | Unwritten::MayLand(trouble) | Unwritten::Other(trouble)) => {
+            Err(trouble)
+        }
     }
 }
 
@@ -158,28 +160,28 @@ async fn write_what_fits(
     let routes =
         work.known(|known, _| scene.served(known)?.rules.routes.clone()).flatten().unwrap_or_default();
     let whole = assemble(&exposed, rules, staying, domain);
-    forget_what_goes(work, scene, &whole);
+    forget_what_goes(work, scene, &whole, staying);
     let mut again = write(work, scene, Some(&exposed), live, whole).await;
     // Where a tunnel has no room for both ways, a moment without either is better than never the new one.
     if matches!(again, Err(Unwritten::Invalid(_)))
         && let Some(least) = work.known(|known, _| known.indispensable(view, way, staying)).flatten()
         && least != *staying
     {
-        let least = assemble(&exposed, rules, &least, domain);
-        again = write(work, scene, Some(&exposed), live, least.clone()).await;
+        let shorter = assemble(&exposed, rules, &least, domain);
+        again = write(work, scene, Some(&exposed), live, shorter.clone()).await;
         // Not before: this list may be refused, too, and then the records of the old way are needed still.
-        if matches!(again, Err(Unwritten::Other(_)))
-            && work.known(|known, _| known.unanswered.contains_key(&work.member)) == Some(true)
-        {
-            forget_what_goes(work, scene, &least);
+        if matches!(again, Err(Unwritten::MayLand(_))) {
+            forget_what_goes(work, scene, &shorter, &least);
         }
     }
-    if let Err(Unwritten::Invalid(refusal)) = &again
-        && let Some(rest) =
-            assemble_without_growth(&exposed, (rules, &routes), staying, domain, &refusal.notice())
-    {
-        // However this ends, the refusal stands, and has the whole list tried again.
-        _ = write(work, scene, None, live, rest).await;
+    if let Err(Unwritten::Invalid(refusal)) = &again {
+        // However these end, the refusal stands, and has the whole list tried again.
+        for rest in assemble_without_suspects(&exposed, (rules, &routes), staying, domain, &refusal.notice())
+        {
+            if !matches!(write(work, scene, None, live, rest).await, Err(Unwritten::Invalid(_))) {
+                break;
+            }
+        }
     }
     again
 }
@@ -188,6 +190,8 @@ async fn write_what_fits(
 enum Unwritten {
     /// Cloudflare does not take this list.
     Invalid(Trouble),
+    /// Nobody can tell whether it took it, or will.
+    MayLand(Trouble),
     Other(Trouble),
 }
 
@@ -255,7 +259,11 @@ async fn write(
                 work.has_gone(way);
             }
             let trouble = work.failed(&outcome, "write the tunnel's rules");
-            Err(if is(ErrorClass::Invalid) { Unwritten::Invalid(trouble) } else { trouble.into() })
+            Err(match may_land(&outcome) {
+                true => Unwritten::MayLand(trouble),
+                false if is(ErrorClass::Invalid) => Unwritten::Invalid(trouble),
+                false => Unwritten::Other(trouble),
+            })
         }
     }
 }
@@ -266,7 +274,9 @@ fn stay(work: &Work<'_>, scene: &Scene, live: &[Value]) -> (Staying, Again) {
     let longest = work.pause(HANDOVER_MAX);
     let stays = work.known(|known, _| {
         let seen = &mut scene.served(known).filter(|_| work.foresight().is_none())?.rules;
-        seen.routes = Some(live_routes(live, seen.routes.as_ref()));
+        let mut before = std::mem::take(&mut seen.going);
+        before.extend(seen.routes.take().into_iter().flatten());
+        seen.routes = Some(live_routes(live, &before));
         Some(known.stay(&scene.view, &scene.way, longest))
     });
     let (staying, left) = stays.flatten().unwrap_or_default();
@@ -274,11 +284,17 @@ fn stay(work: &Work<'_>, scene: &Scene, live: &[Value]) -> (Staying, Again) {
 }
 
 /// From now on a write of these rules may land at any time, so no host is led to one that it takes away.
-fn forget_what_goes(work: &Work<'_>, scene: &Scene, assembled: &Assembled) {
+fn forget_what_goes(work: &Work<'_>, scene: &Scene, assembled: &Assembled, staying: &Staying) {
     let wanted = routes(&assembled.rules);
+    // A rule that is narrowed for a handover goes on standing for what takes its place.
+    let stays = |url: &Url| {
+        wanted.contains_key(url) || staying.get(url).is_some_and(|stay| !stay.narrowed.is_empty())
+    };
     work.known(|known, queue| {
-        if let Some(routes) = scene.served(known).and_then(|served| served.rules.routes.as_mut()) {
-            routes.retain(|url, _| wanted.contains_key(url));
+        if let Some(RulesSeen { routes: Some(routes), going, .. }) =
+            scene.served(known).map(|one| &mut one.rules)
+        {
+            going.extend(routes.extract_if(.., |url, _| !stays(url)));
         }
         known.compare_wishes(&scene.view, queue);
     });

@@ -61,6 +61,8 @@ pub(super) struct RulesSeen {
     pub(super) kept_hosts: BTreeSet<String>,
     /// What stands and is not about to go; nothing before the rules were read.
     pub(super) routes: Option<Routes>,
+    /// What was about to go, so that it is still known whose it is should the write fail.
+    pub(super) going: Routes,
     /// What rules stay for.
     pub(super) awaited: Vec<Arrival>,
     /// Since when rules stay that no Ingress wants.

@@ -63,6 +63,8 @@ pub(super) struct Served {
     pub(super) may_be_ours: bool,
     /// The flags or a class name it. If not, it goes once nothing of ours is left there.
     pub(super) is_named: bool,
+    /// Its Tunnel is being deleted.
+    pub(super) is_going: bool,
 }
 
 /// What the caches say of a tunnel.
@@ -173,7 +175,8 @@ impl Known {
             let is_new = !self.served.contains_key(&way);
             let known = self.served.entry(way.clone()).or_default();
             let was_named = std::mem::replace(&mut known.is_named, is_named);
-            if known.learn(facts) || is_new || was_named != is_named {
+            let was_going = std::mem::replace(&mut known.is_going, object.is_deleting());
+            if known.learn(facts) || is_new || (was_named, was_going) != (is_named, known.is_going) {
                 woken.insert(way.clone());
             }
             leads.insert(key, way.clone());

@@ -91,8 +91,12 @@ async fn of_flags(work: &mut Work<'_>, way: &Way) -> Result<Again, Trouble> {
     });
     // A Tunnel may be this one.
     work.survey();
-    work.known(|known, queue| begin(known, way, queue));
-    Ok(Again::Settled)
+    let has_rules = work.known(|known, queue| {
+        begin(known, way, queue);
+        known.of(way).is_some_and(|served| served.ours().is_some() && served.rules.version > 0)
+    });
+    // The drift check of rules that were seen notices that their tunnel is deleted, so it needs none of its own (design §8).
+    Ok(if has_rules == Some(true) { Again::Resync } else { Again::Settled })
 }
 
 /// The tunnel of an object, which is there or not by what the caches say.
@@ -177,18 +181,19 @@ pub(super) async fn is_deleted(work: &Work<'_>, id: &str) -> Result<bool, Troubl
     }
 }
 
-/// The tunnel of this name that exists, and the IDs of those that did.
+/// The tunnel of this name that exists, and the IDs of those that did. The old controller makes a second one where it overlooks
+/// the first: of several, the first counts in which rules do anything.
 fn of_name(listed: &Items, name: &str) -> (Option<TunnelName>, BTreeSet<String>) {
-    let (mut live, mut deleted) = (None, BTreeSet::new());
+    let (mut live, mut deleted) = (Vec::new(), BTreeSet::new());
     for item in listed.iter().filter(|item| item["name"] == name) {
         let Some(id) = item["id"].as_str() else { continue };
         if item["deleted_at"].is_null() {
-            live.get_or_insert(TunnelName { id: id.to_owned(), name: name.to_owned() });
+            live.push(TunnelName { id: id.to_owned(), name: name.to_owned() });
         } else {
             deleted.insert(id.to_ascii_lowercase());
         }
     }
-    (live, deleted)
+    (live.into_iter().min_by_key(|tunnel| unusable(listed, tunnel).is_some()), deleted)
 }
 
 /// Why rules of ours would do nothing in a tunnel, as the kind of tunnels knows it (case B084).

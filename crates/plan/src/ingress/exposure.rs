@@ -151,6 +151,13 @@ impl Exposed {
         self.address.as_ref().is_some_and(|address| *address == tunnel_target(tunnel))
     }
 
+    /// Whether it was last served through a tunnel, and not the one of this ID, whether that is known as ours yet or not.
+    #[must_use]
+    pub fn went_elsewhere(&self, tunnel: Option<&str>) -> bool {
+        self.address.as_ref().is_some_and(|address| address.ends_with(names::ingress::TUNNEL_DOMAIN))
+            && !tunnel.is_some_and(|tunnel| self.went_through(tunnel))
+    }
+
     /// What it exposes, now that it may.
     pub fn served(&self) -> &[Exposure] {
         if self.standing == Standing::Served { &self.exposures } else { &[] }

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::dns::HostPlan;
 use super::exposure::{Exposed, Exposure, Owner};
 use super::kept::LiveRule;
-use super::path::covers;
+use super::path::{covers, is_incomparable};
 use super::record::{LiveRecord, tunnel_target};
 use super::rules::{Rule, Source};
 use super::wish::{TunnelName, Wish, Wishes};
@@ -29,6 +29,13 @@ pub struct Route {
     pub(super) owner: Option<Key>,
 }
 
+impl Route {
+    /// That of its Ingress among these; after a restart, any.
+    fn its<'a>(&self, arrivals: &'a BTreeMap<Key, Arrival>) -> Option<&'a Arrival> {
+        self.owner.as_ref().map_or_else(|| arrivals.values().next(), |owner| arrivals.get(owner))
+    }
+}
+
 /// Our tunnels of an account by ID, with their routes as far as those were read.
 pub type Tunnels<'a> = BTreeMap<&'a str, Option<&'a Routes>>;
 
@@ -40,8 +47,12 @@ pub type Staying = BTreeMap<Url, Stay>;
 pub struct Arrival {
     /// In lower case.
     pub host: String,
+    /// The expression of its path.
+    path: Option<String>,
     /// ID of the tunnel that it is to go through; nothing while that is not there, or not ours.
     pub tunnel: Option<String>,
+    /// ID of another tunnel, through which an older Ingress has the host.
+    beaten_by: Option<String>,
     /// The Ingress.
     pub owner: Owner,
     /// The hostname in its status, which stays the old one until it has arrived.
@@ -49,6 +60,18 @@ pub struct Arrival {
 }
 
 impl Arrival {
+    /// Whether visitors may come through the tunnel of this ID until it has arrived.
+    fn waits_in(&self, tunnel: &str) -> bool {
+        self.tunnel.as_deref() != Some(tunnel)
+            && self.beaten_by.as_deref().is_none_or(|older| older == tunnel)
+    }
+
+    /// Whether its rule is known to stand where it goes.
+    fn stands(&self, tunnels: &Tunnels<'_>) -> bool {
+        let routes = self.tunnel.as_deref().and_then(|tunnel| *tunnels.get(tunnel)?);
+        routes.is_some_and(|routes| routes.contains_key(&(self.host.clone(), self.path.clone())))
+    }
+
     /// Whether a route of the tunnel of this ID is its Ingress's; after a restart, whether it can be.
     fn owns(&self, tunnel: &str, route: &Route) -> bool {
         let went_through = || self.address == Some(tunnel_target(tunnel));
@@ -64,6 +87,34 @@ pub struct Stay {
     /// An Ingress still wants its host and path. If none does, it stays for
     /// [`HANDOVER_MAX`](crate::limits::HANDOVER_MAX) at most.
     pub is_wanted: bool,
+    /// The expressions that it is cut down to, where only a part of its path is still wanted; none where it stays whole.
+    pub narrowed: Vec<Option<String>>,
+}
+
+impl Stay {
+    fn whole(until: &Arrival, is_wanted: bool) -> Self {
+        Self { until: until.clone(), is_wanted, narrowed: Vec::new() }
+    }
+
+    /// Whether its host follows once the new rule stands.
+    fn is_moving(&self) -> bool {
+        self.is_wanted && self.until.beaten_by.is_none()
+    }
+
+    /// The same where the list of rules must not grow: a rule that would become several stays whole.
+    pub(super) fn unsplit(mut self) -> Self {
+        if self.narrowed.len() > 1 {
+            self.narrowed.clear();
+        }
+        self
+    }
+
+    /// For those of these new paths that lie within the old one, if any does.
+    fn within(old: Option<&str>, new: &[&Arrival], is_wanted: bool) -> Option<Self> {
+        let inner: Vec<_> = new.iter().filter(|arrival| covers(old, arrival.path.as_deref())).collect();
+        let narrowed = inner.iter().map(|arrival| arrival.path.clone()).collect();
+        Some(Self { narrowed, ..Self::whole(inner.first()?, is_wanted) })
+    }
 }
 
 /// What is on its way in an account.
@@ -71,8 +122,8 @@ pub struct Stay {
 pub struct Handover {
     /// By what their rules are for, each with its service.
     by_url: BTreeMap<Url, Vec<(Arrival, String)>>,
-    /// By the path and the service, which a rename leaves as they are, and then by Ingress.
-    by_backend: BTreeMap<(Option<String>, String), BTreeMap<Key, Arrival>>,
+    /// By the service, which a rename leaves as it is, then by the path and by Ingress.
+    by_service: BTreeMap<String, BTreeMap<Option<String>, BTreeMap<Key, Arrival>>>,
     /// What an Ingress speaks of was not renamed.
     named: BTreeSet<Url>,
     /// Nor were the hosts of those that are not ours any more.
@@ -124,10 +175,10 @@ pub fn has_route(tunnels: &Tunnels<'_>, tunnel: Option<&str>, host: &str) -> boo
 
 /// The routes of a live configuration, with the owners that were known `before`.
 #[must_use]
-pub fn live_routes(live: &[Value], before: Option<&Routes>) -> Routes {
+pub fn live_routes(live: &[Value], before: &Routes) -> Routes {
     let route = |rule: LiveRule<'_>| {
         let url = rule.url()?;
-        let owner = before.and_then(|before| before.get(&url)?.owner.clone());
+        let owner = before.get(&url).and_then(|route| route.owner.clone());
         Some((url, Route { service: rule.service.to_owned(), owner }))
     };
     live.iter().map(LiveRule::read).filter_map(route).collect()
@@ -163,40 +214,46 @@ impl Handover {
         for (exposed, through) in all {
             for exposure in exposed.served() {
                 let Some(host) = &exposure.host else { continue };
-                let is_on_its_way = match (through, wishes.hosts.get(host)) {
-                    (Some(through), Some(Wish::Serve { tunnel, .. })) => {
-                        *through == tunnel && !has_arrived(host, &tunnel.id)
+                let beaten_by = match (through, wishes.through.get(host)) {
+                    (Some(through), Some(tunnel)) if !has_arrived(host, &through.id) => {
+                        (*through != tunnel).then(|| tunnel.id.clone())
                     }
-                    (Some(_), _) => false,
-                    (None, _) => !wishes.named_by.contains_key(host) && !handover.released.contains(host),
+                    (None, _) if !wishes.named_by.contains_key(host) && !handover.released.contains(host) => {
+                        None
+                    }
+                    _ => continue,
                 };
-                if is_on_its_way {
-                    let tunnel = through.map(|tunnel| tunnel.id.clone());
-                    let (owner, address) = (exposed.owner.clone(), exposed.address.clone());
-                    handover.add(Arrival { host: host.clone(), tunnel, owner, address }, exposure);
-                }
+                let arrival = Arrival {
+                    host: host.clone(),
+                    path: exposure.expression.clone(),
+                    tunnel: through.map(|tunnel| tunnel.id.clone()),
+                    beaten_by,
+                    owner: exposed.owner.clone(),
+                    address: exposed.address.clone(),
+                };
+                handover.add(arrival, &exposure.service);
             }
         }
         handover
     }
 
-    fn add(&mut self, arrival: Arrival, Exposure { expression, service, .. }: &Exposure) {
-        let alike = self.by_backend.entry((expression.clone(), service.clone())).or_default();
-        alike.insert(arrival.owner.key.clone(), arrival.clone());
-        self.by_url
-            .entry((arrival.host.clone(), expression.clone()))
-            .or_default()
-            .push((arrival, service.clone()));
+    fn add(&mut self, arrival: Arrival, service: &str) {
+        // No old name waits for one that cannot be had.
+        if arrival.beaten_by.is_none() {
+            let paths = self.by_service.entry(service.to_owned()).or_default();
+            paths.entry(arrival.path.clone()).or_default().insert(arrival.owner.key.clone(), arrival.clone());
+        }
+        let url = (arrival.host.clone(), arrival.path.clone());
+        self.by_url.entry(url).or_default().push((arrival, service.to_owned()));
     }
 
     /// What stays of the routes of the tunnel of this ID.
     #[must_use]
     pub fn staying(&self, tunnel: &str, routes: &Routes) -> Staying {
         let stay = |url, route| {
-            let until = self.moved(tunnel, url, route).or_else(|| self.widened(tunnel, url, route, routes));
-            until
-                .map(|until| Stay { until: until.clone(), is_wanted: true })
-                .or_else(|| self.renamed(url, route))
+            self.moved(tunnel, url, route)
+                .or_else(|| self.moved_with_another_path(tunnel, url, route, routes))
+                .or_else(|| self.renamed(url, route, routes))
         };
         routes.iter().filter_map(|(url, route)| Some((url.clone(), stay(url, route)?))).collect()
     }
@@ -205,7 +262,7 @@ impl Handover {
     /// tunnel that hands over to this one as many rules as it is to take. Anything else might never get a new way.
     #[must_use]
     pub fn indispensable(&self, tunnel: &str, staying: &Staying, tunnels: &Tunnels<'_>) -> Staying {
-        let comes_here = |stay: &Stay| stay.is_wanted && stay.until.tunnel.as_deref() == Some(tunnel);
+        let comes_here = |stay: &Stay| stay.is_moving() && stay.until.tunnel.as_deref() == Some(tunnel);
         let swaps = |other, routes: &Routes| {
             let leaving = self.staying(other, routes).values().filter(|stay| comes_here(stay)).count();
             let goes_there = |(arrival, _): &(Arrival, String)| arrival.tunnel.as_deref() == Some(other);
@@ -215,50 +272,70 @@ impl Handover {
         };
         let swapping: BTreeSet<&str> =
             tunnels.iter().filter_map(|(other, routes)| swaps(*other, (*routes)?)).collect();
-        let mut staying = staying.clone();
-        staying.retain(|_, stay| {
-            stay.is_wanted && stay.until.tunnel.as_deref().is_none_or(|to| !swapping.contains(to))
-        });
-        staying
+        let is_swapped = |stay: &Stay| {
+            stay.is_moving() && stay.until.tunnel.as_deref().is_some_and(|to| swapping.contains(to))
+        };
+        let needed = staying.iter().filter(|(_, stay)| stay.is_wanted && !is_swapped(stay));
+        needed.map(|(url, stay)| (url.clone(), stay.clone().unsplit())).collect()
     }
 
     /// To name a host and path is not enough to keep open what somebody else has withdrawn.
-    fn moved(&self, tunnel: &str, url: &Url, route: &Route) -> Option<&Arrival> {
+    fn moved(&self, tunnel: &str, url: &Url, route: &Route) -> Option<Stay> {
         let (until, _) = self.by_url.get(url)?.iter().find(|(arrival, service)| {
-            (*service == route.service || arrival.owns(tunnel, route))
-                && arrival.tunnel.as_deref() != Some(tunnel)
+            (*service == route.service || arrival.owns(tunnel, route)) && arrival.waits_in(tunnel)
         })?;
-        Some(until)
+        Some(Stay::whole(until, true))
     }
 
-    /// A path is not withdrawn when a new and wider one of its Ingress leads to the same service.
-    fn widened(&self, tunnel: &str, (host, path): &Url, route: &Route, routes: &Routes) -> Option<&Arrival> {
+    /// Where new paths of its Ingress lead to the same service, what both they and the old one serve is not withdrawn. Where
+    /// nobody can tell what that is, the old one stays.
+    fn moved_with_another_path(
+        &self,
+        tunnel: &str,
+        (host, path): &Url,
+        route: &Route,
+        routes: &Routes,
+    ) -> Option<Stay> {
         let of_host = self.by_url.range((host.clone(), None)..).take_while(|(url, _)| url.0 == *host);
-        let wider = of_host
-            .filter(|(url, _)| !routes.contains_key(*url) && covers(url.1.as_deref(), path.as_deref()));
-        let (until, _) = wider.flat_map(|(_, arrivals)| arrivals).find(|(arrival, service)| {
-            *service == route.service
-                && arrival.owns(tunnel, route)
-                && arrival.tunnel.as_deref() != Some(tunnel)
-        })?;
-        Some(until)
+        let new = of_host.filter(|(url, _)| !routes.contains_key(*url)).flat_map(|(_, arrivals)| arrivals);
+        let its = new.filter(|(arrival, service)| {
+            *service == route.service && arrival.owns(tunnel, route) && arrival.waits_in(tunnel)
+        });
+        let its: Vec<&Arrival> = its.map(|(arrival, _)| arrival).collect();
+        let whole_for = |fits: fn(Option<&str>, Option<&str>) -> bool| {
+            its.iter()
+                .find(|new| fits(new.path.as_deref(), path.as_deref()))
+                .map(|new| Stay::whole(new, true))
+        };
+        whole_for(covers)
+            .or_else(|| Stay::within(path.as_deref(), &its, true))
+            .or_else(|| whole_for(is_incomparable))
     }
 
-    fn renamed(&self, url: &Url, route: &Route) -> Option<Stay> {
-        if self.named.contains(url) || self.released.contains(&url.0) {
+    /// An old name waits for the same path at another. One that nobody speaks of any more waits for paths that it did not have,
+    /// too: the edit changed both.
+    fn renamed(&self, url @ (host, path): &Url, route: &Route, routes: &Routes) -> Option<Stay> {
+        if self.named.contains(url) || self.released.contains(host) {
             return None;
         }
-        let alike = self.by_backend.get(&(url.1.clone(), route.service.clone()))?;
-        let until = route.owner.as_ref().map_or_else(|| alike.values().next(), |owner| alike.get(owner))?;
-        Some(Stay { until: until.clone(), is_wanted: false })
+        let paths = self.by_service.get(&route.service)?;
+        if let Some(until) = paths.get(path).and_then(|alike| route.its(alike)) {
+            return Some(Stay::whole(until, false));
+        }
+        if self.named.range((host.clone(), None)..).next().is_some_and(|(named, _)| named == host) {
+            return None;
+        }
+        let new = paths.iter().filter(|(path, _)| !routes.contains_key(&(host.clone(), (*path).clone())));
+        let new: Vec<&Arrival> = new.filter_map(|(_, alike)| route.its(alike)).collect();
+        Stay::within(path.as_deref(), &new, false).or_else(|| Some(Stay::whole(new.first()?, false)))
     }
 
-    /// Hosts whose records stay as they stand: those that move, until their new tunnel has rules for them, and old names that
+    /// Hosts whose records stay as they stand: those that move, until their new tunnel has the rules that wait, and old names that
     /// nobody else speaks of.
     #[must_use]
     pub fn frozen(&self, tunnels: &Tunnels<'_>, wishes: &Wishes) -> BTreeSet<String> {
         let waits = |((host, _), stay): &(Url, Stay)| match stay.is_wanted {
-            true => !has_route(tunnels, stay.until.tunnel.as_deref(), host),
+            true => stay.is_moving() && !stay.until.stands(tunnels),
             false => !wishes.named_by.contains_key(host),
         };
         let staying = tunnels.iter().filter_map(|(tunnel, routes)| Some(self.staying(tunnel, (*routes)?)));

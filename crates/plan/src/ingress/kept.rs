@@ -163,22 +163,36 @@ pub(super) fn kept(live: &[Value], all: &[Exposed], staying: &Staying, cluster_d
 }
 
 /// The live rules of Ingresses whose new ones were `refused`, but for those that `others` speak of. Unlike one that is held,
-/// such an Ingress keeps nothing open that a neighbour withdraws: the routes say whose a rule is, after a restart its host does.
+/// such an Ingress keeps nothing open that a neighbour withdraws: the routes say whose a rule is. After a restart its host does,
+/// unless the rule leads to another namespace, or its service does not tell it from one of a neighbour at that host.
 pub(super) fn kept_for_refused(
     live: &[Value],
     routes: &Routes,
-    refused: &[Exposed],
-    others: &[Exposed],
+    (refused, others): (&[Exposed], &[Exposed]),
+    cluster_domain: &str,
 ) -> Vec<Candidate> {
     let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let kept = |(index, rule): (usize, &LiveRule<'_>)| {
-        let owner = rule.url().and_then(|url| routes.get(&url)?.owner.as_ref());
-        let its = refused.iter().find(|one| match owner {
-            Some(owner) => *owner == one.owner.key,
-            None => one.named().iter().any(|exposure| exposure.host.as_deref() == rule.host),
-        })?;
-        // What it names itself is between it and the others, by age.
         let names_it = |one: &Exposed| one.named().iter().any(|exposure| rule.is_of(exposure));
+        let is_at_host = |one: &Exposed| {
+            let is_near = match target(rule.service, cluster_domain) {
+                Target::Namespace(namespace) => namespace == one.owner.key.namespace,
+                Target::Name(_) | Target::Nowhere503 | Target::Other => true,
+            };
+            is_near && one.named().iter().any(|exposure| exposure.host.as_deref() == rule.host)
+        };
+        let leads_there = |one: &Exposed| one.named().iter().any(|exposure| exposure.service == rule.service);
+        let owner = rule.url().and_then(|url| routes.get(&url)?.owner.as_ref());
+        let owners = refused.iter().filter(|one| match owner {
+            Some(owner) => *owner == one.owner.key,
+            None => {
+                let mut rivals = others.iter().filter(|other| is_at_host(other));
+                is_at_host(one)
+                    && (names_it(one) || rivals.all(|rival| leads_there(one) && !leads_there(rival)))
+            }
+        });
+        let its = owners.min_by_key(|one| !names_it(one))?;
+        // What it names itself is between it and the others, by age.
         let is_free = names_it(its) || !others.iter().any(names_it);
         let stays = is_free && !rule.is_last() && !is_guard(index, &rules) && is_taken(rule);
         stays.then(|| candidate(rule, its.named(), &its.owner))
@@ -186,11 +200,19 @@ pub(super) fn kept_for_refused(
     rules.iter().enumerate().filter_map(kept).collect()
 }
 
-/// A rule that stays for a handover, unless an Ingress of this tunnel speaks of its host and path.
-fn handed_over(rule: &LiveRule<'_>, all: &[Exposed], staying: &Staying) -> Option<Candidate> {
-    let stay = staying.get(&rule.url()?)?;
-    let is_named = all.iter().flat_map(Exposed::named).any(|exposure| rule.is_by(exposure));
-    (!is_named).then(|| candidate(rule, &[], &stay.until.owner))
+/// What stays of a rule for a handover, but for hosts and paths that an Ingress of this tunnel speaks of.
+fn handed_over(rule: &LiveRule<'_>, all: &[Exposed], staying: &Staying) -> Vec<Candidate> {
+    let Some(stay) = rule.url().and_then(|url| staying.get(&url)) else { return Vec::new() };
+    let with_path = |path: &Option<String>| {
+        let mut narrower = rule.json.clone();
+        narrower["path"] = json!(path.as_deref().unwrap_or_default());
+        narrower
+    };
+    let narrowed: Vec<Value> = stay.narrowed.iter().map(with_path).collect();
+    let rules = narrowed.iter().map(LiveRule::read).chain(narrowed.is_empty().then_some(*rule));
+    let is_free =
+        |rule: &LiveRule<'_>| !all.iter().flat_map(Exposed::named).any(|exposure| rule.is_by(exposure));
+    rules.filter(is_free).map(|rule| candidate(&rule, &[], &stay.until.owner)).collect()
 }
 
 /// Whether connectors take a rule. One that they refuse has served nobody, and all others wait for it to go.

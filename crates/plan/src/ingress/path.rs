@@ -154,6 +154,11 @@ pub(super) fn covers(outer: Option<&str>, inner: Option<&str>) -> bool {
         || wide.kind == PathKind::Prefix && narrow.kind != PathKind::ImplementationSpecific && is_below
 }
 
+/// Whether one of the two is an expression that people wrote, of which [`covers`] cannot tell.
+pub(super) fn is_incomparable(one: Option<&str>, other: Option<&str>) -> bool {
+    [one, other].into_iter().any(|path| Path::of_expression(path).kind == PathKind::ImplementationSpecific)
+}
+
 fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {

@@ -8,7 +8,7 @@ use kinds::Key;
 use serde_json::{Map, Value, json};
 
 use super::exposure::{Exposed, Exposure, Owner};
-use super::handover::{Routes, Staying};
+use super::handover::{Routes, Stay, Staying};
 use super::kept::{Kept, LastRule, LiveRule, kept, kept_for_refused};
 use super::notice::Notice;
 use super::order::{Beaten, Candidate, Place, settle, unguarded};
@@ -104,30 +104,48 @@ fn assemble_with(all: &[Exposed], Kept { rules: kept_rules, last: kept_last }: K
     Assembled { kept_hosts: kept_hosts.collect(), rules: list(winners, &last, last_owner), notices }
 }
 
-/// The rules where Cloudflare refuses those of [`assemble`]: Ingresses that want a host or path which has no rule yet keep what
-/// stands and are told `why`, so that the others can change and go. Nothing where nobody wants more.
+/// The lists to try, in order, where Cloudflare refuses that of [`assemble`] without saying for which rule. First, Ingresses that want
+/// a host or path which has no rule yet keep what stands and are told `why`, so that the others can change and go; then all that want
+/// any rule to be another, so that the others can still go.
 #[must_use]
-pub fn assemble_without_growth(
+pub fn assemble_without_suspects(
     all: &[Exposed],
     (live, routes): (&[Value], &Routes),
     staying: &Staying,
     cluster_domain: &str,
     why: &Notice,
-) -> Option<Assembled> {
-    let standing: BTreeSet<_> = live.iter().map(LiveRule::read).map(|rule| (rule.host, rule.path)).collect();
-    let is_new = |one: &Exposure| !standing.contains(&(one.host.as_deref(), one.expression.as_deref()));
-    let (growing, mut all): (Vec<_>, Vec<_>) =
-        all.iter().cloned().partition(|one| one.served().iter().any(is_new));
-    if growing.is_empty() {
-        return None;
-    }
-    let theirs = kept_for_refused(live, routes, &growing, &all);
-    all.extend(growing.iter().map(Exposed::without_paths));
-    let mut kept = kept(live, &all, staying, cluster_domain);
-    kept.rules.extend(theirs);
-    let mut assembled = assemble_with(&all, kept);
-    assembled.notices.extend(growing.into_iter().map(|one| (one.owner.key, why.clone())));
-    Some(assembled)
+) -> Vec<Assembled> {
+    let place = |rule: &LiveRule<'_>| (rule.host.map(str::to_owned), rule.path.map(str::to_owned));
+    let standing: BTreeMap<_, _> = live.iter().map(LiveRule::read).map(|rule| (place(&rule), rule)).collect();
+    let live_rule = |one: &Exposure| standing.get(&(one.host.clone(), one.expression.clone()));
+    let is_new = |one: &Exposure| live_rule(one).is_none();
+    let is_another = |one: &Exposure| {
+        live_rule(one)
+            .is_none_or(|rule| rule.service != one.service || rule.origin != one.origin.to_json().as_ref())
+    };
+    let without = |is_suspect: &dyn Fn(&Exposure) -> bool| {
+        let (suspects, mut all): (Vec<_>, Vec<_>) =
+            all.iter().cloned().partition(|one| one.served().iter().any(is_suspect));
+        if suspects.is_empty() {
+            return None;
+        }
+        let theirs = kept_for_refused(live, routes, (&suspects, &all), cluster_domain);
+        all.extend(suspects.iter().map(Exposed::without_paths));
+        // A narrower rule beside the one that a suspect keeps would be one more.
+        let unsplit = |stay: &Stay| match suspects.iter().any(|one| one.owner == stay.until.owner) {
+            true => Stay { narrowed: Vec::new(), ..stay.clone() },
+            false => stay.clone().unsplit(),
+        };
+        let staying = staying.iter().map(|(url, stay)| (url.clone(), unsplit(stay))).collect();
+        let mut kept = kept(live, &all, &staying, cluster_domain);
+        kept.rules.extend(theirs);
+        let mut assembled = assemble_with(&all, kept);
+        assembled.notices.extend(suspects.into_iter().map(|one| (one.owner.key, why.clone())));
+        Some(assembled)
+    };
+    let mut lists: Vec<Assembled> = without(&is_new).into_iter().chain(without(&is_another)).collect();
+    lists.dedup();
+    lists
 }
 
 fn of_exposure(exposed: &Exposed, exposure: &Exposure) -> Candidate {

@@ -42,6 +42,8 @@ pub struct Wishes {
     pub hosts: BTreeMap<String, Wish>,
     /// Who names each of them, oldest first: whoever is told what becomes of it.
     pub named_by: BTreeMap<String, Vec<Key>>,
+    /// The tunnel of each host that somebody serves: that of its oldest Ingress, even while that one is held.
+    pub through: BTreeMap<String, TunnelName>,
     /// Who wants a host through another tunnel than an older Ingress does, and is told so.
     pub beaten: Vec<(Key, Notice)>,
     /// Those that are frozen until another way to their Service answers.
@@ -69,6 +71,7 @@ pub fn wishes(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<String>) ->
                 winners.entry(host).or_insert((&exposed.owner.key, tunnel));
             } else if matches!(wish, Wish::Serve { .. }) {
                 let (winner, through) = winners.entry(host).or_insert((&exposed.owner.key, tunnel));
+                wishes.through.insert(host.clone(), (*through).clone());
                 if *through != tunnel {
                     let is_held = wishes.hosts.get(host) == Some(&Wish::Freeze);
                     let (host, winner) = (host.clone(), (*winner).clone());

@@ -1,4 +1,4 @@
-//! Ingresses whose hosts are renamed, and move between zones and tunnels, under faults and crashes that are drawn from seeds.
+//! Ingresses whose hosts are renamed and move between zones and tunnels, with their paths or others, under faults and crashes that are drawn from seeds.
 //! Judged from Cloudflare's history alone: after each write, each Service is reached by some name.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,6 +21,8 @@ const KEPT: [u64; 3] = [227, 480, 980];
 const INGRESSES: [&str; 2] = ["a", "b"];
 /// With their tunnels. The first Tunnel may be deleted, and the last is that of the flags.
 const CLASSES: [(&str, &str); 3] = [("one", "one"), ("two", "two"), ("cloudflare-tunnel", "edge")];
+/// Each serves what the last one does, so that an edit from one to another withdraws none of that.
+const PATHS: [&str; 3] = ["/", "/api", "/api/v1"];
 const FAULTS: &[&str] = &[
     "429 1 GET at configurations",
     "500 2 GET at configurations",
@@ -37,6 +39,7 @@ struct Place {
     name: &'static str,
     host: String,
     class: usize,
+    path: &'static str,
 }
 
 impl Place {
@@ -46,7 +49,7 @@ impl Place {
 
     fn apply(&self) -> String {
         let backend = json!({ "service": { "name": self.name, "port": { "number": 80 } } });
-        let http = json!({ "paths": [{ "path": "/", "pathType": "Prefix", "backend": backend }] });
+        let http = json!({ "paths": [{ "path": self.path, "pathType": "Prefix", "backend": backend }] });
         let ingress = json!({
             "apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": { "name": self.name },
             "spec": { "ingressClassName": CLASSES[self.class].0, "rules": [{ "host": self.host, "http": http }] },
@@ -76,19 +79,26 @@ fn scene(places: &[Place]) -> Vec<String> {
 /// A scenario, and where it leaves the Ingresses.
 fn draw(seed: u64) -> (String, [Place; 2]) {
     let mut random = Random::new(seed);
-    let mut places =
-        INGRESSES.map(|name| Place { name, host: format!("{name}.example.com"), class: random.below(3) });
+    // Drawn apart, and not for the seeds that are kept: those draw what once failed.
+    let mut paths = Random::new(!seed);
+    let mut path = || if KEPT.contains(&seed) { PATHS[0] } else { PATHS[paths.below(PATHS.len())] };
+    let mut places = INGRESSES.map(|name| Place {
+        name,
+        host: format!("{name}.example.com"),
+        class: random.below(3),
+        path: path(),
+    });
     let (mut lines, mut deleted) = (scene(&places), 0);
     for _ in 0..2 + random.below(8) {
         let place = &mut places[random.below(2)];
         match random.below(10) {
             0..=2 => {
-                place.class = deleted + random.below(CLASSES.len() - deleted);
+                (place.class, place.path) = (deleted + random.below(CLASSES.len() - deleted), path());
                 lines.push(place.apply());
             }
             3 | 4 => {
                 let rest = random.pick(&[".example.com", "2.example.com", ".example.org"]).unwrap();
-                place.host = format!("{}{rest}", place.name);
+                (place.host, place.path) = (format!("{}{rest}", place.name), path());
                 lines.push(place.apply());
             }
             5 => lines.push("crash\nstart".to_owned()),

@@ -40,7 +40,9 @@ fn check(ingresses: &str, through: &str, expected: &Expect) {
     let mut lines = Vec::new();
     for (url @ (host, path), stay) in &staying {
         let room = if indispensable.contains_key(url) { "also in a full tunnel" } else { "if there is room" };
-        lines.push(format!("{host} {} stays for {}, {room}\n", path.as_deref().unwrap(), stay.until.host));
+        let narrowed: String = stay.narrowed.iter().flatten().map(|path| format!(" as {path}")).collect();
+        let path = path.as_deref().unwrap();
+        lines.push(format!("{host} {path} stays{narrowed} for {}, {room}\n", stay.until.host));
     }
     for (when, tunnels) in [("before", &before), ("after", &written)] {
         let frozen = waiting.frozen(tunnels, &wishes);
@@ -59,7 +61,8 @@ fn a_host_that_moves_keeps_its_rule_also_with_a_wider_path_or_another_service() 
         a.example.com ^/api(/|$) stays for a.example.com, also in a full tunnel
         before the new rules, the records of a.example.com wait
     "]];
-    for after in [BEFORE, &BEFORE.replace("/api", "/"), &BEFORE.replace("web-a", "web-b")] {
+    let expression = BEFORE.replace("Prefix", "ImplementationSpecific");
+    for after in [BEFORE, &expression, &BEFORE.replace("/api", "/"), &BEFORE.replace("web-a", "web-b")] {
         check(after, "new", &stays);
     }
 }
@@ -77,8 +80,36 @@ fn an_old_name_keeps_rule_and_records_until_the_new_one_answers() {
 }
 
 #[test]
+fn of_a_path_that_is_narrowed_while_its_host_moves_only_what_is_wanted_stays() {
+    let narrower = BEFORE.replace("Prefix /api web-a:80", "Prefix /api/v1 web-a:80, Exact /api/v2 web-a:80");
+    let stays = expect![[r"
+        a.example.com ^/api(/|$) stays as ^/api/v1(/|$) as ^/api/v2$ for a.example.com, also in a full tunnel
+        before the new rules, the records of a.example.com wait
+    "]];
+    check(&narrower, "new", &stays);
+}
+
+#[test]
+fn an_old_name_stays_when_the_same_edit_changes_its_path() {
+    let renamed = BEFORE.replace("a.example", "b.example");
+    let whole = expect![[r"
+        a.example.com ^/api(/|$) stays for b.example.com, if there is room
+        before the new rules, the records of a.example.com wait
+        after the new rules, the records of a.example.com wait
+    "]];
+    check(&renamed.replace("/api", "/"), "old", &whole);
+    check(&renamed.replace("/api", "/other"), "old", &whole);
+    let narrowed = expect![[r"
+        a.example.com ^/api(/|$) stays as ^/api/v1(/|$) for b.example.com, if there is room
+        before the new rules, the records of a.example.com wait
+        after the new rules, the records of a.example.com wait
+    "]];
+    check(&renamed.replace("/api", "/api/v1"), "old", &narrowed);
+}
+
+#[test]
 fn what_is_withdrawn_while_its_host_moves_does_not_stay_open() {
-    for (from, to) in [("/api", "/other"), ("/api", "/api/public"), ("rules:", "deleting: true, rules:")] {
+    for (from, to) in [("/api", "/other"), ("rules:", "deleting: true, rules:")] {
         check(&BEFORE.replace(from, to), "new", &expect![""]);
     }
 }
@@ -92,7 +123,7 @@ fn another_ingress_keeps_nothing_open_by_naming_its_url_or_its_service() {
 
 #[test]
 fn an_edit_that_changes_neither_host_nor_tunnel_waits_for_nothing() {
-    for (from, to) in [("/api", "/"), ("web-a", "web-b")] {
+    for (from, to) in [("/api", "/"), ("/api", "/api/v1"), ("web-a", "web-b")] {
         check(&BEFORE.replace(from, to), "old", &expect![""]);
     }
 }

@@ -11,6 +11,7 @@ mod kept;
 mod letting_go;
 mod paths;
 mod property;
+mod refused;
 mod rules;
 mod takeover;
 mod zone;
