@@ -6,11 +6,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::StreamExt;
-use k8s_openapi::api::core::v1::ObjectReference;
+use k8s_openapi::api::core::v1::{Event as CoreEvent, ObjectReference};
 use k8s_openapi::api::events::v1::Event as EventObject;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, ObjectMeta};
 use kinds::{Kind, Resource, names};
-use kube::api::PostParams;
 use kube::core::ApiResource;
 use kube::{Api, Client};
 use plan::Event;
@@ -22,6 +21,7 @@ use crate::cloudflare::Clock;
 use crate::limits::{EVENT_NAME_MAX, EVENTS_AT_ONCE, EVENTS_MAX};
 use crate::metrics::Metrics;
 use crate::object;
+use crate::send::{is_forbidden, post_params};
 
 /// Where Events of cluster-scoped objects go, as kubectl expects.
 const CLUSTER_NAMESPACE: &str = "default";
@@ -111,14 +111,8 @@ impl Writer {
         let write = |event: EventObject| {
             let (client, metrics) = (client.clone(), Arc::clone(&metrics));
             async move {
-                let namespace = event.metadata.namespace.clone().unwrap_or_default();
-                let api: Api<EventObject> = Api::namespaced(client, &namespace);
-                let params = PostParams {
-                    field_manager: Some(names::FIELD_MANAGER.to_owned()),
-                    ..PostParams::default()
-                };
-                match tokio::time::timeout(timeout, api.create(&params, &event)).await {
-                    Ok(Ok(_)) => metrics.event_written(),
+                match tokio::time::timeout(timeout, create(client, event)).await {
+                    Ok(Ok(())) => metrics.event_written(),
                     // Written by an attempt whose answer was lost: the name says that it is the same Event.
                     Ok(Err(kube::Error::Api(status))) if status.code == 409 => metrics.event_written(),
                     Ok(Err(error)) => {
@@ -131,6 +125,28 @@ impl Writer {
         };
         queued.for_each_concurrent(EVENTS_AT_ONCE, write).await;
     }
+}
+
+/// Two groups serve the same Events, and the roles of the old controller allow the older one alone (contract 2h).
+async fn create(client: Client, event: EventObject) -> kube::Result<()> {
+    let namespace = event.metadata.namespace.clone().unwrap_or_default();
+    let created = Api::namespaced(client.clone(), &namespace).create(&post_params(), &event).await;
+    if !created.as_ref().is_err_and(is_forbidden) {
+        return created.map(drop);
+    }
+    let event = CoreEvent {
+        metadata: event.metadata,
+        event_time: event.event_time,
+        reporting_component: event.reporting_controller,
+        reporting_instance: event.reporting_instance,
+        action: event.action,
+        reason: event.reason,
+        involved_object: event.regarding.unwrap_or_default(),
+        message: event.note,
+        type_: event.type_,
+        ..CoreEvent::default()
+    };
+    Api::namespaced(client, &namespace).create(&post_params(), &event).await.map(drop)
 }
 
 /// `version` tells Events of one object apart that say the same.

@@ -14,7 +14,7 @@ use k8s_openapi::ByteString;
 use k8s_openapi::api::core::v1;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kinds::{Resource, names};
-use kube::api::{DeleteParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
+use kube::api::{DeleteParams, GetParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
 use kube::{Api, Client};
 use plan::act::{HIDDEN, Target, Verb};
 use plan::read::What;
@@ -28,6 +28,9 @@ use crate::ingress::Watched;
 use crate::leader::Lease;
 use crate::object::{self, Object};
 use crate::pass_time::PassTime;
+
+/// The subresource.
+const STATUS: &str = "status";
 
 /// The ways out of this process.
 pub struct Sender {
@@ -166,15 +169,43 @@ impl Sender {
                 self.written(api.patch(&patch.key.name, &params, &body)).await.map(Resource::from)
             }
             Target::Secret => self.changed_secret(patch, &whole).await,
-            Target::Ingress => {
-                let api = self.ingresses(&patch.key.namespace);
-                self.written(api.patch(&patch.key.name, &params, &body)).await.map(Resource::from)
-            }
-            Target::IngressStatus => {
-                let api = self.ingresses(&patch.key.namespace);
-                self.written(api.patch_status(&patch.key.name, &params, &body)).await.map(Resource::from)
-            }
+            Target::Ingress => self.changed_ingress(patch, None).await,
+            Target::IngressStatus => self.changed_ingress(patch, Some(STATUS)).await,
         }
+    }
+
+    /// The roles of the old controller allow `update` and not `patch` (contract 2h). The patch names the version that it is for, so
+    /// the whole object with it merged in has just the same effect, and the same conflicts.
+    async fn changed_ingress(&self, patch: &Patch, part: Option<&str>) -> Result<Resource, WriteError> {
+        let (of, name) = (Watched::Ingress.api_resource(), &patch.key.name);
+        let api: Api<Object> = Api::namespaced_with(self.kubernetes.clone(), &patch.key.namespace, &of);
+        let (params, body) = (params(), KubePatch::Merge(&patch.body));
+        let patched = async {
+            let patched = match part {
+                Some(part) => api.patch_subresource(part, name, &params, &body).await,
+                None => api.patch(name, &params, &body).await,
+            };
+            if patched.as_ref().is_err_and(is_forbidden) { Ok(None) } else { patched.map(Some) }
+        };
+        if let Some(object) = self.written(patched).await? {
+            return Ok(object.into());
+        }
+        // As JSON, so that no field is lost which our types do not know.
+        let requests = kube::core::Request::new(api.resource_url());
+        let malformed = |_| WriteError::NotSent(Cause::Malformed);
+        let get = requests.get(name, &GetParams::default()).map_err(malformed)?;
+        let mut whole: Value = self.written(self.kubernetes.request(get)).await?;
+        if whole["metadata"]["resourceVersion"] != patch.body["metadata"]["resourceVersion"] {
+            // With the version of the patch, an old answer would pass for the object as it is.
+            return Err(WriteError::Stale);
+        }
+        plan::predict::merge(&mut whole, &patch.body);
+        let (params, whole) = (post_params(), whole.to_string().into_bytes());
+        let put = match part {
+            Some(part) => requests.replace_subresource(part, name, &params, whole),
+            None => requests.replace(name, &params, whole),
+        };
+        self.written(self.kubernetes.request::<Object>(put.map_err(malformed)?)).await.map(Resource::from)
     }
 
     async fn changed_secret(&self, patch: &Patch, whole: &Value) -> Result<Resource, WriteError> {
@@ -188,8 +219,7 @@ impl Sender {
             Verb::Create => {
                 let secret = serde_json::from_value(whole.clone());
                 let secret = secret.map_err(|_| WriteError::NotSent(Cause::Malformed))?;
-                let params = PostParams { field_manager: params().field_manager, ..PostParams::default() };
-                self.written(api.create(&params, &secret)).await?.metadata
+                self.written(api.create(&post_params(), &secret)).await?.metadata
             }
             Verb::Delete => {
                 self.written(api.delete(name, &delete_params(&patch.body))).await?;
@@ -197,10 +227,6 @@ impl Sender {
             }
         };
         Ok(Resource { metadata: object::meta(metadata), ..Resource::default() })
-    }
-
-    fn ingresses(&self, namespace: &str) -> Api<Object> {
-        Api::namespaced_with(self.kubernetes.clone(), namespace, &Watched::Ingress.api_resource())
     }
 
     /// Writes an object's status.
@@ -253,6 +279,15 @@ fn delete_params(body: &Value) -> DeleteParams {
 
 fn params() -> PatchParams {
     PatchParams { field_manager: Some(names::FIELD_MANAGER.to_owned()), ..PatchParams::default() }
+}
+
+pub(crate) fn post_params() -> PostParams {
+    PostParams { field_manager: params().field_manager, ..PostParams::default() }
+}
+
+/// Whether Kubernetes refused something for want of a permission.
+pub(crate) fn is_forbidden(error: &kube::Error) -> bool {
+    matches!(error, kube::Error::Api(status) if status.code == 403)
 }
 
 /// The request of a read: the state of a token has a route of its own for each kind of token (B146).
