@@ -7,6 +7,7 @@ mod ingresses;
 mod leaving;
 mod many;
 mod moving;
+mod orders;
 mod replicas;
 mod steady;
 mod vanishing;

@@ -42,7 +42,6 @@ fn a_crash_at_a_write_changes_nothing_in_the_end() {
         }
         Err(error) => vec![format!("{}: {error}", path.display())],
     });
-    println!("{} crashes in {} scenarios", points.load(Ordering::Relaxed), paths.len());
     assert!(points.into_inner() > 0, "no scenario was swept");
     assert!(failures.is_empty(), "{} crashes are not survived:\n{}", failures.len(), failures.join("\n"));
 }

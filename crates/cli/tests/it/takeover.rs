@@ -2,6 +2,7 @@
 //! rest with no more writes than decisions want, and another one after it has nothing to do.
 
 mod back;
+mod counted;
 
 use std::collections::BTreeMap;
 
@@ -9,8 +10,11 @@ use cli::scenario::simulate;
 use cli::world::{ACCOUNT_ID, Options, SECRET_NAMESPACE, TUNNEL, World};
 use k8s_openapi::ByteString;
 use kinds::names::ingress as names;
+use sandbox::cloudflare::Plan;
 use serde::Deserialize;
 use serde_json::{Value, json};
+
+use crate::simulation::all;
 
 /// What stood in the cluster and in Cloudflare when the old controller had come to rest. Recorded from it.
 #[derive(Deserialize)]
@@ -24,21 +28,20 @@ struct Situation {
     ingresses: Vec<Value>,
     configuration: Option<Value>,
     dns: BTreeMap<String, Vec<Value>>,
-}
-
-/// What came of a situation.
-struct Outcome {
-    writes: Vec<String>,
-    /// Ingresses that somebody deletes and that are still there.
-    hanging: Vec<String>,
-    /// What the next process wrote.
-    again: u64,
+    #[serde(skip)]
+    plan: Plan,
 }
 
 impl Situation {
     fn world(&self) -> World {
-        let options = Options { empty: true, ingress: Some(self.template.clone()), ..Options::default() };
-        let world = World::new(options).unwrap();
+        self.left_in(World::new(self.options()).unwrap())
+    }
+
+    fn options(&self) -> Options {
+        Options { empty: true, ingress: Some(self.template.clone()), ..Options::default() }
+    }
+
+    fn left_in(&self, world: World) -> World {
         let id = world
             .cloudflare
             .put_tunnel(ACCOUNT_ID, &json!({ "name": TUNNEL, "config_src": "cloudflare" }))
@@ -47,7 +50,7 @@ impl Situation {
             world.cloudflare.configure_tunnel(&id, &taken(&world, &id, config)).unwrap();
         }
         for zone in &self.zones {
-            let zone_id = world.cloudflare.add_zone(ACCOUNT_ID, zone, Default::default());
+            let zone_id = world.cloudflare.add_zone(ACCOUNT_ID, zone, self.plan);
             world.cloudflare.activate_zone(&zone_id);
             for record in self.dns.get(zone).into_iter().flatten() {
                 let text = record.to_string().replace(&self.tunnel, &id);
@@ -97,46 +100,114 @@ impl Situation {
             let mut ingress = ingress.clone();
             (ingress["apiVersion"], ingress["kind"]) = (json!("networking.k8s.io/v1"), json!("Ingress"));
             let is_going = ingress["metadata"].as_object_mut().unwrap().remove("deletionTimestamp").is_some();
-            let class = ingress["spec"]["ingressClassName"].as_str().unwrap_or_default();
-            let by_class = self.classes.get(class).is_some_and(|controller| controller == names::CONTROLLER);
-            let annotations = &ingress["metadata"]["annotations"];
-            let is_ours = by_class || annotations[names::LEGACY_CLASS] == "cloudflare-tunnel";
-            if is_ours && served.is_some() || is_going {
+            // The old controller leaves its finalizer on what goes to another class.
+            if served.is_some() || is_going {
                 ingress["metadata"]["finalizers"] = json!([names::FINALIZER]);
             }
+            let metadata = ingress["metadata"].clone();
+            let (namespace, name) = (metadata["namespace"].as_str(), metadata["name"].as_str().unwrap());
+            apply(ingress);
             if let Some(tunnel) = served {
                 let hostname = format!("{tunnel}.{}", names::TUNNEL_DOMAIN);
-                ingress["status"] = json!({ "loadBalancer": { "ingress": [{ "hostname": hostname }] } });
+                let status =
+                    json!({ "status": { "loadBalancer": { "ingress": [{ "hostname": hostname }] } } });
+                world.kubernetes.patch_status("Ingress", namespace, name, status).unwrap();
             }
-            let metadata = ingress["metadata"].clone();
-            apply(ingress);
             if is_going {
-                let (namespace, name) = (metadata["namespace"].as_str(), metadata["name"].as_str().unwrap());
                 world.kubernetes.delete("Ingress", namespace, name).unwrap();
             }
         }
     }
 
-    async fn taken_over(&self) -> Outcome {
-        let mut world = self.world();
+    fn controls(&self, ingress: &Value) -> bool {
+        let class = ingress["spec"]["ingressClassName"].as_str().unwrap_or_default();
+        self.classes.get(class).is_some_and(|controller| controller == names::CONTROLLER)
+            || ingress["metadata"]["annotations"][names::LEGACY_CLASS] == "cloudflare-tunnel"
+    }
+
+    /// What is wrong once kflare has taken this world over, in which decisions want these writes.
+    async fn take_over(&self, mut world: World, wanted: &[&str]) -> Vec<String> {
+        let mut in_order = world.kubernetes.list("Ingress");
+        in_order.retain(|ingress| self.controls(ingress) && self.amiss(&world, ingress).is_none());
         world.cloudflare.log().reset();
         world.start();
         // What vanished from under the old controller goes only when a second look says so.
         world.advance(std::time::Duration::from_secs(180)).await;
         world.settle().await;
         let lines = world.cloudflare.log().lines().into_iter();
-        let writes =
-            lines.filter(|line| line.method != "GET").map(|line| format!("{} {}", line.method, line.route));
-        let writes = writes.collect();
-        let is_going = |ingress: &Value| ingress["metadata"]["deletionTimestamp"].is_string();
-        let hanging = world.kubernetes.list("Ingress").into_iter().filter(is_going);
-        let hanging = hanging.map(|ingress| ingress["metadata"]["name"].to_string()).collect();
+        let writes: Vec<String> = lines
+            .filter(|line| line.method != "GET")
+            .map(|line| format!("{} {}", line.method, line.route))
+            .collect();
+        // The rules once, and one batch for each zone.
+        let most = if wanted.is_empty() { 0 } else { 1 + self.zones.len() };
+        let ingresses = world.kubernetes.list("Ingress");
+        let mut problems: Vec<String> =
+            ingresses.iter().filter_map(|ingress| self.amiss(&world, ingress)).collect();
+        let written = in_order.iter().filter(|ingress| !ingresses.contains(ingress));
+        problems.extend(written.map(|ingress| format!("{} is written", ingress["metadata"]["name"])));
+        problems.extend((writes.len() > most).then(|| format!("it writes {writes:?}")));
+        problems.extend(
+            wanted.iter().filter(|line| !is_done(&world, line)).map(|line| format!("not done: {line}")),
+        );
         world.crash();
-        let before = world.writes();
+        let before = world.writes().cloudflare;
         world.start();
         world.settle().await;
-        let after = world.writes();
-        Outcome { writes, hanging, again: after.cloudflare - before.cloudflare }
+        problems.extend((world.writes().cloudflare > before).then(|| "the next process writes".to_owned()));
+        problems.into_iter().map(|problem| format!("{}: {problem}", self.name)).collect()
+    }
+
+    /// What is served has finalizer and address, and nothing else is held.
+    fn amiss(&self, world: &World, ingress: &Value) -> Option<String> {
+        let (metadata, is_served) = (&ingress["metadata"], self.controls(ingress));
+        let shown = ingress["status"]["loadBalancer"]["ingress"][0]["hostname"].as_str();
+        let problem = if metadata["deletionTimestamp"].is_string() {
+            "hangs"
+        } else if is_served != (metadata["finalizers"] == json!([names::FINALIZER])) {
+            "has the wrong finalizers"
+        } else if is_served && !shown.is_some_and(|shown| shown.starts_with(&the_tunnel(world))) {
+            "has no address"
+        } else {
+            return None;
+        };
+        Some(format!("{} {problem}", metadata["name"]))
+    }
+}
+
+/// The ID of the tunnel that the old controller used.
+fn the_tunnel(world: &World) -> String {
+    let is_it = |tunnel: &Value| tunnel["name"] == TUNNEL && tunnel["config_src"] == "cloudflare";
+    world.cloudflare.tunnels().into_iter().find(is_it).unwrap()["id"].as_str().unwrap().to_owned()
+}
+
+/// Whether Cloudflare is as a line of `old_controller.writes.txt` wants it.
+fn is_done(world: &World, line: &str) -> bool {
+    let configuration = world.cloudflare.tunnel_configuration(&the_tunnel(world)).unwrap_or_default();
+    let has_rule = |rule: &str| {
+        let rule: Value = serde_json::from_str(rule).unwrap();
+        configuration["config"]["ingress"].as_array().is_some_and(|rules| rules.contains(&rule))
+    };
+    let has_record = |kind: &str, name: &str| {
+        world
+            .cloudflare
+            .records_anywhere()
+            .iter()
+            .any(|(_, record)| record["type"] == kind && record["name"] == name)
+    };
+    match line.split_once(' ').unwrap() {
+        ("+", rule) => has_rule(rule),
+        ("-", rule) => !has_rule(rule),
+        ("create", record) => {
+            let record: Value =
+                serde_json::Deserializer::from_str(record).into_iter().next().unwrap().unwrap();
+            has_record(record["type"].as_str().unwrap(), record["name"].as_str().unwrap())
+        }
+        ("delete", record) => {
+            let words: Vec<&str> = record.split(' ').collect();
+            !has_record(words[1], words[2])
+        }
+        _ => panic!("no such write: {line}"),
     }
 }
 
@@ -153,13 +224,13 @@ fn taken(world: &World, tunnel: &str, config: &Value) -> Value {
     config
 }
 
-/// The situations in which decisions want writes, by name, with how many lines they are.
-fn wanted() -> BTreeMap<&'static str, usize> {
-    let mut wanted = BTreeMap::new();
+/// The writes that decisions want, by the name of the situation.
+fn wanted() -> BTreeMap<&'static str, Vec<&'static str>> {
+    let mut wanted: BTreeMap<_, Vec<_>> = BTreeMap::new();
     let mut name = "";
     for line in include_str!("../../../plan/testdata/old_controller.writes.txt").lines() {
         match line.strip_prefix("  ") {
-            Some(_) => *wanted.entry(name).or_default() += 1,
+            Some(write) => wanted.entry(name).or_default().push(write),
             None => name = line.split(' ').next().unwrap(),
         }
     }
@@ -176,24 +247,9 @@ fn situations() -> Vec<Situation> {
 #[test]
 fn from_each_state_that_the_old_controller_left_only_what_decisions_want_is_written() {
     let wanted = wanted();
-    let mut problems = Vec::new();
-    for situation in situations() {
-        let name = situation.name.clone();
-        let most = match wanted.get(name.as_str()) {
-            None => 0,
-            // The rules once, and one batch for each zone.
-            Some(_) => 1 + situation.zones.len(),
-        };
-        let outcome = simulate(async move { situation.taken_over().await }).unwrap();
-        if outcome.writes.len() > most {
-            problems.push(format!("{name}: {} writes, {:?}", outcome.writes.len(), outcome.writes));
-        }
-        if !outcome.hanging.is_empty() {
-            problems.push(format!("{name}: {} hang", outcome.hanging.join(", ")));
-        }
-        if outcome.again > 0 {
-            problems.push(format!("{name}: the next process writes {} times", outcome.again));
-        }
-    }
+    let problems = all(&situations(), |situation| {
+        let wanted = wanted.get(situation.name.as_str()).map_or(&[][..], Vec::as_slice);
+        simulate(async { situation.take_over(situation.world(), wanted).await }).unwrap()
+    });
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

@@ -204,3 +204,18 @@ fn judge_service(service: &str) -> Result<(), Nonsense> {
         None => Ok(()),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::is_broken;
+
+    #[test]
+    fn a_path_is_refused_for_what_go_refuses_too_and_never_for_what_it_takes() {
+        for path in ["/(open", "/closed)", "/[open", "*", "/(?=a)", "/[z-a]", "/end\\"] {
+            assert!(is_broken(path), "{path}");
+        }
+        for path in ["", "^/api(/|$)", "/{id}", "{", "/a{,3}", "/[[]", "/\\Qa.b\\E"] {
+            assert!(!is_broken(path), "{path}");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! The namespace of an Ingress, its class, its Tunnel and that one's namespace are deleted in every order, at once and with pauses.
+
+use cli::scenario::{Mode, Runner, Script, simulate};
+
+use crate::citations::root;
+use crate::simulation::all;
+
+const SCENE: &str = r#"
+world ingress=classes connector=on
+cf create zone example.com status=active
+apply {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "edge"}}
+apply {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "apps"}}
+apply tunnels.yaml
+apply {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web", "namespace": "apps"}, "spec": {"ports": [{"port": 80}]}}
+apply {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": {"name": "a", "namespace": "apps"}, "spec": {"ingressClassName": "one", "rules": [{"host": "a.example.com", "http": {"paths": [{"path": "/", "pathType": "Prefix", "backend": {"service": {"name": "web", "port": {"number": 80}}}}]}}]}}
+advance 1m
+expect cf record a.example.com CNAME count=1
+expect deployment/one-cloudflared -n edge exists
+cf connect tunnel one
+"#;
+
+/// A finalizer that is left would keep its namespace or its Tunnel.
+const END: &str = "
+advance 10m
+expect deployment/one-cloudflared -n edge gone
+expect secret/one-cloudflared -n edge gone
+expect poddisruptionbudget/one-cloudflared -n edge gone
+expect cf record a.example.com absent
+expect cf record _ctic_managed.a.example.com absent
+expect cf tunnel one absent
+expect tunnel/one -n edge gone
+expect namespace/apps gone
+";
+
+fn orders([one, two, three]: [&str; 3]) -> [[&str; 3]; 6] {
+    [
+        [one, two, three],
+        [one, three, two],
+        [two, one, three],
+        [two, three, one],
+        [three, one, two],
+        [three, two, one],
+    ]
+}
+
+#[test]
+fn namespace_class_and_tunnel_go_in_any_order_and_leave_no_record_no_finalizer_and_no_connector() {
+    let mut scripts = Vec::new();
+    for (tunnel, last) in [("tunnel/one -n edge", ""), ("namespace/edge", "expect namespace/edge gone")] {
+        for order in orders(["namespace/apps", "ingressclass/one", tunnel]) {
+            for pause in ["", "advance 100ms\n", "advance 30s\n", "advance 5m\n", "crash\nstart\n"] {
+                let deletions: String = order.iter().map(|what| format!("delete {what}\n{pause}")).collect();
+                scripts.push(format!("{}{deletions}{END}{last}", SCENE.trim_start()));
+            }
+        }
+    }
+    let failures = all(&scripts, |text| {
+        let script = Script::parse("orders", &root().join("scenarios/ingress"), text).unwrap();
+        let ran = simulate(async { Runner::new(script, Mode::default()).unwrap().run().await });
+        ran.unwrap().err().map(|failure| format!("{failure}\n{text}\n")).into_iter().collect()
+    });
+    assert!(failures.is_empty(), "{} orders fail:\n{}", failures.len(), failures.join("\n"));
+}
