@@ -28,6 +28,9 @@ pub(crate) struct Options {
     /// How results are printed: text, json, yaml
     #[arg(long, short, value_name = "FORMAT")]
     output: Option<String>,
+    /// Others may keep this machine busy: what is late is shown, and fails nothing
+    #[arg(long)]
+    shared_machine: bool,
     /// Rows to measure (`kflare sandbox bench --help` names them); all when none is named
     #[arg(value_name = "ROW")]
     rows: Vec<String>,
@@ -88,6 +91,7 @@ impl Options {
     /// The words for the product.
     fn words(&self, sizes: Option<&str>) -> Vec<String> {
         let mut words = self.rows.clone();
+        words.extend(self.shared_machine.then(|| "--shared-machine".to_owned()));
         let sizes = self.sizes.as_deref().or(sizes);
         for (flag, value) in [("--sizes", sizes), ("--output", self.output.as_deref())] {
             words.extend(value.into_iter().flat_map(|value| [flag.to_owned(), value.to_owned()]));

@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use kinds::names::ingress as names;
-use sandbox::cloudflare::Plan;
+use sandbox::cloudflare::{Cloudflare, Plan};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
@@ -16,10 +16,12 @@ use super::rows::{BETWEEN_EDITS, RECORDS_MAX, memory, seconds, share};
 use super::running::{Done, Running};
 use super::table::Row;
 use super::work::{self, Sample};
-use crate::world::ACCOUNT_ID;
+use crate::scenario::simulate;
+use crate::world::{ACCOUNT_ID, Options, World};
 
 /// The rows.
-pub(super) const ROWS: [&str; 4] = ["ingress", "ingress-idle", "ingress-edit", "ingress-memory"];
+pub(super) const ROWS: [&str; 5] =
+    ["ingress", "ingress-idle", "ingress-restart", "ingress-edit", "ingress-memory"];
 
 /// Ingresses, each with one host and one path.
 const INGRESSES: usize = 1_000;
@@ -31,6 +33,11 @@ const BATCHES_PER_ZONE: u64 = 2;
 const PUTS_MAX: u64 = 10;
 /// The drift interval under which memory is measured: far above what a sweep takes, and short.
 const DRIFT: Duration = Duration::from_secs(5);
+/// The drift interval of idle passes, and how many are counted: enough that their jitter is less than half a read of each.
+const IDLE_INTERVAL: Duration = Duration::from_secs(600);
+const IDLE_ROUNDS: u32 = 20;
+/// As many as the API lists at once.
+const ZONES_PER_PAGE: u64 = 50;
 /// Between two looks.
 const LOOK: Duration = Duration::from_millis(20);
 
@@ -39,7 +46,7 @@ const LIST: &str = "/zones/{zone_id}/dns_records";
 
 /// What the old controller cost (August 2026, a real API server, Cloudflare in memory, its limit of calls lifted).
 const OLD_CREATE: &str = "50 Ingresses in 2 zones: 900 reads, 14,992 writes, 200 Kubernetes writes, 150 Events; 500 at its 4 calls a second: 4.4 days";
-const OLD_IDLE: &str = "50 Ingresses: 301 reads, 5,000 writes, 50 Kubernetes writes, 50 Events";
+const OLD_RESTART: &str = "50 Ingresses: 301 reads, 5,000 writes, 50 Kubernetes writes, 50 Events";
 const OLD_EDIT: &str =
     "one of 50 Ingresses, an edit without meaning: 6 reads, 100 writes, 1 Kubernetes write, 1 Event";
 const OLD_MEMORY: &str = "50 Ingresses: 48 to 49 MiB; 500 under load: 53 MiB";
@@ -71,14 +78,21 @@ fn ingress(number: usize, path: &str) -> Value {
     })
 }
 
+fn objects() -> impl Iterator<Item = Value> {
+    [class(), service()].into_iter().chain((0..INGRESSES).map(|number| ingress(number, "/")))
+}
+
+fn add_zones(cloudflare: &Cloudflare) {
+    for zone in 0..ZONES {
+        let id = cloudflare.add_zone(ACCOUNT_ID, &format!("zone{zone}.example"), Plan::Enterprise);
+        cloudflare.activate_zone(&id);
+    }
+}
+
 /// Measures all rows. `restarted` says what a restart with the records alone costs.
 pub(super) async fn measure(place: &Place, restarted: &Sample) -> Result<Vec<Row>, BenchError> {
-    for zone in 0..ZONES {
-        let id = place.cloudflare.add_zone(ACCOUNT_ID, &format!("zone{zone}.example"), Plan::Enterprise);
-        place.cloudflare.activate_zone(&id);
-    }
-    let ingresses = (0..INGRESSES).map(|number| ingress(number, "/"));
-    place.apply([class(), service()].into_iter().chain(ingresses).collect()).await?;
+    add_zones(&place.cloudflare);
+    place.apply(objects().collect()).await?;
     let (before, puts) = (place.counts()?, asked(place, "PUT", RULES));
     let mut running = Running::serving(place, None).await?;
     let took = running.rest(place, running.since, Done::Ingresses(INGRESSES)).await?;
@@ -86,8 +100,40 @@ pub(super) async fn measure(place: &Place, restarted: &Sample) -> Result<Vec<Row
     tokio::time::sleep(BETWEEN_EDITS).await;
     let edit = edit(place, &mut running).await?;
     running.stop().await?;
-    let (idle, memory) = again(place, restarted).await?;
-    Ok(vec![create, idle, edit, memory])
+    let (restart, memory) = again(place, restarted).await?;
+    // A runtime of virtual time needs a thread that has no other.
+    let idle = tokio::task::spawn_blocking(|| simulate(idle())).await.map_err(std::io::Error::other);
+    let idle = idle.flatten().map_err(BenchError::Runtime)??;
+    Ok(vec![create, idle, restart, edit, memory])
+}
+
+/// Drift checks while nothing changes. Each place has its own, a little early or late, so that one round cannot be told from
+/// the next: many are counted, in virtual time.
+async fn idle() -> Result<Row, BenchError> {
+    let ingress = Some(names::COMMENT_TEMPLATE.to_owned());
+    let options = Options { empty: true, ingress, drift_interval: Some(IDLE_INTERVAL), ..Options::default() };
+    let mut world = World::new(options)?;
+    add_zones(&world.cloudflare);
+    objects().try_for_each(|object| world.kubernetes.apply(object).map(drop))?;
+    world.start();
+    // The first checks still look for the tunnel.
+    world.advance(3 * IDLE_INTERVAL).await;
+    world.cloudflare.log().reset();
+    let before = world.writes().total();
+    world.advance(IDLE_ROUNDS * IDLE_INTERVAL).await;
+    let (reads, writes) = (world.cloudflare.log().total(), world.writes().total() - before);
+    let rounds = u64::from(IDLE_ROUNDS);
+    let (each, reads_max) = ((reads + rounds / 2) / rounds, 1 + ZONES.div_ceil(ZONES_PER_PAGE) + ZONES);
+    Ok(Row {
+        name: "ingress-idle",
+        what: format!("{INGRESSES} Ingresses, {ZONES} zones: a drift check when nothing changed"),
+        counts: format!("{each} reads ({reads} in {rounds} checks), {writes} writes"),
+        cost: String::new(),
+        target: format!("{reads_max} reads: rules, zones, each zone; 0 writes"),
+        before: "",
+        met: each == reads_max && writes == 0,
+        in_time: true,
+    })
 }
 
 /// So often was Cloudflare asked this.
@@ -150,13 +196,13 @@ async fn again(place: &Place, restarted: &Sample) -> Result<(Row, Row), BenchErr
     let reads = counts.reads.saturating_sub(restarted.counts.reads);
     // The tunnel, its rules and the zones, and a list of each zone: theirs, and that of the records once more.
     let reads_max = 3 + ZONES + restarted.counts.pages;
-    let idle = Row {
-        name: "ingress-idle",
+    let restart = Row {
+        name: "ingress-restart",
         what: format!("{INGRESSES} Ingresses are looked at after a restart, nothing changed"),
         counts: format!("{reads} reads ({lists} pages of records in all), {} writes", counts.all_writes()),
         cost: seconds(took),
         target: format!("<= {reads_max} reads: tunnel, rules, zones, each zone; 0 writes"),
-        before: OLD_IDLE,
+        before: OLD_RESTART,
         met: reads <= reads_max && counts.all_writes() == 0,
         in_time: true,
     };
@@ -171,5 +217,5 @@ async fn again(place: &Place, restarted: &Sample) -> Result<(Row, Row), BenchErr
     running.stop().await?;
     let what = format!("operator process, {} records and {INGRESSES} Ingresses: peak", restarted.records);
     let memory = Row { before: OLD_MEMORY, ..memory("ingress-memory", what, usage, "", writes, RECORDS_MAX) };
-    Ok((idle, memory))
+    Ok((restart, memory))
 }

@@ -23,6 +23,7 @@ pub const ROWS: &[&str] = &[
     "restart",
     "ingress",
     "ingress-idle",
+    "ingress-restart",
     "ingress-edit",
     "memory-idle",
     "memory",

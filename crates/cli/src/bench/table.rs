@@ -1,6 +1,6 @@
-//! What a bench prints: targets and the curve, for people and for programs. What is measured is `rows` and `work`. A row
-//! that is LATE, on either API server, is shown and does not fail the run: nothing that the clock on the wall says may
-//! decide whether a change lands. Calls, writes and memory do not depend on how busy the machine is, and fail it.
+//! What a bench prints: targets and the curve, for people and for programs. What is measured is `rows` and `work`. Times
+//! have targets beside the sandbox alone, and say nothing of kflare where the machine is busy. Calls, writes and memory do not
+//! depend on that.
 
 use std::fmt;
 
@@ -25,7 +25,7 @@ pub(super) struct Row {
     pub(super) before: &'static str,
     /// Whether calls, writes and memory are within it.
     pub(super) met: bool,
-    /// Whether the time is. On a busy machine it may not be, and that is no bug: it is shown, and fails nothing.
+    /// Whether the time is.
     pub(super) in_time: bool,
 }
 
@@ -59,6 +59,12 @@ impl Table {
     #[must_use]
     pub fn all_met(&self) -> bool {
         self.rows.iter().all(|row| row.met) && self.curve.iter().all(is_quiet_when_idle)
+    }
+
+    /// True when every target for a time was met.
+    #[must_use]
+    pub fn all_in_time(&self) -> bool {
+        self.rows.iter().all(|row| row.in_time)
     }
 
     /// The same for programs.
@@ -197,10 +203,10 @@ mod tests {
     }
 
     #[test]
-    fn a_missed_target_shows_and_fails_and_a_late_one_shows() {
+    fn a_missed_target_is_told_from_a_late_one() {
         let table =
             Table { server: "x".into(), rows: vec![row(true, true), row(true, false)], curve: vec![] };
-        assert!(table.all_met());
+        assert!(table.all_met() && !table.all_in_time());
         expect![[r#"
             beside x:
             met     work
@@ -212,7 +218,7 @@ mod tests {
         "#]]
         .assert_eq(&table.to_string());
         let table = Table { rows: vec![row(false, true)], ..table };
-        assert!(!table.all_met() && table.to_string().contains("MISSED  work"));
+        assert!(!table.all_met() && table.all_in_time() && table.to_string().contains("MISSED  work"));
     }
 
     #[test]

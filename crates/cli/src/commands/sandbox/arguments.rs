@@ -145,6 +145,10 @@ pub struct BenchArguments {
     /// The manifest of the operator's account and roles there
     #[arg(long, hide = true, value_name = "FILE", requires = "cluster")]
     pub roles: Option<PathBuf>,
+
+    /// Others may keep this machine busy: what is late is shown, and fails nothing
+    #[arg(long, env = "KFLARE_SHARED_MACHINE", value_parser = BoolishValueParser::new())]
+    pub shared_machine: bool,
 }
 
 /// One record at least, and what a zone may hold at most.
@@ -252,8 +256,7 @@ Examples:
   kflare sandbox run scenarios/zone --crashes";
 
 const BENCH_EXAMPLES: &str = "\
-`kflare run` is measured as a process of its own. It exits with 1 when a target is missed; one for a time is marked as
-LATE and fails nothing, since the machine may be busy.
+`kflare run` is measured as a process of its own. It exits with 1 when a target is MISSED, or one for a time is LATE.
 
 Examples:
   kflare sandbox bench

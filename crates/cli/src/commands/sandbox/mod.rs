@@ -81,7 +81,8 @@ fn measure(arguments: &BenchArguments) -> anyhow::Result<ExitCode> {
         Output::Yaml => form::yaml(&table.to_json())?,
     };
     write!(io::stdout().lock(), "{text}").context("cannot write to standard output")?;
-    Ok(if table.all_met() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    let is_in_time = arguments.shared_machine || table.all_in_time();
+    Ok(if table.all_met() && is_in_time { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 fn serve(arguments: &ServeArguments) -> anyhow::Result<ExitCode> {

@@ -79,7 +79,7 @@ pub(super) fn execute(arguments: &ScenarioArguments) -> anyhow::Result<ExitCode>
 fn crash(files: &[PathBuf]) -> anyhow::Result<ExitCode> {
     let mut out = io::stdout().lock();
     let colour = terminal::wants_colour(&io::stdout());
-    let (mut crashes, mut failures) = (0, 0);
+    let (mut crashes, mut failures, mut left_out) = (0, 0, 0);
     let progress = Progress::begin("crashing at each write");
     let file = |at: u64| &files[usize::try_from(at).unwrap_or_default()];
     let sweep = |at: u64| simulation::sweep(file(at), usize::MAX);
@@ -87,6 +87,7 @@ fn crash(files: &[PathBuf]) -> anyhow::Result<ExitCode> {
         let texts: Vec<String> = match swept {
             Ok(swept) => {
                 crashes += swept.points;
+                left_out += usize::from(swept.is_left_out);
                 swept.failures.iter().map(ToString::to_string).collect()
             }
             Err(error) => vec![format!("{}:\n{:#}", file(at).display(), anyhow::Error::from(error))],
@@ -96,7 +97,13 @@ fn crash(files: &[PathBuf]) -> anyhow::Result<ExitCode> {
         progress.aside(|| texts.iter().try_for_each(|text| tell_failed(&mut out, text, colour)))
     })?;
     drop(progress);
-    writeln!(out, "{crashes} crashes in {} scenarios, {failures} failures", files.len())?;
+    writeln!(out, "{crashes} crashes in {} scenarios, {failures} failures", files.len() - left_out)?;
+    if left_out > 0 {
+        writeln!(
+            out,
+            "{left_out} more are left out: they order crashes of their own (sweep=off), or say why (unswept)"
+        )?;
+    }
     if crashes == 0 {
         bail!("nothing crashed: none of them writes anything, or each one says sweep=off or unswept");
     }
