@@ -194,7 +194,11 @@ impl Sender {
         let requests = kube::core::Request::new(api.resource_url());
         let malformed = |_| WriteError::NotSent(Cause::Malformed);
         let get = requests.get(name, &GetParams::default()).map_err(malformed)?;
-        let mut whole: Value = self.written(self.kubernetes.request(get)).await?;
+        let mut whole: Value =
+            self.written(self.kubernetes.request(get)).await.map_err(|error| match error {
+                WriteError::Unknown(cause) => WriteError::NotSent(cause),
+                error => error,
+            })?;
         if whole["metadata"]["resourceVersion"] != patch.body["metadata"]["resourceVersion"] {
             // With the version of the patch, an old answer would pass for the object as it is.
             return Err(WriteError::Stale);

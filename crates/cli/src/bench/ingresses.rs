@@ -102,8 +102,9 @@ pub(super) async fn measure(place: &Place, restarted: &Sample) -> Result<Vec<Row
     running.stop().await?;
     let (restart, memory) = again(place, restarted).await?;
     // A runtime of virtual time needs a thread that has no other.
-    let idle = tokio::task::spawn_blocking(|| simulate(idle())).await.map_err(std::io::Error::other);
-    let idle = idle.flatten().map_err(BenchError::Runtime)??;
+    let idle = std::thread::scope(|scope| scope.spawn(|| simulate(idle())).join());
+    let idle =
+        idle.unwrap_or_else(|panic| std::panic::resume_unwind(panic)).map_err(BenchError::Runtime)??;
     Ok(vec![create, idle, restart, edit, memory])
 }
 

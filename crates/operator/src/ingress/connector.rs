@@ -19,13 +19,13 @@ use plan::ingress::acts::TUNNEL_TOKEN;
 use plan::ingress::class::of_class;
 use plan::ingress::view::IngressClass;
 use plan::limits::{CONNECTOR_LOOK, LOOK_FIRST, NOTE_BYTES_MAX};
-use plan::{Event, Lookup};
+use plan::{Event, Lookup, MemberId};
 use serde_json::Value;
 use tokio::time::Instant;
 
 use super::Known;
 use super::parts::{Parts, api_resource, deployments};
-use super::picture::{Routed, json};
+use super::picture::json;
 use super::reading::{Failed, Trouble, Work};
 use super::seen::Taken;
 use super::served::Way;
@@ -186,7 +186,7 @@ enum Need {
     Untaken,
     /// Not any more: that of this Tunnel goes.
     End(Key, Place),
-    /// It is not known yet which tunnels are served.
+    /// What stands stays for now, or it is not known yet which tunnels are served.
     Later,
     /// Nobody speaks of one.
     None,
@@ -222,6 +222,12 @@ impl Need {
         if stands_for != Some(id) || known.is_needed(&Way::Tunnel(key.clone()), &key, cache) {
             return Self::None;
         }
+        let member = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
+        // Hosts that are leaving still lead there. What runs for them stays, and nothing is made anew.
+        let waits = object.is_deleting() && !known.dependents(&member, cache).is_empty();
+        if waits || object.annotation(kinds::names::PAUSED) == Some("true") {
+            return Self::Later;
+        }
         let place = place(&key, &object, id);
         Self::End(key, place)
     }
@@ -241,9 +247,8 @@ impl Known {
             // A class may be made anew a moment later: as long as hosts lead to the tunnel, somebody answers for them.
             return !is_going && self.of(way).is_some_and(|served| served.ours().is_some());
         }
-        let leads_there = |one: &Routed| one.way.as_ref().is_none_or(|one| one == way);
-        let picture = self.picture().filter(|_| is_going);
-        picture.is_none_or(|picture| picture.view(&self.config).exposed.iter().any(leads_there))
+        let view = self.picture().filter(|_| is_going).map(|picture| picture.view(&self.config));
+        view.is_none_or(|view| view.exposed.iter().any(|one| self.may_use(&view, one, way)))
     }
 }
 

@@ -44,8 +44,7 @@ impl Known {
         let Some(served) = self.of(&way) else { return Vec::new() };
         let view = picture.view(&self.config);
         let is_its = |one: &&Routed| {
-            one.way.as_ref().is_none_or(|one| *one == way)
-                || self.left_behind(&one.exposed, one.way.as_ref()) == Some(&way)
+            self.may_use(&view, one, &way) || self.left_behind(&one.exposed, one.way.as_ref()) == Some(&way)
         };
         let exposed = view.exposed.iter().filter(is_its).filter(|one| one.is_prepared());
         // What is let go may still have something there.
@@ -57,6 +56,21 @@ impl Known {
             return vec!["the rules and records of hosts that went through it".to_owned()];
         }
         all
+    }
+
+    /// Whether an Ingress goes a way, or may. One that is held counts for every tunnel, but for that of a Tunnel which neither its
+    /// class nor its address nor a rule speaks of.
+    pub(super) fn may_use(&self, view: &View, Routed { way: its, exposed }: &Routed, way: &Way) -> bool {
+        let is_stranger = || {
+            let (Way::Tunnel(key), served) = (way, self.of(way)?) else { return None };
+            let (routes, hosts) = (served.rules.routes.as_ref()?, exposed.hosts.as_ref()?);
+            Some(
+                view.aims.get(&exposed.owner.key) != Some(key)
+                    && !exposed.went_through(&served.tunnel.as_ref()?.id)
+                    && !routes.keys().any(|(host, _)| hosts.contains(host)),
+            )
+        };
+        its.as_ref().map_or_else(|| is_stranger() != Some(true), |its| its == way)
     }
 
     /// Whether records may lead to a tunnel that are yet to be led elsewhere. Their marks name it, and prove nothing once it

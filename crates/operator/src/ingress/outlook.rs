@@ -42,6 +42,8 @@ pub struct TunnelRoutes {
     pub object: Option<Key>,
     /// Its ID is a stand-in while there is none, and its name is empty while nobody said it.
     pub tunnel: TunnelName,
+    /// IDs of tunnels of its name that are deleted.
+    pub deleted: BTreeSet<String>,
     /// The Ingresses that go through it, each with what became of its paths.
     pub exposed: Vec<Exposed>,
     /// The rules that it would have, in order.
@@ -273,9 +275,10 @@ impl TunnelRoutes {
         let trouble = sketch.troubles.remove(&rules_pass).or_else(|| sketch.troubles.remove(&looked_for));
         let trouble = trouble.or_else(|| served.trouble.as_ref().map(ToString::to_string));
         let found = sketch.configurations.remove(&tunnel.id);
-        let exposed = view.through(way);
+        let mut exposed = view.through(way);
         let standing = found.as_ref().and_then(Lookup::found).map(live_rules).unwrap_or_default();
         let assembled = assemble(&exposed, standing, &Staying::new(), &known.config.cluster_domain);
+        exposed.retain(|one| !one.is_elsewhere);
         let config = match (change(found.as_ref().unwrap_or(&Lookup::Missing), &assembled.rules), &found) {
             (Change::Put { config, .. }, _) => config,
             (_, Some(Lookup::Found(config))) => config.clone(),
@@ -297,8 +300,8 @@ impl TunnelRoutes {
             Taken::Held(holder) => (true, Some(holder.clone())),
             taken => (matches!(taken, Taken::No(_)), None),
         };
-        let rules = assembled.rules;
-        (Self { object, tunnel, exposed, rules, live, is_others, holder, config }, notices)
+        let (rules, deleted) = (assembled.rules, served.deleted_tunnels.clone());
+        (Self { object, tunnel, deleted, exposed, rules, live, is_others, holder, config }, notices)
     }
 
     /// Why connectors would refuse the configuration as a whole; then it is not written.

@@ -69,6 +69,8 @@ pub(super) struct View {
     pub(super) at: u64,
     /// The Ingresses that go through a tunnel, or stay there for now.
     pub(super) exposed: Vec<Routed>,
+    /// The Tunnel that the class of each Ingress names, if it names one.
+    pub(super) aims: BTreeMap<Key, Key>,
     /// What those are told whose class leads to no tunnel.
     pub(super) apart: Vec<(Key, Notice)>,
     /// Those that carry our finalizer and are not ours any more, with the hosts that they name.
@@ -89,6 +91,7 @@ impl Picture {
         let mut view = View {
             at: self.at,
             exposed: Vec::new(),
+            aims: BTreeMap::new(),
             apart: Vec::new(),
             released: BTreeMap::new(),
             deleted: Vec::new(),
@@ -154,6 +157,9 @@ impl View {
             Err(_) if is_prepared => Selection::Unknown(String::new()),
             Err(_) => return,
         };
+        if let Selection::Tunnel(tunnel) = &selection {
+            self.aims.insert(key.clone(), tunnel.clone());
+        }
         // A pause comes first: whatever becomes of its class, what stands for it stays (contract I25).
         if is_prepared && object.annotation(names::PAUSED) == Some("true") {
             // But what another controller serves is not ours to keep.
@@ -254,10 +260,15 @@ impl View {
         self.released.insert(key.clone(), hosts);
     }
 
-    /// The Ingresses of a way, with those that may be of any.
+    /// The Ingresses of a way, with those that may be of any. Beside one that is held, those of other ways say which rules are
+    /// not its (contract I15).
     pub(super) fn through(&self, way: &Way) -> Vec<Exposed> {
-        let is_its = |one: &&Routed| one.way.as_ref().is_none_or(|one| one == way);
-        self.exposed.iter().filter(is_its).map(|one| &one.exposed).chain(&self.deleted).cloned().collect()
+        let (its, others): (Vec<&Routed>, Vec<&Routed>) =
+            self.exposed.iter().partition(|one| one.way.as_ref().is_none_or(|one| one == way));
+        let is_any_held = its.iter().any(|one| one.exposed.is_held() && one.is_prepared());
+        let others = others.into_iter().filter(|one| is_any_held && !one.exposed.is_held());
+        let its = its.into_iter().map(|one| &one.exposed).chain(&self.deleted).cloned();
+        its.chain(others.map(|one| one.exposed.clone().elsewhere())).collect()
     }
 }
 

@@ -11,7 +11,7 @@ use kinds::cloudflared::Configuration;
 use kinds::names::ingress::CONFIGURATION_KIND;
 use plan::ingress::acts::CONFIGURATION;
 use plan::ingress::exposure::Standing;
-use plan::ingress::handover::{Staying, Url, live_routes, routes};
+use plan::ingress::handover::{Staying, live_routes, routes};
 use plan::ingress::rules::{Assembled, assemble_without_suspects, derived, live_rules};
 use plan::ingress::wish::TunnelName;
 use plan::ingress::{Change, Exposed, Notice, assemble, change, needs_second_reading};
@@ -160,7 +160,7 @@ async fn write_what_fits(
     let routes =
         work.known(|known, _| scene.served(known)?.rules.routes.clone()).flatten().unwrap_or_default();
     let whole = assemble(&exposed, rules, staying, domain);
-    forget_what_goes(work, scene, &whole, staying);
+    forget_what_goes(work, scene, &whole);
     let mut again = write(work, scene, Some(&exposed), live, whole).await;
     // Where a tunnel has no room for both ways, a moment without either is better than never the new one.
     if matches!(again, Err(Unwritten::Invalid(_)))
@@ -171,7 +171,7 @@ async fn write_what_fits(
         again = write(work, scene, Some(&exposed), live, shorter.clone()).await;
         // Not before: this list may be refused, too, and then the records of the old way are needed still.
         if matches!(again, Err(Unwritten::MayLand(_))) {
-            forget_what_goes(work, scene, &shorter, &least);
+            forget_what_goes(work, scene, &shorter);
         }
     }
     if let Err(Unwritten::Invalid(refusal)) = &again {
@@ -283,18 +283,15 @@ fn stay(work: &Work<'_>, scene: &Scene, live: &[Value]) -> (Staying, Again) {
     (staying, left.map_or(Again::Settled, |left| Again::After(left, Class::Drift)))
 }
 
-/// From now on a write of these rules may land at any time, so no host is led to one that it takes away.
-fn forget_what_goes(work: &Work<'_>, scene: &Scene, assembled: &Assembled, staying: &Staying) {
-    let wanted = routes(&assembled.rules);
-    // A rule that is narrowed for a handover goes on standing for what takes its place.
-    let stays = |url: &Url| {
-        wanted.contains_key(url) || staying.get(url).is_some_and(|stay| !stay.narrowed.is_empty())
-    };
+/// From now on a write of these rules may land at any time, so no host is led here that it leaves without a rule. One that
+/// merely gets other paths answers here before and after.
+fn forget_what_goes(work: &Work<'_>, scene: &Scene, assembled: &Assembled) {
+    let hosts: BTreeSet<String> = routes(&assembled.rules).into_keys().map(|(host, _)| host).collect();
     work.known(|known, queue| {
         if let Some(RulesSeen { routes: Some(routes), going, .. }) =
             scene.served(known).map(|one| &mut one.rules)
         {
-            going.extend(routes.extract_if(.., |url, _| !stays(url)));
+            going.extend(routes.extract_if(.., |(host, _), _| !hosts.contains(host)));
         }
         known.compare_wishes(&scene.view, queue);
     });

@@ -148,6 +148,10 @@ impl RecordsSeen {
         wishes: &Wishes,
         ours: &[TunnelName],
     ) {
+        if ours.iter().any(|one| !self.led_among.contains(one)) {
+            // A host that is not among the plans was given up for a record that need not be foreign.
+            self.led.clear();
+        }
         self.led.extend(plans.filter_map(|plan| match wishes.hosts.get(&plan.host)? {
             Wish::Serve { tunnel, .. } => Some((plan.host.clone(), tunnel.id.clone())),
             Wish::LetGo | Wish::Retain | Wish::Freeze => None,

@@ -51,7 +51,7 @@ impl Known {
     /// Whether nothing leads to a way's tunnel any more, and rules and records were seen without what did.
     pub(super) fn is_left(&self, way: &Way, view: &View) -> bool {
         let Some(served) = self.of(way) else { return false };
-        let is_used = view.exposed.iter().any(|one| one.way.as_ref().is_none_or(|one| one == way));
+        let is_used = view.exposed.iter().any(|one| self.may_use(view, one, way));
         let is_seen = |account: &String| {
             let zones = self.zones.get(account).map(|known| &known.zones);
             let wishes = self.wishes(view, account).unwrap_or_default();

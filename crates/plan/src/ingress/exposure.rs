@@ -138,6 +138,8 @@ pub struct Exposed {
     pub paths: Vec<PathReport>,
     /// What it is told.
     pub notices: Vec<Notice>,
+    /// It goes through another tunnel than the one that is looked at.
+    pub is_elsewhere: bool,
     exposures: Vec<Exposure>,
     last_resort: Option<LastResort>,
     /// The hostname in its status.
@@ -188,6 +190,12 @@ impl Exposed {
         Self { exposures: Vec::new(), ..self.clone() }
     }
 
+    /// The same Ingress as another tunnel sees it: nothing is served there, and what it left there is no held neighbour's.
+    #[must_use]
+    pub fn elsewhere(self) -> Self {
+        Self { standing: Standing::Going, is_elsewhere: true, ..self }
+    }
+
     /// The same Ingress, held until it carries our finalizer.
     #[must_use]
     pub fn without_finalizer(mut self) -> Self {
@@ -234,6 +242,7 @@ pub fn expose(object: &Value, around: &Surroundings<'_>) -> Exposed {
                 outside: Outside::Unknown,
                 paths: Vec::new(),
                 notices: vec![Notice::Unreadable(error.to_string())],
+                is_elsewhere: false,
                 exposures: Vec::new(),
                 last_resort: None,
                 address,
@@ -282,6 +291,7 @@ impl<'a> Exposing<'a> {
             outside: Outside::Names(BTreeSet::new()),
             paths: Vec::new(),
             notices,
+            is_elsewhere: false,
             exposures: Vec::new(),
             last_resort: None,
             address: None,

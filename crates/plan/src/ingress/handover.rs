@@ -29,13 +29,6 @@ pub struct Route {
     pub(super) owner: Option<Key>,
 }
 
-impl Route {
-    /// That of its Ingress among these; after a restart, any.
-    fn its<'a>(&self, arrivals: &'a BTreeMap<Key, Arrival>) -> Option<&'a Arrival> {
-        self.owner.as_ref().map_or_else(|| arrivals.values().next(), |owner| arrivals.get(owner))
-    }
-}
-
 /// Our tunnels of an account by ID, with their routes as far as those were read.
 pub type Tunnels<'a> = BTreeMap<&'a str, Option<&'a Routes>>;
 
@@ -60,6 +53,10 @@ pub struct Arrival {
 }
 
 impl Arrival {
+    fn url(&self) -> Url {
+        (self.host.clone(), self.path.clone())
+    }
+
     /// Whether visitors may come through the tunnel of this ID until it has arrived.
     fn waits_in(&self, tunnel: &str) -> bool {
         self.tunnel.as_deref() != Some(tunnel)
@@ -69,7 +66,7 @@ impl Arrival {
     /// Whether its rule is known to stand where it goes.
     fn stands(&self, tunnels: &Tunnels<'_>) -> bool {
         let routes = self.tunnel.as_deref().and_then(|tunnel| *tunnels.get(tunnel)?);
-        routes.is_some_and(|routes| routes.contains_key(&(self.host.clone(), self.path.clone())))
+        routes.is_some_and(|routes| routes.contains_key(&self.url()))
     }
 
     /// Whether a route of the tunnel of this ID is its Ingress's; after a restart, whether it can be.
@@ -122,8 +119,8 @@ impl Stay {
 pub struct Handover {
     /// By what their rules are for, each with its service.
     by_url: BTreeMap<Url, Vec<(Arrival, String)>>,
-    /// By the service, which a rename leaves as it is, then by the path and by Ingress.
-    by_service: BTreeMap<String, BTreeMap<Option<String>, BTreeMap<Key, Arrival>>>,
+    /// By the service, which a rename leaves as it is, and then by the path.
+    by_service: BTreeMap<String, BTreeMap<Option<String>, Vec<Arrival>>>,
     /// What an Ingress speaks of was not renamed.
     named: BTreeSet<Url>,
     /// Nor were the hosts of those that are not ours any more.
@@ -241,10 +238,9 @@ impl Handover {
         // No old name waits for one that cannot be had.
         if arrival.beaten_by.is_none() {
             let paths = self.by_service.entry(service.to_owned()).or_default();
-            paths.entry(arrival.path.clone()).or_default().insert(arrival.owner.key.clone(), arrival.clone());
+            paths.entry(arrival.path.clone()).or_default().push(arrival.clone());
         }
-        let url = (arrival.host.clone(), arrival.path.clone());
-        self.by_url.entry(url).or_default().push((arrival, service.to_owned()));
+        self.by_url.entry(arrival.url()).or_default().push((arrival, service.to_owned()));
     }
 
     /// What stays of the routes of the tunnel of this ID.
@@ -253,7 +249,7 @@ impl Handover {
         let stay = |url, route| {
             self.moved(tunnel, url, route)
                 .or_else(|| self.moved_with_another_path(tunnel, url, route, routes))
-                .or_else(|| self.renamed(url, route, routes))
+                .or_else(|| self.renamed(tunnel, url, route, routes))
         };
         routes.iter().filter_map(|(url, route)| Some((url.clone(), stay(url, route)?))).collect()
     }
@@ -299,35 +295,61 @@ impl Handover {
         let of_host = self.by_url.range((host.clone(), None)..).take_while(|(url, _)| url.0 == *host);
         let new = of_host.filter(|(url, _)| !routes.contains_key(*url)).flat_map(|(_, arrivals)| arrivals);
         let its = new.filter(|(arrival, service)| {
-            *service == route.service && arrival.owns(tunnel, route) && arrival.waits_in(tunnel)
+            let is_its = route.owner.as_ref().is_none_or(|owner| *owner == arrival.owner.key);
+            *service == route.service && is_its && arrival.waits_in(tunnel)
         });
-        let its: Vec<&Arrival> = its.map(|(arrival, _)| arrival).collect();
-        let whole_for = |fits: fn(Option<&str>, Option<&str>) -> bool| {
-            its.iter()
-                .find(|new| fits(new.path.as_deref(), path.as_deref()))
-                .map(|new| Stay::whole(new, true))
+        let (its, old): (Vec<&Arrival>, _) = (its.map(|(arrival, _)| arrival).collect(), path.as_deref());
+        // What waits for an older Ingress may do so for good: too long for a path that is perhaps withdrawn.
+        let needs_it_whole = |new: &&&Arrival| {
+            covers(new.path.as_deref(), old)
+                || new.beaten_by.is_none() && is_incomparable(old, new.path.as_deref())
         };
-        whole_for(covers)
-            .or_else(|| Stay::within(path.as_deref(), &its, true))
-            .or_else(|| whole_for(is_incomparable))
+        its.iter()
+            .find(needs_it_whole)
+            .map(|new| Stay::whole(new, true))
+            .or_else(|| Stay::within(old, &its, true))
     }
 
-    /// An old name waits for the same path at another. One that nobody speaks of any more waits for paths that it did not have,
-    /// too: the edit changed both.
-    fn renamed(&self, url @ (host, path): &Url, route: &Route, routes: &Routes) -> Option<Stay> {
-        if self.named.contains(url) || self.released.contains(host) {
+    /// An old name waits for a new one of its Ingress. After a restart that is any with the same service, and rather one that
+    /// went through this tunnel and has no rule here yet.
+    fn renamed(&self, tunnel: &str, url: &Url, route: &Route, routes: &Routes) -> Option<Stay> {
+        if self.named.contains(url) || self.released.contains(&url.0) {
             return None;
         }
-        let paths = self.by_service.get(&route.service)?;
-        if let Some(until) = paths.get(path).and_then(|alike| route.its(alike)) {
+        let among = |fits: &dyn Fn(&Arrival) -> bool| self.successor(url, &route.service, routes, fits);
+        let is_likely = |new: &Arrival| new.owns(tunnel, route) && !routes.contains_key(&new.url());
+        match &route.owner {
+            Some(owner) => among(&|new| new.owner.key == *owner),
+            None => among(&is_likely).or_else(|| among(&|_| true)),
+        }
+    }
+
+    /// The same path at another name. For a name that nobody speaks of any more, also paths that it did not have: the edit
+    /// changed both.
+    fn successor(
+        &self,
+        (host, path): &Url,
+        service: &str,
+        routes: &Routes,
+        fits: &dyn Fn(&Arrival) -> bool,
+    ) -> Option<Stay> {
+        let paths = self.by_service.get(service)?;
+        if let Some(until) = paths.get(path).and_then(|alike| alike.iter().find(|new| fits(new))) {
             return Some(Stay::whole(until, false));
         }
         if self.named.range((host.clone(), None)..).next().is_some_and(|(named, _)| named == host) {
             return None;
         }
         let new = paths.iter().filter(|(path, _)| !routes.contains_key(&(host.clone(), (*path).clone())));
-        let new: Vec<&Arrival> = new.filter_map(|(_, alike)| route.its(alike)).collect();
-        Stay::within(path.as_deref(), &new, false).or_else(|| Some(Stay::whole(new.first()?, false)))
+        let new: Vec<&Arrival> = new.filter_map(|(_, alike)| alike.iter().find(|new| fits(new))).collect();
+        let of_host = || routes.range((host.clone(), None)..).take_while(|(url, _)| url.0 == *host);
+        // One that is a part of another old path takes that one's place.
+        let is_free = |new: &&&Arrival| {
+            covers(new.path.as_deref(), path.as_deref())
+                || !of_host().any(|((_, other), _)| covers(other.as_deref(), new.path.as_deref()))
+        };
+        Stay::within(path.as_deref(), &new, false)
+            .or_else(|| Some(Stay::whole(new.iter().find(is_free)?, false)))
     }
 
     /// Hosts whose records stay as they stand: those that move, until their new tunnel has the rules that wait, and old names that

@@ -136,27 +136,36 @@ pub(super) fn kept(live: &[Value], all: &[Exposed], staying: &Staying, cluster_d
             false => one.named().iter().any(|exposure| rule.is_of(exposure)),
         };
         let holders = all.iter().filter(|one| one.is_held() && may_be_of(rule, one, cluster_domain));
-        let Some(holder) = holders.min_by_key(|one| (!names_it(one), &one.owner)) else {
+        let Some(holder) = holders.min_by_key(|one| (!names_it(one), !may_name(one, rule.host), &one.owner))
+        else {
             kept.rules.extend(handed_over(rule, all, staying));
             continue;
         };
         // What the holder itself names is between it and those who are older; a younger one never takes it over.
         let is_named = names_it(holder);
-        let mut others = all.iter().filter(|one| !one.is_held() && (!is_named || one.owner < holder.owner));
+        let mut others = all
+            .iter()
+            .filter(|one| !one.is_held() && (!is_named || !one.is_elsewhere && one.owner < holder.owner));
         // Written verbatim, a path may be that of another kind (`/` is both Exact and Prefix): whoever has it so does not stand for
         // what the holder has by its own expression.
         let writes_it = |one: &Exposed| one.named().iter().any(|exposure| rule.is_by(exposure));
         let stands_for_it = |one: &Exposed| names_it(one) && (!writes_it(holder) || writes_it(one));
-        let stands_elsewhere =
-            others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
-        if stands_elsewhere {
+        let is_anothers = others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
+        if is_anothers {
+            kept.rules.extend(handed_over(rule, all, staying));
             continue;
         }
         if rule.is_last() {
             let last = LastRule { service: rule.service.to_owned(), origin: rule.origin.cloned() };
             kept.last = Some((holder.owner.clone(), last));
         } else {
-            kept.rules.push(candidate(rule, holder.named(), &holder.owner));
+            // It stays in any case. Whose it is the handover knows better, and needs to know once the hold ends.
+            let stay = rule.url().and_then(|url| staying.get(&url)).filter(|_| !is_named);
+            kept.rules.push(candidate(
+                rule,
+                holder.named(),
+                stay.map_or(&holder.owner, |stay| &stay.until.owner),
+            ));
         }
     }
     kept
@@ -210,8 +219,8 @@ fn handed_over(rule: &LiveRule<'_>, all: &[Exposed], staying: &Staying) -> Vec<C
     };
     let narrowed: Vec<Value> = stay.narrowed.iter().map(with_path).collect();
     let rules = narrowed.iter().map(LiveRule::read).chain(narrowed.is_empty().then_some(*rule));
-    let is_free =
-        |rule: &LiveRule<'_>| !all.iter().flat_map(Exposed::named).any(|exposure| rule.is_by(exposure));
+    let named = || all.iter().filter(|one| !one.is_elsewhere).flat_map(Exposed::named);
+    let is_free = |rule: &LiveRule<'_>| !named().any(|exposure| rule.is_by(exposure));
     rules.filter(is_free).map(|rule| candidate(&rule, &[], &stay.until.owner)).collect()
 }
 

@@ -154,9 +154,10 @@ pub(super) fn covers(outer: Option<&str>, inner: Option<&str>) -> bool {
         || wide.kind == PathKind::Prefix && narrow.kind != PathKind::ImplementationSpecific && is_below
 }
 
-/// Whether one of the two is an expression that people wrote, of which [`covers`] cannot tell.
-pub(super) fn is_incomparable(one: Option<&str>, other: Option<&str>) -> bool {
-    [one, other].into_iter().any(|path| Path::of_expression(path).kind == PathKind::ImplementationSpecific)
+/// Whether nobody can tell what of `old` matches `new`, too: one of them is an expression that people wrote.
+pub(super) fn is_incomparable(old: Option<&str>, new: Option<&str>) -> bool {
+    let is_written = |path| Path::of_expression(path).kind == PathKind::ImplementationSpecific;
+    !covers(old, new) && (is_written(old) || is_written(new))
 }
 
 fn escaped(text: &str) -> String {

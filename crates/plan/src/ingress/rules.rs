@@ -144,7 +144,8 @@ pub fn assemble_without_suspects(
         Some(assembled)
     };
     let mut lists: Vec<Assembled> = without(&is_new).into_iter().chain(without(&is_another)).collect();
-    lists.dedup();
+    lists
+        .dedup_by(|one, other| one.rules.iter().map(Rule::to_json).eq(other.rules.iter().map(Rule::to_json)));
     lists
 }
 

@@ -17,6 +17,9 @@ use crate::simulation::all;
 const WORLDS: u64 = 150;
 /// Seeds beyond those that have failed: rules could not be read after a restart, and counted as none.
 const KEPT: [u64; 3] = [227, 480, 980];
+/// The same, with other paths: a write that failed had made a host's only rule forgotten; a neighbour that was held for a moment
+/// was taken for its owner; a host counted as led away from a tunnel that was not known as ours yet.
+const KEPT_WITH_PATHS: [u64; 8] = [424, 612, 1157, 1302, 1326, 2219, 4757, 9851];
 /// Each with a Service of its name.
 const INGRESSES: [&str; 2] = ["a", "b"];
 /// With their tunnels. The first Tunnel may be deleted, and the last is that of the flags.
@@ -185,7 +188,7 @@ fn judge(world: &World, places: &[Place]) -> Result<(), String> {
 #[test]
 fn b021_a_service_is_reached_after_each_write_while_its_host_is_renamed_and_moves() {
     let worlds = std::env::var("MOVES").map_or(WORLDS, |number| number.parse().unwrap());
-    let seeds: Vec<u64> = (1..=worlds).chain(KEPT).collect();
+    let seeds: Vec<u64> = (1..=worlds).chain(KEPT).chain(KEPT_WITH_PATHS).collect();
     let failures = all(&seeds, |&seed| {
         let (text, places) = draw(seed);
         let script = Script::parse("moves", &root().join("scenarios/ingress"), &text).unwrap();

@@ -62,7 +62,11 @@ fn a_host_that_moves_keeps_its_rule_also_with_a_wider_path_or_another_service() 
         before the new rules, the records of a.example.com wait
     "]];
     let expression = BEFORE.replace("Prefix", "ImplementationSpecific");
-    for after in [BEFORE, &expression, &BEFORE.replace("/api", "/"), &BEFORE.replace("web-a", "web-b")] {
+    let mixed =
+        BEFORE.replace("/api web-a:80", "/api/v1 web-a:80, ImplementationSpecific /api/v2.* web-a:80");
+    for after in
+        [BEFORE, &expression, &mixed, &BEFORE.replace("/api", "/"), &BEFORE.replace("web-a", "web-b")]
+    {
         check(after, "new", &stays);
     }
 }
