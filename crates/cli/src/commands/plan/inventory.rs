@@ -44,6 +44,27 @@ impl Inventory {
     /// # Errors
     /// [`ClusterError`], which says what is missing.
     pub(super) async fn read(client: Client, server: String, teller: &Teller) -> Result<Self, ClusterError> {
+        Self::read_with(client, server, teller, false).await
+    }
+
+    /// The same for Ingresses, which are served without our kinds, too: where those are not installed, there are no objects of them.
+    ///
+    /// # Errors
+    /// [`ClusterError`].
+    pub(super) async fn read_for_ingresses(
+        client: Client,
+        server: String,
+        teller: &Teller,
+    ) -> Result<Self, ClusterError> {
+        Self::read_with(client, server, teller, true).await
+    }
+
+    async fn read_with(
+        client: Client,
+        server: String,
+        teller: &Teller,
+        may_lack: bool,
+    ) -> Result<Self, ClusterError> {
         let (mut objects, mut missing) = (BTreeMap::new(), Vec::new());
         for kind in kinds::KINDS {
             let api: Api<Object> = Api::all_with(client.clone(), &object::api_resource(kind));
@@ -62,7 +83,12 @@ impl Inventory {
             teller.say(|| format!("reading the cluster: {} objects", objects.len()));
         }
         if !missing.is_empty() {
-            return Err(definitions::absent(&client, &server, missing).await);
+            match definitions::absent(&client, &server, missing).await {
+                // Where records can be listed, a kind that cannot is more likely hidden than gone (V3).
+                ClusterError::NoSuchKinds(names)
+                    if may_lack && names.iter().any(|name| name.starts_with("dnsrecords.")) => {}
+                error => return Err(error),
+            }
         }
         let older = definitions::gaps(&client, &server).await;
         let api: Api<v1::Namespace> = Api::all(client.clone());

@@ -1,6 +1,6 @@
 //! What kflare made for Ingresses and would take away again, found as a plan is and shown as one.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use kinds::names::ingress::PARAMETERS_KIND;
@@ -32,6 +32,8 @@ pub(in crate::commands) struct Leftovers {
     pub(in crate::commands) routes: Routes,
     /// The Tunnels of the cluster.
     pub(in crate::commands) tunnels: BTreeMap<Key, Resource>,
+    /// IDs of the tunnels that Ingresses with our finalizer show as their address.
+    pub(in crate::commands) addressed: BTreeSet<String>,
 }
 
 /// Finds it, as if every Ingress that kflare serves were being deleted. With `keeps_records` the hosts go on leading to the
@@ -55,25 +57,17 @@ pub(in crate::commands) async fn leaving(
     let nothing_else = Scope::Around(Default::default());
     let found = preview(Some(cluster.client.clone()), cloudflare, world, &nothing_else, config).await;
     let acts = found.acts.into_iter().filter(ingresses::is_of_ingresses).collect();
-    Ok(Leftovers { acts, routes: found.routes.unwrap_or_default(), tunnels })
+    Ok(Leftovers { acts, routes: found.routes.unwrap_or_default(), tunnels, addressed: laid.addressed() })
 }
 
-/// The resources of the cluster: they say which tunnels there are, and may claim records. Where their kinds are not served any
-/// more, there are none.
+/// The resources of the cluster: they say which tunnels there are, and may claim records.
 async fn resources(cluster: Cluster<'_>) -> Result<World, ClusterError> {
-    let is_gone = |missing: &[String]| missing.iter().any(|name| name.starts_with("dnsrecords."));
-    let read = Inventory::read(cluster.client.clone(), cluster.server.to_owned(), &Teller::default()).await;
-    let none = World { complete: true, ..World::default() };
-    match read {
-        Ok(Inventory { objects, namespaces, .. }) => {
-            let known = objects
-                .into_iter()
-                .filter_map(|(member, object)| Some((kinds::kind(member.kind)?, object.into())));
-            Ok(World { objects: known.collect(), namespaces, ..none })
-        }
-        Err(ClusterError::NoSuchKinds(missing)) if is_gone(&missing) => Ok(none),
-        Err(error) => Err(error),
-    }
+    let (client, server) = (cluster.client.clone(), cluster.server.to_owned());
+    let Inventory { objects, namespaces, .. } =
+        Inventory::read_for_ingresses(client, server, &Teller::default()).await?;
+    let known =
+        objects.into_iter().filter_map(|(member, object)| Some((kinds::kind(member.kind)?, object.into())));
+    Ok(World { objects: known.collect(), namespaces, complete: true, ..World::default() })
 }
 
 /// As a plan shows it.

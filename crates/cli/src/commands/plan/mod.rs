@@ -107,7 +107,7 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
         let (kubeconfig, context) = (arguments.kubeconfig.as_deref(), arguments.context.as_deref());
         let (client, server) = cluster::connect(kubeconfig, context).await?;
         progress.say(|| format!("asking the API server {server}"));
-        Some(Inventory::read(client, server, &progress.teller()).await?)
+        Some(inventory(&manifests, client, server, &progress.teller()).await?)
     };
     progress.say(|| format!("laying {} manifests over what there is", manifests.len()));
     let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
@@ -132,6 +132,20 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
     })?;
     calls.check(&arguments.cloudflare_api_url)?;
     Ok(findings)
+}
+
+/// What stands in the cluster, which needs our kinds unless the manifests are about Ingresses alone.
+async fn inventory(
+    manifests: &[Manifest],
+    client: kube::Client,
+    server: String,
+    teller: &Teller,
+) -> Result<Inventory, cluster::ClusterError> {
+    let is_ours = |manifest: &Manifest| manifest.object["apiVersion"] == kinds::names::API_VERSION;
+    match traffic::is_asked_for(manifests) && !manifests.iter().any(is_ours) {
+        true => Inventory::read_for_ingresses(client, server, teller).await,
+        false => Inventory::read(client, server, teller).await,
+    }
 }
 
 /// What an operator would do now for an object and what hangs together with it, as text.

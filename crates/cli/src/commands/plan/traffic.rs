@@ -200,6 +200,17 @@ impl Laid {
         objects.iter().filter(is_to_come).map(|(kind, object)| MemberId::new(kind, object.key())).collect()
     }
 
+    /// IDs of the tunnels that Ingresses with our finalizer show as their address, paused ones aside.
+    pub(super) fn addressed(&self) -> BTreeSet<String> {
+        let tunnel = |ingress: &Resource| {
+            let address = ingress.status_str("/loadBalancer/ingress/0/hostname")?;
+            let id = address.strip_suffix(kinds::names::ingress::TUNNEL_DOMAIN)?.strip_suffix('.')?;
+            let is_ours = ingress.metadata.finalizers.iter().any(|name| name == FINALIZER);
+            (is_ours && ingress.annotation(kinds::names::PAUSED) != Some("true")).then(|| id.to_owned())
+        };
+        self.objects.values().filter_map(tunnel).collect()
+    }
+
     /// What a preview is given.
     pub(super) fn traffic(&self, extent: Extent) -> Traffic {
         let objects = self.objects.iter();

@@ -7,6 +7,7 @@ mod found;
 #[cfg(test)]
 mod tests;
 
+use std::collections::BTreeSet;
 use std::io::{self, IsTerminal, Write};
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -103,6 +104,22 @@ fn stays_text(stays: &[Key]) -> String {
     text
 }
 
+/// Why the flags seem to name another tunnel than the operator's did. Finalizers and cloudflared would go then, and the rules
+/// and records that nobody looked at would stay.
+fn misnamed(routes: &Routes, addressed: &BTreeSet<String>) -> Option<String> {
+    let is_at = |tunnel: &TunnelRoutes, id: &String| tunnel.tunnel.id == *id || tunnel.deleted.contains(id);
+    let of_flags = routes.tunnels.iter().find(|tunnel| tunnel.object.is_none())?;
+    if addressed.iter().any(|id| is_at(of_flags, id)) {
+        return None;
+    }
+    let other = addressed.iter().find(|id| !routes.tunnels.iter().any(|tunnel| is_at(tunnel, id)))?;
+    Some(format!(
+        "Ingresses went through the tunnel with ID {other}, and none through tunnel {}: nothing is done. Is \
+         --cloudflare-tunnel-name that of kflare run? If so, take the finalizer off the Ingresses that show this ID as their address",
+        of_flags.tunnel.name
+    ))
+}
+
 /// What is to be done, and where.
 struct Uninstall {
     client: kube::Client,
@@ -117,11 +134,20 @@ struct Uninstall {
 }
 
 impl Uninstall {
-    /// Looks at what there is. Nothing that could not be read counts as gone.
+    /// Looks at what there is, before anything has gone that tells which tunnel it was.
     async fn look(&self) -> anyhow::Result<Found> {
+        let (found, addressed) = self.look_again().await?;
+        match misnamed(&found.routes, &addressed) {
+            Some(why) => bail!("{why}"),
+            None => Ok(found),
+        }
+    }
+
+    /// What there is, and the IDs of the tunnels that Ingresses went through. Nothing that could not be read counts as gone.
+    async fn look_again(&self) -> anyhow::Result<(Found, BTreeSet<String>)> {
         let cluster = Cluster { client: &self.client, server: &self.server };
         let (cloudflare, now) = (self.cloudflare.clone(), (self.now)());
-        let Leftovers { acts, routes, tunnels } =
+        let Leftovers { acts, routes, tunnels, addressed } =
             leaving(cluster, cloudflare, &self.config, now, self.keeps_records).await?;
         if let Some(why) = self.in_the_way(&routes) {
             bail!("{why}");
@@ -138,7 +164,7 @@ impl Uninstall {
                  kflare run"
             );
         }
-        Ok(Found::of(acts, routes, &tunnels, connectors, spared))
+        Ok((Found::of(acts, routes, &tunnels, connectors, spared), addressed))
     }
 
     /// Why nothing may be done now.
@@ -184,7 +210,8 @@ impl Uninstall {
 
     async fn rounds(&self, leaving: &Leaving) -> anyhow::Result<Vec<Key>> {
         for _ in 0..ROUNDS_MAX {
-            let Found { routes, at_cloudflare, finalizers, connectors, notes, .. } = self.look().await?;
+            let Found { routes, at_cloudflare, finalizers, connectors, notes, .. } =
+                self.look_again().await?.0;
             if !at_cloudflare.is_empty() {
                 leaving.send(&at_cloudflare, &routes.tokens).await?;
                 continue;

@@ -323,3 +323,32 @@ fn the_connector_of_a_tunnel_that_no_flag_names_is_said_to_stay() {
     })
     .unwrap();
 }
+
+#[test]
+fn a_misspelt_tunnel_does_nothing_and_one_that_was_deleted_is_cleaned_up_after() {
+    crate::scenario::simulate(async {
+        let world = served("").await;
+        let mut job = uninstall(&world);
+        job.config.ingress.as_mut().unwrap().flags.as_mut().unwrap().name.push('x');
+        let refused = job.look().await.err().unwrap().to_string();
+        assert!(refused.contains("--cloudflare-tunnel-name"), "{refused}");
+
+        assert!(world.cloudflare.remove_tunnel(world.cloudflare.tunnels()[0]["id"].as_str().unwrap()));
+        assert!(!uninstall(&world).look().await.unwrap().is_empty());
+        assert_eq!(uninstall(&world).carry_out().await.unwrap(), []);
+        is_gone(&world);
+    })
+    .unwrap();
+}
+
+#[test]
+fn objects_of_one_kind_that_cannot_be_listed_are_not_taken_for_none() {
+    crate::scenario::simulate(async {
+        let world = served_through_tunnels(Flags::Token).await;
+        let hidden = "tunnelconfigurations.kflare.dev";
+        world.kubernetes.delete("CustomResourceDefinition", None, hidden).unwrap();
+        let refused = uninstall(&world).look().await.err().unwrap().to_string();
+        assert!(refused.contains(hidden), "{refused}");
+    })
+    .unwrap();
+}

@@ -405,3 +405,19 @@ fn a_url_whose_host_gets_no_record_is_not_said_to_reach_a_service() {
         }
     });
 }
+
+#[test]
+fn ingresses_are_planned_in_a_cluster_without_our_kinds() {
+    in_world(options(), async |world| {
+        furnish(world);
+        let planned = text::render(&ask(world, Ask::apply(SHOP)).await.unwrap(), Style::default());
+        for kind in kinds::KINDS {
+            let name = format!("{}.{}", kind.plural, kinds::names::GROUP);
+            world.kubernetes.delete("CustomResourceDefinition", None, &name).unwrap();
+        }
+        assert_eq!(text::render(&ask(world, Ask::apply(SHOP)).await.unwrap(), Style::default()), planned);
+        let tunnel = include_str!("../../../../../../scenarios/tunnel/tunnel.yaml");
+        let refused = ask(world, Ask::apply(&format!("{SHOP}---\n{tunnel}"))).await.err().unwrap();
+        assert!(matches!(refused.downcast_ref(), Some(cluster::ClusterError::NoSuchKinds(_))), "{refused}");
+    });
+}

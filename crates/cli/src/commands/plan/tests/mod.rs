@@ -44,7 +44,7 @@ async fn ask(world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
     let (client, cloudflare, config) = world.ways();
     let inventory = match ask.no_cluster {
         true => None,
-        false => Some(Inventory::read(client, "http://sandbox".to_owned(), &Teller::default()).await?),
+        false => Some(inventory(&manifests, client, "http://sandbox".to_owned(), &Teller::default()).await?),
     };
     let token = ask.no_cluster.then_some(crate::world::TOKEN);
     let config = with_ingresses(config, traffic::is_asked_for(&manifests) || !ask.urls.is_empty());
