@@ -289,9 +289,10 @@ pub(crate) fn post_params() -> PostParams {
     PostParams { field_manager: params().field_manager, ..PostParams::default() }
 }
 
-/// Whether Kubernetes refused something for want of a permission.
+/// Whether Kubernetes refused something for want of a permission. That names no cause, unlike a namespace that is being deleted.
 pub(crate) fn is_forbidden(error: &kube::Error) -> bool {
-    matches!(error, kube::Error::Api(status) if status.code == 403)
+    let kube::Error::Api(status) = error else { return false };
+    status.code == 403 && status.details.iter().all(|details| details.causes.is_empty())
 }
 
 /// The request of a read: the state of a token has a route of its own for each kind of token (B146).
