@@ -7,10 +7,10 @@ scratch=$(mktemp -d)
 children=()
 
 fail() {
-    printf 'FAILED: %s\n' "$1" >&2
     for log in "$scratch"/*.log; do
         [ -e "$log" ] && { printf -- '--- %s, its end\n' "${log##*/}"; tail -n 40 "$log"; } >&2
     done
+    printf '\nFAILED: %s\n' "$1" >&2
     exit 1
 }
 

@@ -4,16 +4,18 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/json"
+	"flag"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"syscall"
 	"time"
-
-	"go.etcd.io/etcd/server/v3/embed"
 )
 
 // How long a component may take to be ready. It takes seconds on an idle machine; a busy one is no failure.
@@ -29,11 +31,57 @@ const endMax = 10 * time.Second
 const controllers = "namespace-controller,garbage-collector-controller,serviceaccount-controller," +
 	"serviceaccount-token-controller,deployment-controller,replicaset-controller"
 
+// The components that run as child processes.
+const (
+	roleAPIServer         = "kube-apiserver"
+	roleControllerManager = "kube-controller-manager"
+)
+
 // cluster is a running control plane.
 type cluster struct {
-	files    files
-	store    *embed.Etcd
-	children []*exec.Cmd
+	files      files
+	closeStore func()
+	children   []*exec.Cmd
+}
+
+// serve runs a control plane as the command line says.
+func serve() {
+	directory := flag.String("dir", "", "an empty folder for the data, the keys and the logs")
+	flag.Parse()
+	if err := run(*directory); err != nil {
+		fmt.Fprintln(os.Stderr, "error:", err)
+		os.Exit(1)
+	}
+}
+
+// run starts everything, says so, and waits for the end.
+func run(directory string) error {
+	if directory == "" {
+		return fmt.Errorf("-dir names no folder")
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
+	defer stop()
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	go func() {
+		// Whoever started this holds the other end: when it is gone, so are we.
+		_, _ = io.Copy(io.Discard, os.Stdin)
+		stop()
+	}()
+	cluster, err := start(ctx, directory, cancel)
+	if err != nil {
+		return err
+	}
+	defer cluster.stop()
+	ready := json.NewEncoder(os.Stdout)
+	if err := ready.Encode(cluster.files); err != nil {
+		return err
+	}
+	<-ctx.Done()
+	if cause := context.Cause(ctx); cause != context.Canceled {
+		return cause
+	}
+	return nil
 }
 
 // start brings up the store, the API server and the controllers, in this order, each when the one before is ready.
@@ -44,7 +92,7 @@ func start(ctx context.Context, directory string, cancel context.CancelCauseFunc
 		return nil, err
 	}
 	cluster := &cluster{files: files}
-	if err := cluster.startStore(); err != nil {
+	if err := cluster.startStore(cancel); err != nil {
 		cluster.stop()
 		return nil, fmt.Errorf("etcd: %w", err)
 	}
@@ -61,38 +109,6 @@ func start(ctx context.Context, directory string, cancel context.CancelCauseFunc
 		return nil, err
 	}
 	return cluster, nil
-}
-
-func (c *cluster) startStore() error {
-	config := embed.NewConfig()
-	config.Dir = filepath.Join(c.files.Directory, "etcd")
-	config.LogLevel = "error"
-	config.LogOutputs = []string{filepath.Join(c.files.Directory, "etcd.log")}
-	// What is lost with the machine is only a test's.
-	config.UnsafeNoFsync = true
-	client, err := heldURL()
-	if err != nil {
-		return err
-	}
-	peer, err := heldURL()
-	if err != nil {
-		return err
-	}
-	config.ListenClientUrls, config.AdvertiseClientUrls = []url.URL{client}, []url.URL{client}
-	config.ListenPeerUrls, config.AdvertisePeerUrls = []url.URL{peer}, []url.URL{peer}
-	config.InitialCluster = config.InitialClusterFromName(config.Name)
-	store, err := embed.StartEtcd(config)
-	if err != nil {
-		return err
-	}
-	c.store = store
-	c.files.etcd = client.String()
-	select {
-	case <-store.Server.ReadyNotify():
-		return nil
-	case <-time.After(readyMax):
-		return fmt.Errorf("not ready within %s", readyMax)
-	}
 }
 
 func (c *cluster) apiServerFlags() []string {
@@ -131,9 +147,9 @@ func (c *cluster) controllerFlags() []string {
 	}
 }
 
-// spawn starts this program again in a role. The child dies with us.
+// spawn starts a component. The child dies with us.
 func (c *cluster) spawn(cancel context.CancelCauseFunc, role string, flags ...string) error {
-	program, err := os.Executable()
+	child, err := command(role, flags)
 	if err != nil {
 		return err
 	}
@@ -141,7 +157,6 @@ func (c *cluster) spawn(cancel context.CancelCauseFunc, role string, flags ...st
 	if err != nil {
 		return err
 	}
-	child := exec.Command(program, append([]string{role}, flags...)...)
 	child.Stdout, child.Stderr = log, log
 	child.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := child.Start(); err != nil {
@@ -209,8 +224,8 @@ func (c *cluster) stop() {
 		_ = child.Process.Signal(syscall.SIGTERM)
 		time.AfterFunc(endMax, func() { _ = child.Process.Kill() })
 	}
-	if c.store != nil {
-		c.store.Close()
+	if c.closeStore != nil {
+		c.closeStore()
 	}
 }
 

@@ -1,79 +1,83 @@
+//go:build !prebuilt
+
 // Command kube-apiserver runs a real Kubernetes control plane on loopback for tests: etcd within this process, and
 // kube-apiserver and kube-controller-manager, from their published modules, as children of it. It has no nodes: Pods
 // are stored and never run.
 //
 // It prints one line of JSON on standard output when the API server is ready, and ends, with its children, when its
 // standard input is closed or it is told to.
+//
+// With the build tag "prebuilt" it starts installed programs instead, and builds in seconds: see prebuilt.go.
 package main
 
 import (
 	"context"
-	"encoding/json"
-	"flag"
 	"fmt"
-	"io"
+	"net/url"
 	"os"
-	"os/signal"
-	"syscall"
+	"os/exec"
+	"path/filepath"
+	"time"
 
+	"go.etcd.io/etcd/server/v3/embed"
 	"k8s.io/component-base/cli"
 	apiserver "k8s.io/kubernetes/cmd/kube-apiserver/app"
 	controllermanager "k8s.io/kubernetes/cmd/kube-controller-manager/app"
-)
-
-// The first argument with which this program starts itself as one of its children.
-const (
-	roleAPIServer         = "kube-apiserver"
-	roleControllerManager = "kube-controller-manager"
 )
 
 func main() {
 	if len(os.Args) > 1 {
 		switch os.Args[1] {
 		case roleAPIServer:
-			command := apiserver.NewAPIServerCommand()
-			command.SetArgs(os.Args[2:])
-			os.Exit(cli.Run(command))
+			component := apiserver.NewAPIServerCommand()
+			component.SetArgs(os.Args[2:])
+			os.Exit(cli.Run(component))
 		case roleControllerManager:
-			command := controllermanager.NewControllerManagerCommand()
-			command.SetArgs(os.Args[2:])
-			os.Exit(cli.Run(command))
+			component := controllermanager.NewControllerManagerCommand()
+			component.SetArgs(os.Args[2:])
+			os.Exit(cli.Run(component))
 		}
 	}
-	directory := flag.String("dir", "", "an empty folder for the data, the keys and the logs")
-	flag.Parse()
-	if err := run(*directory); err != nil {
-		fmt.Fprintln(os.Stderr, "error:", err)
-		os.Exit(1)
-	}
+	serve()
 }
 
-// run starts everything, says so, and waits for the end.
-func run(directory string) error {
-	if directory == "" {
-		return fmt.Errorf("-dir names no folder")
+// command starts this program again, with the component's name as its first argument.
+func command(role string, flags []string) (*exec.Cmd, error) {
+	program, err := os.Executable()
+	if err != nil {
+		return nil, err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
-	defer stop()
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	go func() {
-		// Whoever started this holds the other end: when it is gone, so are we.
-		_, _ = io.Copy(io.Discard, os.Stdin)
-		stop()
-	}()
-	cluster, err := start(ctx, directory, cancel)
+	return exec.Command(program, append([]string{role}, flags...)...), nil
+}
+
+func (c *cluster) startStore(_ context.CancelCauseFunc) error {
+	config := embed.NewConfig()
+	config.Dir = filepath.Join(c.files.Directory, "etcd")
+	config.LogLevel = "error"
+	config.LogOutputs = []string{filepath.Join(c.files.Directory, "etcd.log")}
+	// What is lost with the machine is only a test's.
+	config.UnsafeNoFsync = true
+	client, err := heldURL()
 	if err != nil {
 		return err
 	}
-	defer cluster.stop()
-	ready := json.NewEncoder(os.Stdout)
-	if err := ready.Encode(cluster.files); err != nil {
+	peer, err := heldURL()
+	if err != nil {
 		return err
 	}
-	<-ctx.Done()
-	if cause := context.Cause(ctx); cause != context.Canceled {
-		return cause
+	config.ListenClientUrls, config.AdvertiseClientUrls = []url.URL{client}, []url.URL{client}
+	config.ListenPeerUrls, config.AdvertisePeerUrls = []url.URL{peer}, []url.URL{peer}
+	config.InitialCluster = config.InitialClusterFromName(config.Name)
+	store, err := embed.StartEtcd(config)
+	if err != nil {
+		return err
 	}
-	return nil
+	c.closeStore = store.Close
+	c.files.etcd = client.String()
+	select {
+	case <-store.Server.ReadyNotify():
+		return nil
+	case <-time.After(readyMax):
+		return fmt.Errorf("not ready within %s", readyMax)
+	}
 }

@@ -9,7 +9,7 @@ use clap::{Args, ValueEnum};
 use crate::product::{self, Build};
 use crate::servers::{self, Version};
 
-/// A real server takes some 7 ms for the requests of one new record: with more than these, most of what a gate waits for
+/// A real server takes some 7 ms for the requests of one new record: with more than these, most of what the benchmark waits for
 /// would be the server.
 const SIZES_REAL: &str = "10,100,1000";
 
@@ -48,14 +48,14 @@ enum Server {
 }
 
 /// Measures, and fails when a target is missed on either.
-pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
+pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
     let mut missed = Vec::new();
     if options.server != Server::Real {
-        let done = product::sandbox(root, Build::Release, "bench", &options.words(None));
+        let done = product::sandbox(root, build, "bench", &options.words(None));
         missed.extend(done.err().map(|error| error.context("beside the sandbox")));
     }
     if options.server != Server::Sandbox {
-        let done = beside_real(root, options);
+        let done = beside_real(root, build, options);
         missed.extend(done.err().map(|error| error.context("beside a real API server")));
     }
     match missed.is_empty() {
@@ -67,7 +67,7 @@ pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
     }
 }
 
-fn beside_real(root: &Path, options: &Options) -> anyhow::Result<()> {
+fn beside_real(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
     let program = match &options.kube_apiserver {
         Some(program) => std::path::absolute(program)?,
         None => servers::build(root, Version::Newest)?,
@@ -84,7 +84,7 @@ fn beside_real(root: &Path, options: &Options) -> anyhow::Result<()> {
         "--roles".to_owned(),
         "deploy/rbac/manager.yaml".to_owned(),
     ]);
-    product::sandbox(root, Build::Release, "bench", &words)
+    product::sandbox(root, build, "bench", &words)
 }
 
 impl Options {

@@ -22,13 +22,10 @@ pub(crate) struct Options {
     /// Servers beside each other, of some 400 MB each; scenarios mostly wait
     #[arg(long, value_name = "NUMBER", default_value_t = 4)]
     servers: usize,
-    /// With a debug build of kflare, which is there sooner
-    #[arg(long)]
-    debug: bool,
 }
 
 /// Runs the scenarios.
-pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
+pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
     let program = servers::build(root, options.server)?;
     let home = root.join("target/e2e");
     servers::fresh(&home)?;
@@ -58,6 +55,5 @@ pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
             words.push(path.display().to_string());
         }
     }
-    let build = if options.debug { Build::Debug } else { Build::Release };
     product::sandbox(root, build, "run", &words)
 }

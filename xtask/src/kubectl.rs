@@ -11,7 +11,8 @@ use regex::Regex;
 use tokio::process::Command;
 use tokio::time::{Instant, sleep};
 
-use crate::{product, servers};
+use crate::product::{self, Build};
+use crate::servers;
 
 /// How long our definitions may take to be taken: a server that has just started does not serve them at once.
 const INSTALLED_MAX: Duration = Duration::from_secs(240);
@@ -46,7 +47,7 @@ pub(crate) struct Options {
     /// The kubectl to use
     #[arg(long, env = "KUBECTL", default_value = "kubectl")]
     kubectl: PathBuf,
-    /// The kflare to ask; a debug build of this tree when absent
+    /// The kflare to ask; a build of this tree when absent
     #[arg(long, env = "KFLARE")]
     kflare: Option<PathBuf>,
     /// Print what both servers answer
@@ -152,8 +153,8 @@ impl Line<'_> {
 }
 
 /// Runs the script on both and fails when a difference has no explanation.
-pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
-    let kflare = product::given_or_built(root, options.kflare.as_deref())?;
+pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
+    let kflare = product::given_or_built(root, build, options.kflare.as_deref())?;
     let kube_apiserver = servers::build(root, servers::Version::Newest)?;
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     runtime.block_on(start_and_compare(root, options, [&kube_apiserver, &kflare]))

@@ -25,6 +25,20 @@ use self::product::Build;
 struct Arguments {
     #[command(subcommand)]
     chore: Chore,
+    /// Build kflare with the release profile; the default for `bench`
+    #[arg(long, global = true)]
+    release: bool,
+    /// Build kflare with the dev profile; the default for everything but `bench`
+    #[arg(long, global = true, conflicts_with = "release")]
+    debug: bool,
+}
+
+impl Arguments {
+    /// The benchmark's targets for time, memory and size are those of the shipped binary, so it differs, as `cargo bench` does.
+    fn build(&self) -> Build {
+        let is_release = self.release || matches!(self.chore, Chore::Bench(_)) && !self.debug;
+        if is_release { Build::Release } else { Build::Debug }
+    }
 }
 
 #[derive(Subcommand)]
@@ -67,20 +81,20 @@ enum Chore {
 
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
-    let root = root();
+    let (root, build) = (root(), arguments.build());
     let done = match arguments.chore {
         Chore::Codegen { check: false } => codegen::write(&root),
         Chore::Codegen { check: true } => codegen::check(&root),
         Chore::Tidy => tidy::check(&root),
-        Chore::Bench(options) => bench::run(&root, &options),
-        Chore::Clients(options) => clients::run(&root, &options),
-        Chore::Differential(options) => differential::run(&root, &options),
-        Chore::E2e(options) => e2e::run(&root, &options),
+        Chore::Bench(options) => bench::run(&root, build, &options),
+        Chore::Clients(options) => clients::run(&root, build, &options),
+        Chore::Differential(options) => differential::run(&root, build, &options),
+        Chore::E2e(options) => e2e::run(&root, build, &options),
         Chore::Fuzz(options) => fuzz::run(&root, &options),
-        Chore::Kubectl(options) => kubectl::run(&root, &options),
-        Chore::Load { arguments } => product::sandbox(&root, Build::Release, "load", &arguments),
+        Chore::Kubectl(options) => kubectl::run(&root, build, &options),
+        Chore::Load { arguments } => product::sandbox(&root, build, "load", &arguments),
         Chore::Schemas(options) => schemas::run(&root, &options),
-        Chore::Sim { arguments } => product::sandbox(&root, Build::Release, "sim", &arguments),
+        Chore::Sim { arguments } => product::sandbox(&root, build, "sim", &arguments),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,
@@ -95,4 +109,22 @@ fn main() -> ExitCode {
 fn root() -> PathBuf {
     let crate_home = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     crate_home.parent().map_or(crate_home.clone(), PathBuf::from)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_benchmark_builds_a_release_unless_a_flag_says_otherwise() {
+        let build = |line: &str| Arguments::parse_from(line.split(' ')).build();
+        for line in
+            ["xtask sim --seeds 2", "xtask load", "xtask e2e", "xtask e2e --debug", "xtask bench --debug"]
+        {
+            assert_eq!(build(line), Build::Debug, "{line}");
+        }
+        for line in ["xtask --release sim --seeds 2", "xtask sim --release --seeds 2", "xtask bench"] {
+            assert_eq!(build(line), Build::Release, "{line}");
+        }
+    }
 }

@@ -5,13 +5,26 @@ use std::process::Command;
 
 use anyhow::{Context, bail};
 
-/// Which build of the product.
-#[derive(Clone, Copy, PartialEq, Eq)]
+/// The cargo profile that kflare is built with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Build {
-    /// What is shipped; what is measured must be it.
+    /// What is shipped.
     Release,
-    /// What is there sooner while something is changed.
+    /// What `cargo test` has built already.
     Debug,
+}
+
+impl Build {
+    fn flag(self) -> Option<&'static str> {
+        (self == Self::Release).then_some("--release")
+    }
+
+    fn folder(self) -> &'static str {
+        match self {
+            Self::Release => "release",
+            Self::Debug => "debug",
+        }
+    }
 }
 
 /// Cargo as a person would start it. `cargo xtask` tells this program of its own package in the environment, and the build
@@ -30,8 +43,8 @@ pub(crate) fn cargo(root: &Path) -> Command {
 /// Builds the product and runs `kflare sandbox VERB ARGUMENTS…`.
 pub(crate) fn sandbox(root: &Path, build: Build, verb: &str, arguments: &[String]) -> anyhow::Result<()> {
     let status = cargo(root)
-        .args(["run", "--quiet", "--package", "cli"])
-        .args((build == Build::Release).then_some("--release"))
+        .args(["run", "--quiet", "--bin", "kflare"])
+        .args(build.flag())
         .args(["--", "sandbox", verb])
         .args(arguments)
         .status()
@@ -42,16 +55,16 @@ pub(crate) fn sandbox(root: &Path, build: Build, verb: &str, arguments: &[String
     Ok(())
 }
 
-/// The kflare that a chore was given, or a debug build of this tree.
-pub(crate) fn given_or_built(root: &Path, kflare: Option<&Path>) -> anyhow::Result<PathBuf> {
+/// The kflare that a chore was given, or a build of this tree.
+pub(crate) fn given_or_built(root: &Path, build: Build, kflare: Option<&Path>) -> anyhow::Result<PathBuf> {
     if let Some(path) = kflare {
         return Ok(std::path::absolute(path)?);
     }
-    let built = cargo(root).args(["build", "--quiet", "--package", "cli"]).status();
+    let built = cargo(root).args(["build", "--quiet", "--bin", "kflare"]).args(build.flag()).status();
     if !built.context("cannot start cargo")?.success() {
         bail!("kflare does not build");
     }
-    Ok(target(root).join("debug/kflare"))
+    Ok(target(root).join(build.folder()).join("kflare"))
 }
 
 /// Where cargo puts what it builds.

@@ -15,7 +15,7 @@ use tokio::time::{Instant, sleep, timeout};
 
 /// Where the real server's Go module is.
 const MODULE: &str = "testing/kube-apiserver";
-/// What builds it, here and in the gate.
+/// The script that builds it.
 const BUILD: &str = ".ci/kubernetes-build";
 /// How long a server may take to start: the real one takes four to ten seconds on an idle machine.
 const START_MAX: Duration = Duration::from_secs(240);

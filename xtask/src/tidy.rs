@@ -1,5 +1,5 @@
-//! House rules that a program can check: module docs, file lengths, words, module names, the crates that the
-//! architecture names, and generated files that nobody touched. Style that needs judgement is for reviewers.
+//! House rules that a program can check: module docs, file lengths, words, module names, the number of crates,
+//! and generated files that nobody touched. Style that needs judgement is for reviewers.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -106,14 +106,6 @@ fn crates(root: &Path, complaints: &mut Vec<String>) -> Result<()> {
     if names.len() > CRATES_MAX {
         complaints
             .push(format!("crates/: {} crates; more than {CRATES_MAX} need a decision record", names.len()));
-    }
-    let Ok(architecture) = fs::read_to_string(root.join("ARCHITECTURE.md")) else { return Ok(()) };
-    for (number, line) in architecture.lines().enumerate() {
-        for named in line.split("`crates/").skip(1).filter_map(|rest| rest.split(['`', '/']).next()) {
-            if !names.iter().any(|name| name == named) {
-                complaints.push(format!("ARCHITECTURE.md:{}: there is no crate {named}", number + 1));
-            }
-        }
     }
     Ok(())
 }

@@ -16,6 +16,8 @@ use tokio::process::Command;
 use program::Program;
 use scene::Scene;
 
+use crate::product::Build;
+
 /// How long one client may take. A real account answers in tenths of seconds, a zone file may have to wait a minute.
 const PROGRAM_MAX: Duration = Duration::from_secs(600);
 
@@ -34,7 +36,7 @@ pub(crate) struct Options {
     /// The account of a live run
     #[arg(long, value_name = "ID", requires = "live")]
     account: Option<String>,
-    /// The kflare whose sandbox is asked; a debug build of this tree when absent
+    /// The kflare whose sandbox is asked; a build of this tree when absent
     #[arg(long, env = "KFLARE")]
     kflare: Option<PathBuf>,
 }
@@ -48,7 +50,7 @@ struct Count {
 }
 
 /// Runs the programs one after the other and fails when one of them found something.
-pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
+pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
     // Only an error that somebody else was first could come of it.
     let _ = rustls::crypto::ring::default_provider().install_default();
     let programs = if options.only.is_empty() { Program::ALL.to_vec() } else { options.only.clone() };
@@ -56,10 +58,10 @@ pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
         program.find_tools()?;
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(all(root, options, &programs))
+    runtime.block_on(all(root, build, options, &programs))
 }
 
-async fn all(root: &Path, options: &Options, programs: &[Program]) -> anyhow::Result<()> {
+async fn all(root: &Path, build: Build, options: &Options, programs: &[Program]) -> anyhow::Result<()> {
     let home = root.join("testing/clients");
     let situations = std::fs::read_to_string(home.join("situations.txt")).context("no list of situations")?;
     let situations: Vec<&str> = situations.lines().collect();
@@ -69,7 +71,7 @@ async fn all(root: &Path, options: &Options, programs: &[Program]) -> anyhow::Re
     }
     let scene = match (options.live, &options.zone, &options.account) {
         (true, Some(zone), Some(account)) => Scene::live(zone, account)?,
-        _ => Scene::sandbox(root, options.kflare.as_deref()).await?,
+        _ => Scene::sandbox(root, build, options.kflare.as_deref()).await?,
     };
     let mut total = Count::default();
     let mut complaints = Vec::new();

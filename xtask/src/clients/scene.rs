@@ -12,7 +12,7 @@ use tokio::io::{AsyncBufReadExt as _, BufReader, Lines};
 use tokio::process::{Child, ChildStdout, Command};
 
 use super::program::Program;
-use crate::product;
+use crate::product::{self, Build};
 
 /// The only place where a live run goes.
 const LIVE: &str = "https://api.cloudflare.com/client/v4";
@@ -78,8 +78,8 @@ impl Scene {
     }
 
     /// A sandbox, in which the zones of others are.
-    pub(super) async fn sandbox(root: &Path, kflare: Option<&Path>) -> anyhow::Result<Self> {
-        let kflare = product::given_or_built(root, kflare)?;
+    pub(super) async fn sandbox(root: &Path, build: Build, kflare: Option<&Path>) -> anyhow::Result<Self> {
+        let kflare = product::given_or_built(root, build, kflare)?;
         let home = root.join("target/clients");
         let mut process = Command::new(kflare)
             .args(["sandbox", "--no-operator", "--output", "json", "--kubeconfig"])

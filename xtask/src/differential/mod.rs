@@ -25,7 +25,8 @@ use excuse::Excuse;
 use neutral::{Patterns, Seen};
 use sequence::{Sequence, Step};
 
-use crate::{product, servers};
+use crate::product::{self, Build};
+use crate::servers;
 use pair::Pair;
 
 /// Sequences under way at a time: what keeps two processors busy while watches wait.
@@ -49,7 +50,7 @@ pub(crate) struct Options {
     /// Only the sequences whose names contain this
     #[arg(long)]
     only: Option<String>,
-    /// The kflare to ask; a debug build of this tree when absent
+    /// The kflare to ask; a build of this tree when absent
     #[arg(long, env = "KFLARE")]
     kflare: Option<PathBuf>,
     /// Print what both servers answer
@@ -69,10 +70,10 @@ struct Run {
 }
 
 /// Runs everything and fails when a difference has no explanation.
-pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
+pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Result<()> {
     // Only an error that somebody else was first could come of it.
     let _ = rustls::crypto::ring::default_provider().install_default();
-    let kflare = product::given_or_built(root, options.kflare.as_deref())?;
+    let kflare = product::given_or_built(root, build, options.kflare.as_deref())?;
     let kube_apiserver = servers::build(root, servers::Version::Newest)?;
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     runtime.block_on(compare_all(root, options, [&kube_apiserver, &kflare]))

@@ -4,6 +4,7 @@
 
 mod counts;
 mod ingresses;
+mod latency;
 mod place;
 mod rows;
 mod running;

@@ -7,6 +7,7 @@ use serde_json::json;
 use tokio::time::Instant;
 
 use super::BenchError;
+use super::latency::Latency;
 use super::place::{Place, Server};
 use super::running::{Done, Running};
 use super::table::Row;
@@ -35,8 +36,10 @@ pub const ROWS: &[&str] = &[
 /// Small zones, and records in each: the quota of a Free zone.
 const ZONES: usize = 50;
 const RECORDS_PER_ZONE: usize = 200;
-/// Edits that are measured, most of the time that a run takes. The largest of so many is above their 97th percentile.
-const EDITS: usize = 40;
+/// Edits that are timed. With 200, the 99th percentile is the third slowest; each costs [`BETWEEN_EDITS`].
+const EDITS: usize = 200;
+/// The target for the time from an edit to its first request.
+const EDIT_LATENCY_MAX: Duration = Duration::from_millis(50);
 /// The same on a real server, where their times have no target.
 const EDITS_REAL: usize = 10;
 /// Between two edits, so that each meets an idle zone: longer than the first hold-off.
@@ -57,8 +60,8 @@ const ACCOUNT_READS: u64 = 2;
 /// Memory without records and with them, in KiB.
 const IDLE_MAX: u64 = 30 * 1024;
 pub(super) const RECORDS_MAX: u64 = 150 * 1024;
-/// The binary, in bytes.
-const BINARY_MAX: u64 = 25 * 1024 * 1024;
+/// The release binary, in bytes. Not a budget to optimise for: it catches accidents, such as debug information left in.
+const BINARY_MAX: u64 = 64 * 1024 * 1024;
 
 /// One object of each kind is looked at again.
 pub(super) async fn idle(server: Server<'_>) -> Result<Row, BenchError> {
@@ -190,13 +193,7 @@ pub(super) async fn edit(place: &Place, running: &mut Running, records: usize) -
     }
     running.rest(place, Instant::now(), Done::Records(records)).await?;
     let counts = place.counts()? - before;
-    times.sort();
-    // The smallest that so many of them do not exceed.
-    let percentile = |percent: usize| {
-        let rank = (times.len() * percent).div_ceil(100).max(1);
-        times.get(rank - 1).copied().unwrap_or_default()
-    };
-    let (median, p99) = (percentile(50), percentile(99));
+    let latency = Latency::of(times);
     let writes = share(counts.kubernetes_writes, edits);
     Ok(Row {
         name: "edit",
@@ -207,11 +204,11 @@ pub(super) async fn edit(place: &Place, running: &mut Running, records: usize) -
             share(counts.writes, edits),
             share(counts.events, edits),
         ),
-        cost: format!("p50 {}, p99 {} ms", median.as_millis(), p99.as_millis()),
-        target: "each 1 write, <= 1 Kubernetes write; p99 <= 50 ms".to_owned(),
+        cost: latency.to_string(),
+        target: format!("each 1 write, <= 1 Kubernetes write; p99 <= {} ms", EDIT_LATENCY_MAX.as_millis()),
         before: "",
         met: counts.writes == u64_of(edits) && writes <= 1.0,
-        in_time: !place.is_sandbox() || p99 <= Duration::from_millis(50),
+        in_time: !place.is_sandbox() || latency.p99 <= EDIT_LATENCY_MAX,
     })
 }
 
@@ -255,7 +252,7 @@ pub(super) fn memory(
     most: u64,
 ) -> Row {
     let cost = usage.map_or_else(
-        || "not told by this system".to_owned(),
+        || "cannot read the memory of the process from /proc".to_owned(),
         |usage| format!("{}, now {}{more}", mib(usage.peak), mib(usage.now)),
     );
     Row {
@@ -266,25 +263,29 @@ pub(super) fn memory(
         target: format!("0 writes; <= {}", mib(most)),
         // How busy the machine is hardly matters to it: from run to run it varies by a tenth. So it may fail the bench.
         before: "",
-        met: writes == 0 && usage.is_none_or(|usage| usage.peak <= most),
+        met: writes == 0 && usage.is_some_and(|usage| usage.peak <= most),
         in_time: true,
     }
 }
 
-/// The size of this program. A debug build is several times as large, and nobody ships it.
+/// The size of this program.
 pub(super) fn binary() -> Result<Row, BenchError> {
     let program = std::env::current_exe().and_then(std::fs::metadata).map_err(BenchError::Binary)?;
-    let is_shipped = !cfg!(debug_assertions);
-    Ok(Row {
+    Ok(binary_of(program.len(), !cfg!(debug_assertions)))
+}
+
+/// A debug build misses the target whatever its size, because it says nothing about the binary that is shipped.
+fn binary_of(bytes: u64, is_release: bool) -> Row {
+    Row {
         name: "binary",
-        what: if is_shipped { "the binary" } else { "the binary, a debug build" }.to_owned(),
+        what: if is_release { "the binary" } else { "the binary, a debug build" }.to_owned(),
         counts: String::new(),
-        cost: mib(program.len() / 1024),
-        target: format!("<= {}", mib(BINARY_MAX / 1024)),
+        cost: mib(bytes / 1024),
+        target: format!("a release build; <= {}", mib(BINARY_MAX / 1024)),
         before: "",
-        met: !is_shipped || program.len() <= BINARY_MAX,
+        met: is_release && bytes <= BINARY_MAX,
         in_time: true,
-    })
+    }
 }
 
 pub(super) fn seconds(duration: Duration) -> String {
@@ -306,4 +307,23 @@ pub(super) fn share(count: u64, of: usize) -> f64 {
     )]
     let share = count as f64 / of.max(1) as f64;
     share
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn memory_that_cannot_be_read_misses_its_target() {
+        let is_met = |usage| memory("memory", String::new(), usage, "", 0, IDLE_MAX).met;
+        let peak = |peak| Some(Usage { peak, ..Usage::default() });
+        assert_eq!([peak(IDLE_MAX), peak(IDLE_MAX + 1), None].map(is_met), [true, false, false]);
+    }
+
+    #[test]
+    fn a_debug_build_misses_the_size_target() {
+        assert!(binary_of(BINARY_MAX, true).met);
+        assert!(!binary_of(BINARY_MAX + 1, true).met);
+        assert!(!binary_of(1, false).met);
+    }
 }

@@ -3,6 +3,7 @@
 //! once in a while beside a real server. What a real server does otherwise than the sandbox's is not rehearsed.
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
 
@@ -23,8 +24,10 @@ use crate::scenario::{self, Mode, ObjectName, Runner, Script, Setting, Unreal};
 use crate::simulation::in_order;
 use crate::world::{CrashPoint, Options, Settled, World, Writes};
 
-/// Machines on which each scenario is rehearsed; `REHEARSALS=200` has more.
-const REHEARSALS: u64 = 3;
+/// Runs in all, spread over the scenarios, so that more scenarios do not slow `cargo test` down.
+const RUNS_BUDGET: u64 = 90;
+/// Set to a number, it lifts the budget: each scenario is rehearsed that many times. `.ci/full tests` sets 3.
+const REHEARSALS: &str = "REHEARSALS";
 
 /// The longest way of a request, in milliseconds: on an idle machine, on one with four servers, and on one that has more
 /// to do than it can.
@@ -183,20 +186,23 @@ async fn rehearse(script: &Script, seed: u64) -> Result<(), String> {
 
 #[test]
 fn no_scenario_for_real_servers_hangs_on_the_speed_of_the_machine() {
-    let rehearsals = std::env::var("REHEARSALS").map_or(REHEARSALS, |count| count.parse().unwrap());
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
     let folders = root.read_dir().unwrap().filter_map(|folder| folder.unwrap().path().read_dir().ok());
     let files = folders.flatten().map(|file| file.unwrap().path());
     let files = files.filter(|file| file.extension().is_some_and(|extension| extension == "txt"));
-    let mut scripts: Vec<Script> = files.map(|file| Script::read(&file).unwrap()).collect();
+    let files: BTreeSet<_> = files.collect();
+    let mut scripts: Vec<Script> = files.iter().map(|file| Script::read(file).unwrap()).collect();
     scripts.retain(|script| script.only_virtual.is_none());
     assert!(!scripts.is_empty());
+    let rehearsals: Option<u64> = std::env::var(REHEARSALS).ok().map(|count| count.parse().unwrap());
+    let runs = rehearsals.map_or(RUNS_BUDGET, |each| each * scripts.len() as u64);
+    let seeds = rehearsals.unwrap_or(LATENCIES.len() as u64);
     let run = |number: u64| {
-        let script = &scripts[usize::try_from(number / rehearsals).unwrap()];
-        scenario::simulate(rehearse(script, number % rehearsals)).unwrap()
+        let script = &scripts[usize::try_from(number * scripts.len() as u64 / runs).unwrap()];
+        scenario::simulate(rehearse(script, number % seeds)).unwrap()
     };
     let mut failures = Vec::new();
-    let Ok(()) = in_order(scripts.len() as u64 * rehearsals, run, |_, outcome| {
+    let Ok(()) = in_order(runs, run, |_, outcome| {
         failures.extend(outcome.err());
         Ok::<(), std::convert::Infallible>(())
     });

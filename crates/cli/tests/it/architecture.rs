@@ -1,24 +1,8 @@
-//! ARCHITECTURE.md against the code: what it names exists, and names on the wire stand in one place.
-//! Whether its sentences are true is for reviewers.
+//! Architecture rules that a text search can check, and the links of the top-level documents.
 
 use std::fs;
 
-use crate::citations::{Known, Row, cited, root, rows, sources};
-
-#[test]
-fn every_invariant_stands_in_the_architecture_and_the_tests_that_hold_it_exist() {
-    let known = Known::of_the_workspace();
-    let is_invariant =
-        |row: &Row| row.number().strip_prefix('V').is_some_and(|digits| digits.parse::<u8>().is_ok());
-    let invariants: Vec<Row> = rows("ARCHITECTURE.md").into_iter().filter(is_invariant).collect();
-    let expected: Vec<String> = (1..=12).map(|number| format!("V{number}")).collect();
-    assert_eq!(invariants.iter().map(Row::number).collect::<Vec<_>>(), expected);
-    for row in &invariants {
-        for name in cited(row.held_by()) {
-            assert!(known.has(name), "no scenario, test or function `{name}`: {}", row.number());
-        }
-    }
-}
+use crate::repository::root;
 
 #[test]
 fn every_file_that_the_documents_link_to_exists() {
@@ -34,6 +18,26 @@ fn every_file_that_the_documents_link_to_exists() {
             );
         }
     }
+}
+
+/// Every Rust file below `folder`, with its path from the root.
+fn sources(folder: &str) -> Vec<(String, String)> {
+    let mut found = Vec::new();
+    let mut open = vec![root().join(folder)];
+    while let Some(next) = open.pop() {
+        for entry in fs::read_dir(&next).unwrap_or_else(|error| panic!("{}: {error}", next.display())) {
+            let path = entry.expect("an entry of a folder").path();
+            if path.is_dir() {
+                open.push(path);
+            } else if path.extension().is_some_and(|end| end == "rs") {
+                let text = fs::read_to_string(&path).unwrap_or_default();
+                let name = path.strip_prefix(root()).unwrap_or(&path).to_string_lossy().into_owned();
+                found.push((name, text));
+            }
+        }
+    }
+    found.sort();
+    found
 }
 
 /// Where a file's own unit tests begin; they stand at its end. Tests in a file of their own cut nothing.

@@ -190,7 +190,7 @@ fn settings(situation: &Value, uid: &Value) -> Settings {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn connectors_of_the_old_controller_are_taken_over_without_replacing_a_pod() {
     for situation in situations() {
         let mut cluster = Cluster::new();
@@ -221,7 +221,7 @@ async fn connectors_of_the_old_controller_are_taken_over_without_replacing_a_pod
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn what_the_settings_no_longer_say_goes_with_the_old_controllers_fields() {
     let full =
         situations().into_iter().find(|situation| situation["name"] == "connector-config-full").unwrap();
@@ -245,7 +245,7 @@ async fn what_the_settings_no_longer_say_goes_with_the_old_controllers_fields() 
     assert!(cluster.server.get("Secret", Some(NAMESPACE), "controlled-cloudflared-token").is_some());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn edits_by_hand_come_back_and_additions_stay_under_real_server_side_apply() {
     let default = &situations()[0];
     let mut cluster = Cluster::new();

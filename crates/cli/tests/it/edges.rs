@@ -7,13 +7,14 @@ use std::path::Path;
 use std::process::Command;
 
 /// Our packages: every crate of the workspace.
-const OURS: &[&str] = &["cf-api", "cli", "fuzz", "kindgen", "kinds", "operator", "plan", "sandbox", "xtask"];
+const OURS: &[&str] =
+    &["cf-api", "kflare", "fuzz", "kindgen", "kinds", "operator", "plan", "sandbox", "xtask"];
 
 /// Whom each crate of ours may name. Less is fine; more needs a decision record.
 const EDGES: &[(&str, &[&str])] = &[
     ("cf-api", &[]),
-    ("cli", &["cf-api", "kinds", "operator", "plan", "sandbox"]),
-    ("fuzz", &["cf-api", "cli", "kinds", "plan", "sandbox"]),
+    ("kflare", &["cf-api", "kinds", "operator", "plan", "sandbox"]),
+    ("fuzz", &["cf-api", "kflare", "kinds", "plan", "sandbox"]),
     ("kindgen", &[]),
     ("kinds", &[]),
     ("operator", &["cf-api", "kinds", "plan"]),
@@ -48,19 +49,23 @@ const EFFECTS: &[&str] = &[
     "tracing-core",
 ];
 
-/// The names of a package's dependencies, itself left out.
-fn tree(package: &str, arguments: &[&str]) -> BTreeSet<String> {
+/// The output of `cargo tree`, one package per line.
+fn cargo_tree(format: &str, arguments: &[&str]) -> String {
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| OsString::from("cargo"));
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let output = Command::new(cargo)
-        .current_dir(root)
-        .args(["tree", "--offline", "--locked", "--prefix", "none", "--format", "{p}", "--package", package])
+        .current_dir(crate::repository::root())
+        .args(["tree", "--offline", "--locked", "--prefix", "none", "--format", format])
         .args(arguments)
         .output()
         .expect("cargo runs");
     let errors = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success(), "cargo tree of {package}: {errors}");
-    let names = String::from_utf8(output.stdout).expect("cargo prints text");
+    assert!(output.status.success(), "cargo tree {arguments:?}: {errors}");
+    String::from_utf8(output.stdout).expect("cargo prints text")
+}
+
+/// The names of a package's dependencies, itself left out.
+fn tree(package: &str, arguments: &[&str]) -> BTreeSet<String> {
+    let names = cargo_tree("{p}", &[&["--package", package], arguments].concat());
     let names: BTreeSet<String> =
         names.lines().filter_map(|line| line.split(' ').next()).map(str::to_owned).collect();
     assert!(names.contains(package), "cargo tree of {package} printed {names:?}");
@@ -106,17 +111,35 @@ fn v7_the_sandbox_imports_nothing_of_ours() {
 
 #[test]
 fn the_generator_and_the_cel_engine_stay_where_they_belong() {
-    reaches_none("cli", &reached("cli"), &["fuzz", "kindgen", "xtask"]);
-    for package in OURS.iter().filter(|name| !["cli", "fuzz", "sandbox"].contains(name)) {
+    reaches_none("kflare", &reached("kflare"), &["fuzz", "kindgen", "xtask"]);
+    for package in OURS.iter().filter(|name| !["kflare", "fuzz", "sandbox"].contains(name)) {
         reaches_none(package, &reached(package), &["kube-cel", "cel"]);
     }
-    let direct = tree("cli", &["--edges", "normal,build", "--depth", "1"]);
-    reaches_none("cli", &direct, &["kube-cel", "cel"]);
+    let direct = tree("kflare", &["--edges", "normal,build", "--depth", "1"]);
+    reaches_none("kflare", &direct, &["kube-cel", "cel"]);
+}
+
+/// One differing feature of tokio is enough to compile most of the workspace twice, which costs minutes.
+#[test]
+fn running_and_testing_share_one_build_of_each_dependency() {
+    let builds = |arguments: &[&str]| -> BTreeSet<String> {
+        cargo_tree("{p} {f}", arguments)
+            .lines()
+            .map(|line| line.trim_end_matches(" (*)").to_owned())
+            .collect()
+    };
+    let tested = builds(&["--workspace"]);
+    let product = builds(&["--package", "kflare", "--edges", "normal,build"]);
+    let twice: Vec<_> = product.difference(&tested).collect();
+    assert!(
+        twice.is_empty(),
+        "`cargo test --workspace` enables more features of {twice:#?}: enable them for kflare, too"
+    );
 }
 
 #[test]
 fn one_tls_stack() {
-    reaches_none("cli", &reached("cli"), &["aws-lc-rs", "native-tls", "openssl", "openssl-sys"]);
+    reaches_none("kflare", &reached("kflare"), &["aws-lc-rs", "native-tls", "openssl", "openssl-sys"]);
 }
 
 #[test]
@@ -126,6 +149,8 @@ fn every_crate_of_the_workspace_has_its_edges_here() {
     for entry in std::fs::read_dir(root).expect("crates/ can be listed") {
         crates.insert(entry.expect("an entry of crates/").file_name().to_string_lossy().into_owned());
     }
+    // The one folder that is not named after its package.
+    assert!(crates.remove("cli") && crates.insert("kflare".to_owned()));
     let known: BTreeSet<String> = EDGES.iter().map(|(package, _)| (*package).to_owned()).collect();
     assert_eq!(crates, known);
     assert!(OURS.iter().all(|name| known.contains(*name)));

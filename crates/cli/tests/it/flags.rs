@@ -32,7 +32,7 @@ fn the_page_of_flags_is_what_the_command_line_says() {
     let difference = page.lines().zip(committed.lines()).find(|(new, old)| new != old);
     assert!(
         page == committed,
-        "docs/reference/flags.md is stale: run UPDATE_GOLDENS=1 cargo test -p cli --test it flags; {difference:?}"
+        "docs/reference/flags.md is stale: run UPDATE_GOLDENS=1 cargo test --test it flags; {difference:?}"
     );
 }
 

@@ -1,22 +1,21 @@
-//! The one integration-test binary of the workspace.
+//! The integration tests of the workspace, in one binary because each binary has to be linked. The scenarios have their own:
+//! `tests/scenarios.rs`.
 
 #![expect(clippy::unwrap_used, reason = "what fails in a test's own scaffolding fails the test")]
 
 mod architecture;
 mod book;
+mod budget;
 mod cases;
-mod citations;
 mod configurations;
 mod connector;
 mod edges;
 mod election;
 mod flags;
 mod hostile;
-mod know;
-mod numbers;
 mod portions;
-mod promises;
 mod records;
+mod repository;
 mod scenarios;
 mod secrets;
 mod simulation;

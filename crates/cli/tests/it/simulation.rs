@@ -6,13 +6,16 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use cli::simulation::{in_order, request_log, run_seed, sweep};
 
-/// Seeds that a development build runs in a minute or two; `kflare sandbox sim --seeds N` runs more.
+use crate::budget;
+
+/// Seeds that are run here, in about 15 core-seconds; `.ci/full seeds` runs 10,000 new ones.
 const SEEDS: u64 = 40;
-/// Seeds that are run twice (design §5).
+/// Seeds that are run twice to compare their requests, and the budget for them: about 10 core-seconds.
 const REPLAYED: u64 = 50;
-/// Of the writes of a scenario so many have their crash here, which a development build does in a minute; the gate has all of
-/// them with `kflare sandbox run scenarios --crashes`.
+const REPLAYED_BUDGET: usize = 15;
+/// Crash points per scenario, and the budget of scenarios: about 40 core-seconds. `.ci/full crashes` visits every point.
 const CRASHES: usize = 2;
+const CRASHED_BUDGET: usize = 150;
 /// Narrows the sweep to scenarios with this in their path, while one is being written.
 const ONLY: &str = "ONLY";
 
@@ -31,11 +34,11 @@ pub(crate) fn all<T: Sync>(items: &[T], work: impl Fn(&T) -> Vec<String> + Sync)
 #[test]
 fn a_crash_at_a_write_changes_nothing_in_the_end() {
     let only = std::env::var(ONLY).unwrap_or_default();
-    let mut paths = crate::scenarios::all();
+    let mut paths = crate::repository::scenarios();
     paths.retain(|path| path.to_string_lossy().contains(&only));
     assert!(!paths.is_empty());
     let points = AtomicU64::new(0);
-    let failures = all(&paths, |path| match sweep(path, CRASHES) {
+    let failures = all(&budget::sample(&paths, CRASHED_BUDGET), |path| match sweep(path, CRASHES) {
         Ok(sweep) => {
             points.fetch_add(sweep.points, Ordering::Relaxed);
             sweep.failures.iter().map(ToString::to_string).collect()
@@ -57,7 +60,7 @@ fn seeds_converge_and_keep_every_promise() {
 #[test]
 fn v12_the_same_seed_gives_the_same_request_log() {
     let seeds: Vec<u64> = (1_001..=1_000 + REPLAYED).collect();
-    let differing = all(&seeds, |seed| {
+    let differing = all(&budget::sample(&seeds, REPLAYED_BUDGET), |&seed| {
         let (first, second) = (request_log(*seed), request_log(*seed));
         assert!(!first.is_empty());
         let at = first.iter().zip(&second).position(|(a, b)| a != b);

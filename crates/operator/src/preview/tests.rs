@@ -117,7 +117,7 @@ async fn a_sender_behind_the_ways_of_a_preview_can_only_read() {
     assert_eq!(count.get(), 1);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn secrets_of_the_files_stand_before_those_of_the_cluster() {
     type Secrets1 = Api<k8s_openapi::api::core::v1::Secret>;
     let (kubernetes, asked) = cluster();

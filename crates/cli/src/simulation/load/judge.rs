@@ -90,8 +90,11 @@ fn most_in_a_window(asked: impl Iterator<Item = Timestamp>) -> usize {
     most
 }
 
-/// What stands in memory after a weather and did not after the first.
+/// Reports memory that grew after the first phase, or that could not be read.
 pub(super) fn grown(calms: &[Calm]) -> Vec<String> {
+    if calms.iter().any(|calm| calm.memory.is_none()) {
+        return vec!["cannot read the memory of the process from /proc".to_owned()];
+    }
     let at_rest = |calm: &Calm| calm.memory.map(|memory| (calm.weather, memory.now));
     let mut all = calms.iter().filter_map(at_rest);
     let Some((_, first)) = all.next() else { return Vec::new() };
@@ -130,8 +133,8 @@ mod tests {
         let told = grown(&calms([100_000, 100_000, 100_001 + GROWTH_MAX * 1_000]));
         assert_eq!(told.len(), 1);
         assert!(told[0].starts_with("outage: "), "{told:?}");
-        // Where the system does not tell.
-        assert_eq!(grown(&[calm("drizzle", None), calm("block", None)]), [""; 0]);
+        let unread = grown(&[calm("drizzle", Some(100_000)), calm("block", None)]);
+        assert_eq!(unread, ["cannot read the memory of the process from /proc"]);
     }
 
     #[test]

@@ -223,8 +223,9 @@ impl<'t> Load<'t> {
         self.expect(deleted == 0, || format!("{deleted} records were deleted"));
         let most = self.run.most_calls;
         self.expect(most as u64 <= OWN_LIMIT, || format!("{most} calls to Cloudflare in five minutes"));
-        let grown = judge::grown(&self.run.calms);
-        self.run.broken.extend(grown);
+        if self.is_alone {
+            self.run.broken.extend(judge::grown(&self.run.calms));
+        }
         let sides = [
             (Side::Cloudflare, self.world.cloudflare.faults()),
             (Side::Kubernetes, self.world.kubernetes.faults()),

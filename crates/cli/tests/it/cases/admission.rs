@@ -5,7 +5,7 @@ use cli::world::{Options, World};
 use serde_json::{Value, json};
 
 use super::{get, record, resource, with_zone};
-use crate::citations::root;
+use crate::repository::root;
 
 /// What the API server answers to an object that it refuses.
 fn refusal(world: &World, object: &Value) -> String {

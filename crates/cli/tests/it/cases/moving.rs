@@ -10,7 +10,7 @@ use kinds::names::ingress::TUNNEL_DOMAIN;
 use sandbox::cloudflare::{Change, ObjectKind};
 use serde_json::{Value, json};
 
-use crate::citations::root;
+use crate::repository::root;
 use crate::simulation::all;
 
 /// Worlds that a development build runs in some seconds; the variable `MOVES` asks for another number.

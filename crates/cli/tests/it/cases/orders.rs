@@ -2,7 +2,7 @@
 
 use cli::scenario::{Mode, Runner, Script, simulate};
 
-use crate::citations::root;
+use crate::repository::root;
 use crate::simulation::all;
 
 const SCENE: &str = r#"

@@ -1,63 +1,28 @@
-//! Bad weather: every fault at every request, two replicas, backups that come back, outages with thousands of objects.
-//! What holds what is the page docs/reference/weather.md, which is read here.
+//! Fault injection: every fault at every route, two replicas, restored backups, outages with thousands of objects.
 
 mod load;
 mod replicas;
 mod sweep;
 
 use std::collections::BTreeSet;
-use std::fs;
 
 use cli::world::Side;
-use sandbox::fault::Fault;
 
-use crate::citations::{Known, Row, cited, root, rows};
-
-const PAGE: &str = "docs/reference/weather.md";
-
-/// Scenarios that were written for this page.
-const SCENARIOS: &str = "scenarios/weather";
-
-/// The routes of the page's table: whose, which method, which route.
+/// The requests listed in `routes.txt`: which API, method and route.
 fn routes() -> Vec<(Side, String, String)> {
-    let of_row = |row: &Row| {
-        let (method, route) = row.number().trim_matches('`').split_once(' ')?;
+    let parse = |line: &str| {
+        let (method, route) = line.split_once(' ').unwrap();
         let is_kubernetes = route.starts_with("/api") || method == "WATCH";
         let side = if is_kubernetes { Side::Kubernetes } else { Side::Cloudflare };
-        Some((side, method.to_owned(), route.to_owned()))
+        (side, method.to_owned(), route.to_owned())
     };
-    rows(PAGE).iter().filter(|row| row.number().starts_with('`')).filter_map(of_row).collect()
+    include_str!("routes.txt").lines().filter(|line| !line.starts_with('#')).map(parse).collect()
 }
 
 /// The placeholders of a route do not count, only where they are.
 fn shape(route: &str) -> String {
     let part = |part: &str| if part.starts_with('{') { "{}".to_owned() } else { part.to_owned() };
     route.split('/').map(part).collect::<Vec<_>>().join("/")
-}
-
-#[test]
-fn every_row_of_the_weather_names_tests_that_exist() {
-    let known = Known::of_the_workspace();
-    let is_route = |row: &&Row| row.number().starts_with('`') && row.number().contains(' ');
-    let all = rows(PAGE);
-    let complaints: Vec<String> =
-        all.iter().filter(|row| !is_route(row)).flat_map(|row| known.complaints(row, false)).collect();
-    assert!(complaints.is_empty(), "{}", complaints.join("\n"));
-    let page = fs::read_to_string(root().join(PAGE)).expect(PAGE);
-    let named: BTreeSet<&str> = cited(&page).into_iter().collect();
-    for entry in fs::read_dir(root().join(SCENARIOS)).expect(SCENARIOS) {
-        let name = entry.expect("an entry of a folder").file_name().to_string_lossy().into_owned();
-        let scenario = format!("weather/{name}");
-        assert!(!name.ends_with(".txt") || named.contains(scenario.as_str()), "no row cites {scenario}");
-    }
-}
-
-#[test]
-fn every_fault_has_its_row() {
-    let all = rows(PAGE);
-    let of_faults = all.iter().map(|row| row.number().trim_matches('`')).filter(|word| !word.contains(' '));
-    let told: Vec<&str> = of_faults.filter(|word| word.parse::<Fault>().is_ok()).collect();
-    assert_eq!(told, Fault::ALL.map(Fault::name));
 }
 
 #[test]

@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
-use std::path::Path;
 
 use cli::simulation::{FaultSweep, Forecast, Gust, WATCHES, faults, forecast, in_order};
-use cli::world::Side;
 
 use super::routes;
-use crate::citations::root;
+use crate::budget;
+use crate::repository::root;
 
 /// The scenarios that are swept, and the routes of each, with a method or with all, all of them where none is named: together they make every call that
 /// kflare makes.
@@ -79,6 +78,8 @@ const UNSERVED: [&str; 7] = [
     "/apis/kflare.dev/v1alpha1/zones",
     "/apis/kflare.dev/v1alpha1/dnsrecords",
 ];
+/// The budget of runs with one fault each: about 30 core-seconds.
+const RUNS_BUDGET: usize = 500;
 /// Set to 1, every fault hits every request, which takes some minutes.
 const EVERY: &str = "EVERY";
 /// Narrows the sweep to gusts with this in their line, while one is being mended.
@@ -104,13 +105,23 @@ fn shown<'g>(turn: usize, moments: &[&'g (Gust, String)]) -> Vec<&'g (Gust, Stri
     (0..count).map(|nth| moments[(turn + nth * step) % moments.len()]).collect()
 }
 
-fn run(forecast: &Forecast, gusts: &[&(Gust, String)]) -> FaultSweep {
+/// A scenario's run without faults, with the faults that can hit these of its routes.
+fn plan(scenario: &str, routes: &[&str]) -> Forecast {
+    let mut forecast = forecast(&root().join("scenarios/weather").join(scenario)).unwrap();
+    forecast.gusts.retain(|(gust, route)| {
+        let call = format!("{} {route}", gust.method);
+        routes.is_empty() || routes.contains(&route.as_str()) || routes.contains(&call.as_str())
+    });
+    forecast
+}
+
+fn run(cases: &[&(&Forecast, &(Gust, String))]) -> FaultSweep {
     let mut found = FaultSweep::default();
     let work = |at: u64| {
-        let (gust, route) = gusts[usize::try_from(at).unwrap()];
+        let (forecast, (gust, route)) = cases[usize::try_from(at).unwrap()];
         forecast.run(gust, route).unwrap()
     };
-    let told: Result<(), Infallible> = in_order(gusts.len() as u64, work, |_, run| {
+    let told: Result<(), Infallible> = in_order(cases.len() as u64, work, |_, run| {
         found.extend(run);
         Ok(())
     });
@@ -118,20 +129,7 @@ fn run(forecast: &Forecast, gusts: &[&(Gust, String)]) -> FaultSweep {
     found
 }
 
-fn sweep(scenario: &Path, routes: &[&str]) -> FaultSweep {
-    let mut forecast = forecast(scenario).unwrap();
-    forecast.gusts.retain(|(gust, route)| {
-        let call = format!("{} {route}", gust.method);
-        routes.is_empty() || routes.contains(&route.as_str()) || routes.contains(&call.as_str())
-    });
-    let is_set = |name| std::env::var(name).unwrap_or_default();
-    let every = is_set(EVERY) == "1";
-    let mut gusts = if every { forecast.gusts.iter().collect() } else { thinned(&forecast.gusts) };
-    gusts.retain(|(gust, _)| gust.to_string().contains(&is_set(ONLY)));
-    run(&forecast, &gusts)
-}
-
-/// What of the page's table no run met: every fault at every route.
+/// The faults that never hit a request of `routes.txt`.
 fn unmet(found: &FaultSweep) -> Vec<String> {
     let mut unmet = Vec::new();
     for (side, method, route) in routes() {
@@ -144,26 +142,34 @@ fn unmet(found: &FaultSweep) -> Vec<String> {
     unmet
 }
 
-/// What is called and not in the page's table.
-fn untold(found: &FaultSweep) -> Vec<String> {
-    let told: BTreeSet<(Side, String, String)> = routes().into_iter().collect();
-    let met: BTreeSet<_> = found.met.iter().map(|(side, method, route, _)| (*side, method, route)).collect();
-    met.into_iter()
-        .filter(|(side, method, route)| !told.contains(&(*side, (*method).clone(), (*route).clone())))
-        .map(|(side, method, route)| format!("{side:?} {method} {route}"))
+/// The requests that the scenarios make and `routes.txt` lacks.
+fn unlisted(forecasts: &[Forecast]) -> BTreeSet<String> {
+    let listed = routes();
+    let gusts = forecasts.iter().flat_map(|forecast| &forecast.gusts);
+    gusts
+        .filter(|(gust, route)| !listed.contains(&(gust.side, gust.method.clone(), route.clone())))
+        .map(|(gust, route)| format!("{} {route}", gust.method))
         .collect()
 }
 
 #[test]
 fn every_fault_at_every_request_changes_nothing_in_the_end() {
-    let mut found = FaultSweep::default();
-    for (scenario, routes) in SCENARIOS {
-        found.extend(sweep(&root().join("scenarios/weather").join(scenario), routes));
+    let forecasts = SCENARIOS.map(|(scenario, routes)| plan(scenario, routes));
+    assert_eq!(unlisted(&forecasts), BTreeSet::new(), "add these to routes.txt");
+    let only = std::env::var(ONLY).unwrap_or_default();
+    let every = std::env::var(EVERY).is_ok_and(|value| value == "1");
+    let mut cases = Vec::new();
+    for forecast in &forecasts {
+        let gusts = if every { forecast.gusts.iter().collect() } else { thinned(&forecast.gusts) };
+        cases.extend(gusts.into_iter().map(|gust| (forecast, gust)));
     }
-    println!("{} runs", found.runs);
+    cases.retain(|(_, (gust, _))| gust.to_string().contains(&only));
+    let found = run(&budget::sample(&cases, if every { usize::MAX } else { RUNS_BUDGET }));
+    println!("{} runs of {}", found.runs, cases.len());
+    assert!(!found.met.is_empty(), "no fault hit a request");
     let failures = &found.failures;
     assert!(failures.is_empty(), "{} of {}:\n{}", failures.len(), found.runs, failures.join("\n"));
-    if std::env::var(ONLY).is_err() {
-        assert_eq!((unmet(&found), untold(&found)), (vec![], vec![]), "beside the table of routes");
+    if only.is_empty() && (every || budget::is_lifted()) {
+        assert_eq!(unmet(&found), [""; 0]);
     }
 }

@@ -14,7 +14,7 @@ async fn batch(scene: &Scene, body: Value) -> super::Got {
     scene.ask("POST", &format!("{}/batch", scene.records_path()), body).await
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn deletes_make_room_for_patches_puts_and_posts() {
     let scene = Scene::new(Plan::Free);
     let cname = scene.post(json!({"type":"CNAME","name":"x","content":"y.example"})).await.id();
@@ -42,7 +42,7 @@ async fn deletes_make_room_for_patches_puts_and_posts() {
     assert_eq!(kinds, [K::Delete, K::Update, K::Update, K::Create, K::Create]);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn b074_one_bad_record_changes_nothing() {
     let scene = Scene::new(Plan::Free);
     let id = scene.post(a("old", "192.0.2.1")).await.id();
@@ -62,7 +62,7 @@ async fn b074_one_bad_record_changes_nothing() {
     assert_eq!(got.json["errors"][0]["source"]["pointer"], "/posts/37");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_record_that_was_deleted_in_the_same_batch_is_gone() {
     let scene = Scene::new(Plan::Free);
     let id = scene.post(a("x", "192.0.2.1")).await.id();
@@ -71,7 +71,7 @@ async fn a_record_that_was_deleted_in_the_same_batch_is_gone() {
     assert_eq!(scene.cloudflare.records(&scene.zone).len(), 1);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn limits_follow_the_plan() {
     for (plan, fits) in [(Plan::Free, 200), (Plan::Pro, 3_500)] {
         let scene = Scene::new(plan);
@@ -98,7 +98,7 @@ async fn limits_follow_the_plan() {
 }
 
 /// Takes about a second; a scan of the zone for each operation would make it minutes.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn ten_thousand_records_fit_into_three_batches_and_two_pages() {
     let scene = Scene::new(Plan::Enterprise);
     for part in 0..3 {
@@ -125,7 +125,7 @@ fn upload(scene: &Scene, file: &str, proxied: &str) -> http::Request<http_body_u
     request
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_zone_file_is_imported_and_exported_again() {
     let scene = Scene::new(Plan::Pro);
     let file = "$ORIGIN example.com.\n$TTL 300\n\
@@ -161,7 +161,7 @@ async fn a_zone_file_is_imported_and_exported_again() {
     assert_eq!(fourth.status, 429, "three zone files in a minute");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn broken_zone_files_are_refused() {
     for file in ["x ( IN A 1.2.3.4", "x IN A )", "\"open", "$INCLUDE other", "x 300 IN", "$TTL x", "\u{0}"] {
         let scene = Scene::new(Plan::Free);

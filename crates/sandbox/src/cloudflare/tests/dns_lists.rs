@@ -18,7 +18,7 @@ async fn filled() -> Scene {
     scene
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn filters_find_what_they_say() {
     let scene = filled().await;
     for (query, wanted) in [
@@ -77,7 +77,7 @@ async fn filters_find_what_they_say() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn b157_pages_hold_each_record_once() {
     let scene = filled().await;
     let mut seen = Vec::new();
@@ -96,7 +96,7 @@ async fn b157_pages_hold_each_record_once() {
     assert!(all.iter().all(|record| seen.contains(&record["id"])));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn shadow_metadata_tells_what_delegations_hide() {
     let scene = Scene::new(Plan::Free);
     let path = scene.records_path();

@@ -32,7 +32,7 @@ fn a(name: &str, content: &str) -> Value {
     json!({ "type": "A", "name": name, "content": content })
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn addresses_and_hosts_are_normalised_or_refused() {
     let content = |value: &str| Ok(("/content", json!(value)));
     let row =
@@ -72,7 +72,7 @@ async fn addresses_and_hosts_are_normalised_or_refused() {
     .await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn r11_every_type_with_data_composes_its_content() {
     let cases = [
         ("SRV", json!({"priority":0,"weight":0,"port":0,"target":"."}), "0 0 ."),
@@ -126,7 +126,7 @@ async fn r11_every_type_with_data_composes_its_content() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn data_is_checked_field_by_field() {
     let srv = |data: Value| json!({"type":"SRV","name":"_x._tcp","data":data});
     check(
@@ -174,7 +174,7 @@ async fn data_is_checked_field_by_field() {
     .await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn ttl_proxy_comment_tags_and_settings_follow_type_and_plan() {
     let with = |key: &str, value: Value| {
         let mut record = a("app", "192.0.2.10");
@@ -241,7 +241,7 @@ async fn ttl_proxy_comment_tags_and_settings_follow_type_and_plan() {
     .await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn what_may_stand_beside_what() {
     let cname = |name: &str, content: &str| json!({"type":"CNAME","name":name,"content":content});
     let ns = |name: &str| json!({"type":"NS","name":name,"content":"ns1.example.net"});
@@ -273,7 +273,7 @@ async fn what_may_stand_beside_what() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn switches_change_codes_and_forms() {
     let scene = Scene::new(Plan::Free);
     let mut switches = scene.cloudflare.switches();
@@ -293,7 +293,7 @@ async fn switches_change_codes_and_forms() {
     assert_eq!(srv.result()["content"], "2 3 a");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn lengths_and_quotas_are_kept() {
     let scene = Scene::new(Plan::Free);
     let txt = |text: String| json!({"type":"TXT","name":"x","content":text});
@@ -309,7 +309,7 @@ async fn lengths_and_quotas_are_kept() {
     assert_eq!(usage.result(), &json!({"record_quota":200,"record_usage":200}));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn put_resets_what_is_left_out_and_patch_keeps_it() {
     let scene = Scene::new(Plan::Pro);
     let full =
@@ -331,7 +331,7 @@ async fn put_resets_what_is_left_out_and_patch_keeps_it() {
     assert!(put.result().get("tags_modified_on").is_none());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn b043_a_type_never_changes_and_b044_a_name_does() {
     let scene = Scene::new(Plan::Free);
     let id = scene.post(json!({"type":"CNAME","name":"old","content":"y.example"})).await.id();
@@ -345,7 +345,7 @@ async fn b043_a_type_never_changes_and_b044_a_name_does() {
     assert_eq!(list.result(), &json!([]));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn b072_a_record_that_is_gone() {
     let scene = Scene::new(Plan::Free);
     let id = scene.post(a("x", "192.0.2.1")).await.id();
@@ -359,7 +359,7 @@ async fn b072_a_record_that_is_gone() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn b045_a_ttl_comes_back_when_the_proxy_goes() {
     let scene = Scene::new(Plan::Free);
     let id = scene

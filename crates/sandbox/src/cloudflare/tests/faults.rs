@@ -200,7 +200,7 @@ async fn eventual_consistency_can_be_switched_on() {
     assert_eq!(scene.get(&format!("/zones/{zone}/dns_records")).await.status, 200);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn edits_behind_the_api_are_validated_and_noted() {
     let scene = Scene::new(Plan::Free);
     let body = json!({ "type": "A", "name": "x", "content": "192.0.2.1" });

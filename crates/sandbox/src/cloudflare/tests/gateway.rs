@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::super::{Permission, Plan, Scope, Token, TokenStatus};
 use super::{ACCOUNT, Scene};
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn b147_headers_are_validated_before_anything_else() {
     let scene = Scene::new(Plan::Free);
     for (header, value, status, code, inner) in [
@@ -28,7 +28,7 @@ async fn b147_headers_are_validated_before_anything_else() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn b150_paths_without_a_route() {
     let scene = Scene::new(Plan::Free);
     let zone = scene.zone.clone();
@@ -48,7 +48,7 @@ async fn b150_paths_without_a_route() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn bodies_must_be_json_of_that_type() {
     let scene = Scene::new(Plan::Free);
     let path = scene.records_path();
@@ -68,7 +68,7 @@ async fn bodies_must_be_json_of_that_type() {
     assert_eq!(scene.send(invalid).await.unwrap().code(), 6007);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn tokens_do_only_what_they_may() {
     let mut scene = Scene::new(Plan::Free);
     let other = scene.cloudflare.add_zone(ACCOUNT, "example.net", Plan::Free);
@@ -112,7 +112,7 @@ async fn tokens_do_only_what_they_may() {
     assert_eq!(list.result().as_array().unwrap().len(), 1, "b148 only the zones of the token");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn b146_account_owned_tokens() {
     let mut scene = Scene::new(Plan::Free);
     scene.cloudflare.add_token("cfat_owned", Token::account_owned(ACCOUNT));
@@ -176,7 +176,7 @@ async fn the_rate_limit_is_shared_by_a_users_tokens_and_blocks_for_five_minutes(
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_log_counts_routes_and_names_tokens_by_id() {
     let scene = Scene::new(Plan::Free);
     let body = json!({"type":"A","name":"x","content":"192.0.2.1"});
@@ -192,7 +192,7 @@ async fn the_log_counts_routes_and_names_tokens_by_id() {
 }
 
 /// Only a check of types: tests open no sockets.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_service_can_be_served_over_http() {
     let scene = Scene::new(Plan::Free);
     drop(crate::serve::on_loopback(0, scene.cloudflare.service()));

@@ -26,7 +26,7 @@ fn odd_values() -> Vec<Value> {
     ]
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn every_field_with_every_odd_value() {
     let scene = Scene::new(Plan::Pro);
     let mut switches = scene.cloudflare.switches();
@@ -80,7 +80,7 @@ async fn answered(scene: &Scene, method: &str, path: &str, body: Value) {
     assert!(got.json["success"].is_boolean(), "{method} {path}: {}", got.text);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn odd_paths_and_queries() {
     let scene = Scene::new(Plan::Free);
     let records = scene.records_path();
@@ -102,7 +102,7 @@ async fn odd_paths_and_queries() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn bodies_that_are_no_text() {
     let scene = Scene::new(Plan::Free);
     for body in [&b"\xff\xfe\x00"[..], b"{\"a\":", b"[[[[[[[[", b"\"\\ud800\"", b"1e999999", &[b'['; 200_000]]

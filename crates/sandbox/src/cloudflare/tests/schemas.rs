@@ -31,7 +31,7 @@ fn there_are_facts_of_every_operation_that_is_answered_and_of_no_other() {
 }
 
 /// Plays every operation once or more, and what is refused, with every type of record.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn every_operation_fits_and_every_exception_stands_for_something() {
     let mut scene = Scene::new(Plan::Enterprise);
     let cloudflare = scene.cloudflare.clone();

@@ -33,7 +33,7 @@ fn last() -> Value {
     json!({ "service": "http_status:404" })
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_version_counts_puts_and_reading_changes_nothing() {
     let tunnel = Configured::new("cloudflare");
     let missing = tunnel.get().await;
@@ -54,7 +54,7 @@ async fn the_version_counts_puts_and_reading_changes_nothing() {
     assert_eq!(replaced.result()["config"], json!({ "ingress": [last()] }), "a put replaces everything");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_tunnel_that_was_never_configured_may_read_empty() {
     for (switch, version) in [(Unconfigured::VersionZero, 0), (Unconfigured::VersionOne, 1)] {
         let tunnel = Configured::new("local");
@@ -68,7 +68,7 @@ async fn a_tunnel_that_was_never_configured_may_read_empty() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_list_of_too_many_rules_is_refused_and_the_last_one_stays() {
     let tunnel = Configured::new("cloudflare");
     let mut switches = tunnel.scene.cloudflare.switches();
@@ -82,7 +82,7 @@ async fn a_list_of_too_many_rules_is_refused_and_the_last_one_stays() {
     assert_eq!(tunnel.get().await.result(), taken.result());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn only_what_was_sent_comes_back_and_what_is_unknown_is_dropped() {
     let tunnel = Configured::new("cloudflare");
     let full = json!({
@@ -121,7 +121,7 @@ async fn only_what_was_sent_comes_back_and_what_is_unknown_is_dropped() {
     assert_eq!(added.result()["config"]["warp-routing"], json!({ "enabled": false }));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn rules_that_make_no_sense_are_refused() {
     let tunnel = Configured::new("cloudflare");
     let rule = |hostname: &str, path: &str, service: &str| json!({ "ingress": [{ "hostname": hostname, "path": path, "service": service }, last()] });

@@ -48,7 +48,7 @@ fn refusal(got: &Got) -> (u16, u64) {
     (got.status, got.code())
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_new_tunnel_is_inactive_and_reads_as_it_was_answered() {
     let scene = Scene::new(Plan::Free);
     let got = scene.ask("POST", &tunnels(), json!({ "name": "web", "tunnel_secret": secret(32) })).await;
@@ -71,7 +71,7 @@ async fn a_new_tunnel_is_inactive_and_reads_as_it_was_answered() {
     assert_eq!(got.result()["token"], *token.result());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn tunnels_are_refused_with_their_codes() {
     let scene = Scene::new(Plan::Free);
     scene.tunnel("taken").await;
@@ -96,7 +96,7 @@ async fn tunnels_are_refused_with_their_codes() {
     assert_eq!(scene.names("name=taken").await.len(), 2);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn what_is_not_there_is_not_found_and_ids_have_their_shape() {
     let scene = Scene::new(Plan::Free);
     let unknown = format!("{}/{UNKNOWN}", tunnels());
@@ -127,7 +127,7 @@ async fn what_is_not_there_is_not_found_and_ids_have_their_shape() {
     assert_eq!(refusal(&other.get(&through).await), (404, 1002), "another account's tunnel");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn reading_and_writing_need_their_permissions() {
     let scene = Scene::new(Plan::Free);
     let tunnel = scene.tunnel("web").await;
@@ -147,7 +147,7 @@ async fn reading_and_writing_need_their_permissions() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_token_holds_account_tunnel_and_secret_and_changes_with_the_secret_alone() {
     let scene = Scene::new(Plan::Free);
     let tunnel = scene.tunnel("web").await;
@@ -320,7 +320,7 @@ async fn a_tunnel_cannot_be_deleted_until_its_connections_are_forgotten() {
     assert_eq!(scene.ask("DELETE", &path, Value::Null).await.status, 200);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_tunnel_cannot_be_deleted_while_private_networks_are_routed_through_it() {
     let scene = Scene::new(Plan::Free);
     let path = scene.tunnel("web").await;
@@ -349,7 +349,7 @@ async fn new_tunnels_show_up_late_where_the_switches_say_so() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn tunnels_are_changed_behind_the_api_and_noted() {
     let scene = Scene::new(Plan::Free);
     let id = scene.cloudflare.put_tunnel(ACCOUNT, &json!({ "name": "web" })).unwrap();

@@ -30,7 +30,7 @@ async fn a_new_zone_is_initializing_then_pending_then_active() {
     assert_eq!(scene.get("/zones?status=moved").await.result()[0]["id"], json!(got.id()));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn zones_are_refused_with_their_codes() {
     let scene = Scene::new(Plan::Free);
     for (situation, body, status, code) in [
@@ -77,7 +77,7 @@ async fn zones_are_refused_with_their_codes() {
     assert_eq!(scene.ask("POST", "/zones", zone("eu.example.net")).await.status, 200);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_patch_changes_exactly_one_property() {
     let scene = Scene::new(Plan::Free);
     let path = format!("/zones/{}", scene.zone);
@@ -101,7 +101,7 @@ async fn a_patch_changes_exactly_one_property() {
     assert!(got.result()["verification_key"].is_string());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_deleted_zone_takes_its_records_along() {
     let scene = Scene::new(Plan::Free);
     scene.post(json!({ "type": "A", "name": "x", "content": "192.0.2.1" })).await;
@@ -114,7 +114,7 @@ async fn a_deleted_zone_takes_its_records_along() {
     assert_eq!(scene.ask("POST", "/zones", zone("example.com")).await.status, 200);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn zone_lists_filter_and_order() {
     let scene = Scene::new(Plan::Free);
     let other = "f".repeat(32);
@@ -168,7 +168,7 @@ async fn activation_checks_are_limited_by_plan() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_subscription_changes_the_plan() {
     let mut scene = Scene::new(Plan::Free);
     let path = format!("/zones/{}/subscription", scene.zone);
@@ -188,7 +188,7 @@ async fn a_subscription_changes_the_plan() {
     assert_eq!(scene.ask("PUT", &path, json!({})).await.code(), 10000);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn holds_and_purges() {
     let scene = Scene::new(Plan::Free);
     let hold = format!("/zones/{}/hold", scene.zone);
@@ -214,7 +214,7 @@ async fn holds_and_purges() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn accounts_are_read_and_renamed() {
     let scene = Scene::new(Plan::Free);
     let path = format!("/accounts/{ACCOUNT}");
@@ -236,7 +236,7 @@ async fn accounts_are_read_and_renamed() {
     assert_eq!(scene.get(&format!("/accounts/{}", "e".repeat(32))).await.code(), 9109);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn tokens_are_made_used_rolled_and_deleted() {
     let mut scene = Scene::new(Plan::Free);
     let groups = scene.get("/user/tokens/permission_groups?name=Zone%20Read").await;
@@ -275,7 +275,7 @@ async fn tokens_are_made_used_rolled_and_deleted() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_world_can_be_seen_and_changed_from_outside() {
     let scene = Scene::new(Plan::Free);
     let raw = async |method: &str, path: &str, body: Value| {
