@@ -43,7 +43,7 @@ pub(crate) fn cargo(root: &Path) -> Command {
 /// Builds the product and runs `kflare sandbox VERB ARGUMENTS…`.
 pub(crate) fn sandbox(root: &Path, build: Build, verb: &str, arguments: &[String]) -> anyhow::Result<()> {
     let status = cargo(root)
-        .args(["run", "--quiet", "--bin", "kflare"])
+        .args(["run", "--quiet", "--package", "kflare"])
         .args(build.flag())
         .args(["--", "sandbox", verb])
         .args(arguments)
@@ -60,7 +60,7 @@ pub(crate) fn given_or_built(root: &Path, build: Build, kflare: Option<&Path>) -
     if let Some(path) = kflare {
         return Ok(std::path::absolute(path)?);
     }
-    let built = cargo(root).args(["build", "--quiet", "--bin", "kflare"]).args(build.flag()).status();
+    let built = cargo(root).args(["build", "--quiet", "--package", "kflare"]).args(build.flag()).status();
     if !built.context("cannot start cargo")?.success() {
         bail!("kflare does not build");
     }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 
 use cli::simulation::{FaultSweep, Forecast, Gust, WATCHES, faults, forecast, in_order};
+use cli::world::Side;
 
 use super::routes;
 use crate::budget;
@@ -142,20 +143,18 @@ fn unmet(found: &FaultSweep) -> Vec<String> {
     unmet
 }
 
-/// The requests that the scenarios make and `routes.txt` lacks.
-fn unlisted(forecasts: &[Forecast]) -> BTreeSet<String> {
-    let listed = routes();
+/// The requests that the scenarios make.
+fn requests(forecasts: &[Forecast]) -> BTreeSet<(Side, String, String)> {
     let gusts = forecasts.iter().flat_map(|forecast| &forecast.gusts);
-    gusts
-        .filter(|(gust, route)| !listed.contains(&(gust.side, gust.method.clone(), route.clone())))
-        .map(|(gust, route)| format!("{} {route}", gust.method))
-        .collect()
+    gusts.map(|(gust, route)| (gust.side, gust.method.clone(), route.clone())).collect()
 }
 
 #[test]
 fn every_fault_at_every_request_changes_nothing_in_the_end() {
     let forecasts = SCENARIOS.map(|(scenario, routes)| plan(scenario, routes));
-    assert_eq!(unlisted(&forecasts), BTreeSet::new(), "add these to routes.txt");
+    let (made, listed) = (requests(&forecasts), BTreeSet::from_iter(routes()));
+    assert_eq!(&made - &listed, BTreeSet::new(), "add these to routes.txt");
+    assert_eq!(&listed - &made, BTreeSet::new(), "no swept scenario makes these requests of routes.txt");
     let only = std::env::var(ONLY).unwrap_or_default();
     let every = std::env::var(EVERY).is_ok_and(|value| value == "1");
     let mut cases = Vec::new();
