@@ -64,7 +64,7 @@ pub(super) fn authenticate(
 ) -> Result<Actor, ApiErrors> {
     let endpoint = row.map(|row| row.endpoint);
     let verifies = matches!(endpoint, Some(Endpoint::UserVerify | Endpoint::AccountVerify));
-    if endpoint == Some(Endpoint::AccountVerify) && !headers.contains_key(AUTHORIZATION) {
+    if matches!(endpoint, Some(Endpoint::AccountVerify)) && !headers.contains_key(AUTHORIZATION) {
         return Err(Gateway::NoAccountToken.into());
     }
     let secret = bearer(headers)?;

@@ -14,7 +14,7 @@ use super::query::Query;
 use super::route::{Endpoint, Routed};
 use super::state::{OUT_OF_BAND, World};
 use super::token::{Permission, Scope, Token, TokenKind};
-use super::{account, dns, hold, subscription, token_calls, tunnel, user, zone_calls};
+use super::{account, dns, hold, products, subscription, token_calls, tunnel, user, zone_calls};
 
 /// Who asks.
 #[derive(Clone, Debug)]
@@ -120,6 +120,7 @@ impl Call {
 pub(super) fn perform(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     use Endpoint as E;
     match call.routed.row.endpoint {
+        E::Product(handler) => products::perform(world, now, call, handler),
         E::UserVerify | E::AccountVerify => token_calls::verify(world, now, call),
         E::UserTokenList | E::AccountTokenList => token_calls::list(world, now, call),
         E::UserTokenCreate | E::AccountTokenCreate => token_calls::create(world, now, call),

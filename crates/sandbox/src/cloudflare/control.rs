@@ -261,6 +261,7 @@ fn history(cloudflare: &Cloudflare) -> Value {
                 ObjectKind::DnsRecord => "dns_record",
                 ObjectKind::Tunnel => "tunnel",
                 ObjectKind::TunnelConfiguration => "tunnel_configuration",
+                ObjectKind::Product(name) => name,
             },
             "zone_id": change.zone_id,
             "id": change.id,

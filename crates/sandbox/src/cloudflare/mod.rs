@@ -1,7 +1,7 @@
 //! An in-memory simulation of the Cloudflare v4 API, as a tower service.
 //!
-//! Covers the response envelope, authentication, rate limits, accounts, zones, DNS records and tunnels. It is written
-//! from the behaviour of the real API and is independent of the clients that call it.
+//! Covers the response envelope, authentication, rate limits, accounts, zones, DNS records, tunnels and the products
+//! in [`PRODUCTS`]. It is written from the behaviour of the real API and is independent of the clients that call it.
 
 mod access;
 mod account;
@@ -13,7 +13,9 @@ mod envelope;
 mod gateway;
 mod hold;
 mod multipart;
+mod objects;
 mod plan;
+mod products;
 mod query;
 mod rate_limit;
 mod route;
@@ -39,6 +41,7 @@ use serde_json::Value;
 
 pub use self::conformance::{Checked, SchemaViolation, Side, ViolationKind};
 pub use self::envelope::{ApiError, ApiErrors, Link, Source};
+pub use self::objects::{CloudObject, PRODUCTS};
 pub use self::plan::Plan;
 pub use self::service::{CloudflareService, STALE_FOR};
 pub use self::state::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
@@ -46,7 +49,7 @@ pub use self::switches::{
     BatchErrorDetail, CoexistenceCode, ContentBesideData, IdenticalCode, InnerWildcard, Lag, PrivateProxied,
     RateLimitCode, Switches, TooLarge, Unconfigured, UnknownZone, VerifyInactive,
 };
-pub use self::token::{Permission, Scope, Token, TokenKind, TokenStatus, UnknownPermission};
+pub use self::token::{Permission, PermissionGroup, Scope, Token, TokenKind, TokenStatus, UnknownPermission};
 
 use self::account::Account;
 use self::call::Actor;
@@ -361,7 +364,7 @@ impl Cloudflare {
             .collect()
     }
 
-    /// The changes of zones and records so far, oldest first (the last 200,000).
+    /// The changes of all objects so far, oldest first (the last 200,000).
     #[must_use]
     pub fn history(&self) -> Vec<Change> {
         self.world().history.changes()

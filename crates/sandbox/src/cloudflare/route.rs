@@ -4,11 +4,14 @@
 
 use super::envelope::ApiErrors;
 use super::gateway::Gateway;
+use super::products::{self, Handler};
 use super::token::Permission;
 
 /// Who answers. One word per operation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug)]
 pub(super) enum Endpoint {
+    /// A route of a registered product, which brings its own handler.
+    Product(Handler),
     UserVerify,
     User,
     Memberships,
@@ -223,6 +226,10 @@ const ROWS: &[Row] = {
     ]
 };
 
+fn rows() -> impl Iterator<Item = &'static Row> {
+    ROWS.iter().chain(products::ALL.iter().flat_map(|product| product.routes))
+}
+
 /// A request that has a row.
 #[derive(Clone, Debug)]
 pub(super) struct Routed {
@@ -238,8 +245,7 @@ pub(super) const NO_ROUTE: &str = "(no route)";
 pub(super) fn find(method: &str, path: &str, routing_status: u16) -> Result<Routed, ApiErrors> {
     let segments: Vec<&str> = path.trim_matches('/').split('/').collect();
     // A path with an empty id in it (`/zones//dns_records`) is one segment too long and finds nothing.
-    let mut fits = ROWS
-        .iter()
+    let mut fits = rows()
         .filter_map(|row| ids_of(row.template, &segments).map(|ids| (row, ids)))
         .filter(|(row, ids)| are_well_formed(row.template, ids))
         .peekable();
@@ -257,19 +263,19 @@ pub(super) fn find(method: &str, path: &str, routing_status: u16) -> Result<Rout
 /// The template for the log, also for requests with a wrong method or an ill-formed id.
 pub(super) fn template_of(path: &str) -> &'static str {
     let segments: Vec<&str> = path.trim_matches('/').split('/').collect();
-    ROWS.iter().find(|row| ids_of(row.template, &segments).is_some()).map_or(NO_ROUTE, |row| row.template)
+    rows().find(|row| ids_of(row.template, &segments).is_some()).map_or(NO_ROUTE, |row| row.template)
 }
 
 /// What stands for the placeholders of a path, whatever the method.
 pub(super) fn ids(path: &str) -> Vec<String> {
     let segments: Vec<&str> = path.trim_matches('/').split('/').collect();
-    ROWS.iter().find_map(|row| ids_of(row.template, &segments)).unwrap_or_default()
+    rows().find_map(|row| ids_of(row.template, &segments)).unwrap_or_default()
 }
 
 /// Every operation: method and template.
 #[cfg(test)]
 pub(super) fn operations() -> impl Iterator<Item = (&'static str, &'static str)> {
-    ROWS.iter().map(|row| (row.method, row.template))
+    rows().map(|row| (row.method, row.template))
 }
 
 fn ids_of(template: &str, segments: &[&str]) -> Option<Vec<String>> {
@@ -291,7 +297,12 @@ fn ids_of(template: &str, segments: &[&str]) -> Option<Vec<String>> {
 
 fn are_well_formed(template: &str, ids: &[String]) -> bool {
     let placeholders = template.split('/').filter(|word| word.starts_with('{'));
-    placeholders.zip(ids).all(|(word, id)| if UUIDS.contains(&word) { is_uuid(id) } else { is_hex32(id) })
+    placeholders.zip(ids).all(|(word, id)| match word {
+        _ if UUIDS.contains(&word) => is_uuid(id),
+        _ if word.ends_with("_id}") => is_hex32(id),
+        // A name, which its product validates.
+        _ => true,
+    })
 }
 
 /// Cloudflare API docs: tunnels and their connectors have UUIDs.

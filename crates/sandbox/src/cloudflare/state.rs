@@ -11,6 +11,7 @@ use sha2::{Digest, Sha256};
 
 use super::account::Account;
 use super::call::Call;
+use super::products::Tables;
 use super::rate_limit::{self, Limiter};
 use super::switches::Switches;
 use super::token::Token;
@@ -32,6 +33,8 @@ pub enum ObjectKind {
     Tunnel,
     /// The configuration of a tunnel, whose id it has.
     TunnelConfiguration,
+    /// An object of any other product in [`super::PRODUCTS`], such as `"kv"`.
+    Product(&'static str),
 }
 
 /// What happened to it.
@@ -156,6 +159,7 @@ pub(super) struct World {
     pub(super) zones: BTreeMap<String, Zone>,
     /// Deleted ones too.
     pub(super) tunnels: BTreeMap<String, Tunnel>,
+    pub(super) tables: Tables,
     pub(super) history: History,
     /// Requests that take effect after the next list of their collection, or at the latest at this time.
     pub(super) late: Vec<(Timestamp, Call)>,
@@ -173,6 +177,7 @@ impl World {
             credentials: BTreeMap::new(),
             zones: BTreeMap::new(),
             tunnels: BTreeMap::new(),
+            tables: Tables::default(),
             history: History::default(),
             late: Vec::new(),
             requests: Limiter::new(rate_limit::GLOBAL),

@@ -8,6 +8,8 @@ use std::str::FromStr;
 
 use jiff::Timestamp;
 
+use super::products;
+
 /// A permission group of a token. An `Edit` group includes reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Permission {
@@ -45,11 +47,42 @@ pub enum Permission {
     TunnelRead,
     /// Create, configure and delete tunnels.
     TunnelEdit,
+    /// Read the objects of a product. Parse its name to get one, as in `"D1 Read".parse()`.
+    Read(&'static PermissionGroup),
+    /// Create, change and delete the objects of a product.
+    Edit(&'static PermissionGroup),
 }
+
+/// The Read and Edit permissions that a product registers.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct PermissionGroup {
+    pub(super) read: &'static str,
+    pub(super) edit: &'static str,
+    /// The product's objects belong to zones, not to accounts.
+    pub(super) is_zone_scoped: bool,
+    /// Where the dashboard lists it.
+    pub(super) category: &'static str,
+}
+
+const PERMISSION_COUNT: usize = Permission::BUILT_IN.len() + 2 * products::ALL.len();
 
 impl Permission {
     /// Every permission that this world knows.
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; PERMISSION_COUNT] = {
+        let mut all = [Self::ZoneRead; PERMISSION_COUNT];
+        let mut at = 0;
+        while at < all.len() {
+            all[at] = match at.checked_sub(Self::BUILT_IN.len()) {
+                None => Self::BUILT_IN[at],
+                Some(nth) if nth % 2 == 0 => Self::Read(products::ALL[nth / 2].permission),
+                Some(nth) => Self::Edit(products::ALL[nth / 2].permission),
+            };
+            at += 1;
+        }
+        all
+    };
+
+    const BUILT_IN: [Self; 17] = [
         Self::AccountSettingsRead,
         Self::AccountSettingsEdit,
         Self::AccountTokensRead,
@@ -90,6 +123,8 @@ impl Permission {
             Self::CachePurge => "Cache Purge",
             Self::TunnelRead => "Cloudflare Tunnel Read",
             Self::TunnelEdit => "Cloudflare Tunnel Edit",
+            Self::Read(group) => group.read,
+            Self::Edit(group) => group.edit,
         }
     }
 
@@ -97,7 +132,12 @@ impl Permission {
     #[must_use]
     pub const fn scope(self) -> &'static str {
         match self {
-            Self::AccountSettingsRead
+            Self::Read(group) | Self::Edit(group) if group.is_zone_scoped => {
+                "com.cloudflare.api.account.zone"
+            }
+            Self::Read(_)
+            | Self::Edit(_)
+            | Self::AccountSettingsRead
             | Self::AccountSettingsEdit
             | Self::AccountTokensRead
             | Self::AccountTokensEdit
@@ -120,6 +160,7 @@ impl Permission {
             Self::ZoneRead | Self::ZoneEdit | Self::DnsRead | Self::DnsEdit => "dns_and_zones",
             Self::CachePurge => "cache_and_performance",
             Self::TunnelRead | Self::TunnelEdit => "cloudflare_one_and_zero_trust",
+            Self::Read(group) | Self::Edit(group) => group.category,
             _ => "account_and_billing",
         }
     }
@@ -134,6 +175,7 @@ impl Permission {
             Self::ZoneRead => Some(Self::ZoneEdit),
             Self::DnsRead => Some(Self::DnsEdit),
             Self::TunnelRead => Some(Self::TunnelEdit),
+            Self::Read(group) => Some(Self::Edit(group)),
             _ => None,
         }
     }

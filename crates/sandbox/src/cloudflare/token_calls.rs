@@ -60,9 +60,9 @@ impl Coded for TokenRefusal {
 pub(super) fn verify(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let token = call.actor.token.as_deref().ok_or(Gateway::InvalidToken)?;
     let own_kind = match (&token.kind, call.routed.row.endpoint) {
-        (TokenKind::User { .. }, endpoint) => endpoint == Endpoint::UserVerify,
+        (TokenKind::User { .. }, endpoint) => matches!(endpoint, Endpoint::UserVerify),
         (TokenKind::Account { account_id }, endpoint) => {
-            endpoint == Endpoint::AccountVerify
+            matches!(endpoint, Endpoint::AccountVerify)
                 && account_id == call.id(0)
                 && world.accounts.contains_key(account_id)
         }

@@ -1,0 +1,85 @@
+//! The registry of Cloudflare products that follow one pattern: objects of an account or zone, with their own routes.
+//!
+//! A product is one module with a [`Product`] constant. To add one, list it in [`ALL`] and give it a field in
+//! [`Tables`]. Routing, token permissions, the change history and the generic object view follow from that.
+
+mod kv;
+mod table;
+
+use jiff::Timestamp;
+use serde_json::Value;
+
+use self::table::Table;
+use super::account;
+use super::call::{Actor, Call};
+use super::envelope::{ApiErrors, Reply};
+use super::objects::CloudObject;
+use super::route::{BodyKind, Endpoint, Row};
+use super::state::World;
+use super::token::{Permission, PermissionGroup};
+
+/// Every registered product.
+pub(super) const ALL: &[Product] = &[kv::PRODUCT];
+
+/// The objects of every registered product.
+#[derive(Default)]
+pub(super) struct Tables {
+    namespaces: Table<kv::Namespace>,
+}
+
+/// The result of an operation that the API may refuse.
+type Outcome<T = Reply> = Result<T, ApiErrors>;
+
+/// Handles one route. The token is known to reach [`Context::scope`].
+pub(super) type Handler = fn(&mut World, &Context<'_>, &Call) -> Outcome;
+
+/// A product's routes, permission and dashboard edits.
+pub(super) struct Product {
+    pub(super) name: &'static str,
+    pub(super) permission: &'static PermissionGroup,
+    pub(super) routes: &'static [Row],
+    pub(super) objects: fn(&World) -> Vec<CloudObject>,
+    /// Creates an object and returns its ID.
+    pub(super) put: fn(&mut World, &Context<'_>, &Value) -> Outcome<String>,
+    /// Stores an object whose `json` was edited. Its ID and key are those from before the edit.
+    pub(super) set: fn(&mut World, &Context<'_>, &CloudObject) -> Outcome<()>,
+    pub(super) delete: fn(&mut World, &Context<'_>, &CloudObject) -> Outcome<()>,
+}
+
+/// When, by whom and where an operation is carried out.
+pub(super) struct Context<'a> {
+    pub(super) now: Timestamp,
+    pub(super) actor: &'a Actor,
+    /// The ID of the account or zone.
+    pub(super) scope: &'a str,
+}
+
+pub(super) fn find(name: &str) -> Option<&'static Product> {
+    ALL.iter().find(|product| product.name == name)
+}
+
+/// Checks that the token reaches the account or zone in the path, then calls the handler.
+pub(super) fn perform(world: &mut World, now: Timestamp, call: &Call, handler: Handler) -> Outcome {
+    let scope = call.id(0);
+    if call.routed.row.template.starts_with("/zones/") {
+        world.zone_of(now, call)?;
+    } else {
+        account::visible(world, &call.actor, scope)?;
+    }
+    handler(world, &Context { now, actor: &call.actor, scope }, call)
+}
+
+/// A route that needs the group's Read permission for GET, and its Edit permission otherwise.
+const fn route(
+    group: &'static PermissionGroup,
+    method: &'static str,
+    template: &'static str,
+    handler: Handler,
+) -> Row {
+    let (permission, body) = match method.as_bytes() {
+        b"GET" => (Permission::Read(group), BodyKind::Ignored),
+        b"DELETE" => (Permission::Edit(group), BodyKind::Ignored),
+        _ => (Permission::Edit(group), BodyKind::Json),
+    };
+    Row { method, template, endpoint: Endpoint::Product(handler), permission: Some(permission), body }
+}
