@@ -1,15 +1,16 @@
-# Generated from kinds/dns_record.toml (sha256 a833586838be4236efad24c0c49e535b065a07b9374955e96bea4cc2156f8b13) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a833586838be4236efad24c0c49e535b065a07b9374955e96bea4cc2156f8b13) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c) by kindgen, do not edit.
   name: dnsrecords.kflare.dev
 spec:
   group: kflare.dev
   names:
     categories:
     - cloudflare
+    - kflare
     kind: DNSRecord
     listKind: DNSRecordList
     plural: dnsrecords

@@ -1,15 +1,16 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 dceac0ab888181d1a8a25bb69d255a7e9fa08e7860754b4e39016936c4b3f4d8) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 dceac0ab888181d1a8a25bb69d255a7e9fa08e7860754b4e39016936c4b3f4d8) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen, do not edit.
   name: tunnelconfigurations.kflare.dev
 spec:
   group: kflare.dev
   names:
     categories:
     - cloudflare
+    - kflare
     kind: TunnelConfiguration
     listKind: TunnelConfigurationList
     plural: tunnelconfigurations

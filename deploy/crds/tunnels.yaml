@@ -1,15 +1,16 @@
-# Generated from kinds/tunnel.toml (sha256 e306867997e12147f889cd575d7e7f68989be59e06dfcb3f601e08eb5ac52e3a) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 6252a835729f5b00a3a2394b8fe8f62b285ca428e78206f188390d7147907505) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 e306867997e12147f889cd575d7e7f68989be59e06dfcb3f601e08eb5ac52e3a) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 6252a835729f5b00a3a2394b8fe8f62b285ca428e78206f188390d7147907505) by kindgen, do not edit.
   name: tunnels.kflare.dev
 spec:
   group: kflare.dev
   names:
     categories:
     - cloudflare
+    - kflare
     kind: Tunnel
     listKind: TunnelList
     plural: tunnels

@@ -1,15 +1,16 @@
-# Generated from kinds/zone.toml (sha256 e7a2558e7ea8fede0057e1291b7643c993e5cb2530cfae33e9bea490bb34df23) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 e7a2558e7ea8fede0057e1291b7643c993e5cb2530cfae33e9bea490bb34df23) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502) by kindgen, do not edit.
   name: zones.kflare.dev
 spec:
   group: kflare.dev
   names:
     categories:
     - cloudflare
+    - kflare
     kind: Zone
     listKind: ZoneList
     plural: zones

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 32fb7ec1b2cc6fd217dab4c2b100672a6c01dddb6a460dee464e1cf43d268f25) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 ebb0fefba39f6dafe08fe98986ea6e6ba7a60625a4ff07cf8d00edf63c40d01f) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 32fb7ec1b2cc6fd217dab4c2b100672a6c01dddb6a460dee464e1cf43d268f25) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 ebb0fefba39f6dafe08fe98986ea6e6ba7a60625a4ff07cf8d00edf63c40d01f) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -17,20 +17,24 @@ metadata:
 rules:
 # Watch kflare resources, and patch their finalizers, labels and annotations
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts, tunnels, tunnelconfigurations, zones, dnsrecords]
+  resources: [cloudflareaccounts, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, workerscripts, zones, dnsrecords, workerroutes]
   verbs: [list, watch, patch]
 # Update the status of kflare resources
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts/status, tunnels/status, tunnelconfigurations/status, zones/status, dnsrecords/status]
+  resources: [cloudflareaccounts/status, d1databases/status, iplists/status, kvnamespaces/status, queues/status, r2buckets/status, tunnels/status, tunnelconfigurations/status, workerscripts/status, zones/status, dnsrecords/status, workerroutes/status]
   verbs: [patch]
 # Create Secrets for credentials that Cloudflare issues; delete the old one after a name change
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, delete]
-# Read API tokens on demand (list and watch fetch metadata only), add a finalizer to token Secrets in use, and update the Secrets that hold credentials issued by Cloudflare
+# Read API tokens and Workers' secrets on demand (list and watch fetch metadata only), add a finalizer to token Secrets in use, and update the Secrets that hold credentials issued by Cloudflare
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, list, watch, patch]
+# Read the code of Workers on demand (list and watch fetch metadata only, and start with the first WorkerScript)
+- apiGroups: [""]
+  resources: [configmaps]
+  verbs: [get, list, watch]
 # Watch namespace labels, to evaluate allowedNamespaces
 - apiGroups: [""]
   resources: [namespaces]

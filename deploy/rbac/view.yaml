@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 32fb7ec1b2cc6fd217dab4c2b100672a6c01dddb6a460dee464e1cf43d268f25) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 ebb0fefba39f6dafe08fe98986ea6e6ba7a60625a4ff07cf8d00edf63c40d01f) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -8,5 +8,5 @@ metadata:
 rules:
 # Let users with the view role read kflare resources
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts, tunnels, tunnelconfigurations, zones, dnsrecords]
+  resources: [cloudflareaccounts, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, workerscripts, zones, dnsrecords, workerroutes]
   verbs: [get, list, watch]

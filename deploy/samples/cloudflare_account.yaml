@@ -1,4 +1,4 @@
-# Generated from kinds/cloudflare_account.toml (sha256 95245140649371a49962f0529604c3701d2d53c59d4a12d7fa5cff9ee2a8a17b) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 47fa77cd8baf390ba2fec6705a17400c62994b8d3f46ffbe7d82418ae33f4e7b) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 a833586838be4236efad24c0c49e535b065a07b9374955e96bea4cc2156f8b13) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 dceac0ab888181d1a8a25bb69d255a7e9fa08e7860754b4e39016936c4b3f4d8) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TunnelConfiguration
 metadata:

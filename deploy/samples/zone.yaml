@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 e7a2558e7ea8fede0057e1291b7643c993e5cb2530cfae33e9bea490bb34df23) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

@@ -8,7 +8,6 @@ use sha2::{Digest, Sha256};
 
 use crate::TableError;
 use crate::check;
-use crate::names::camel;
 use crate::reasons::{self, Reason};
 use crate::table::{Manager, Table};
 
@@ -35,14 +34,6 @@ pub struct Kind {
     pub stem: String,
     /// The table.
     pub table: Table,
-}
-
-impl Kind {
-    /// The prefix of the kind's Rust types.
-    #[must_use]
-    pub fn rust_name(&self) -> String {
-        camel(&self.stem)
-    }
 }
 
 /// All tables.
@@ -87,9 +78,9 @@ impl Project {
 
     /// The kinds that have a reference to this one, which its deletion waits for.
     pub fn dependents<'p>(&'p self, kind: &'p str) -> impl Iterator<Item = &'p Kind> {
-        self.kinds
-            .iter()
-            .filter(move |other| other.table.references.iter().any(|reference| reference.kind == kind))
+        self.kinds.iter().filter(move |other| {
+            other.table.references.iter().any(|reference| reference.kind == kind && reference.blocks_deletion)
+        })
     }
 
     /// The kind that a kind's parent reference names.
@@ -114,16 +105,14 @@ fn hash<'t>(texts: impl IntoIterator<Item = &'t str>) -> String {
     hasher.finalize().iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-// A kind is placed once its parents are; among those that could be next, the first by file name.
+// A kind is placed once the kinds that it references are; among those that could be next, the first by file name.
 fn parents_first(mut rest: Vec<Kind>) -> Result<Vec<Kind>, TableError> {
     rest.sort_by(|a, b| a.path.cmp(&b.path));
     let mut placed: Vec<Kind> = Vec::new();
     let mut names: BTreeSet<String> = BTreeSet::new();
     while !rest.is_empty() {
-        let ready = |kind: &Kind| {
-            let mut parents = kind.table.references.iter().filter(|reference| reference.parent);
-            parents.all(|reference| names.contains(&reference.kind))
-        };
+        let ready =
+            |kind: &Kind| kind.table.references.iter().all(|reference| names.contains(&reference.kind));
         let Some(next) = rest.iter().position(ready) else {
             let (file, kind) = (rest[0].path.clone(), rest[0].table.kind.clone());
             return Err(TableError::ParentCycle { file, kind });

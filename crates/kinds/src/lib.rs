@@ -1,4 +1,4 @@
-//! Defines kflare's custom resource kinds: their generated descriptions ([`Kind`]), types and CRDs, and the hooks that
+//! Defines kflare's custom resource kinds: their generated descriptions ([`Kind`]) and CRDs, and the hooks that
 //! hold kind-specific logic. Also has the well-known names, condition reasons and Cloudflare limits, and a model of how
 //! cloudflared validates a tunnel configuration. This crate does no I/O and has no reconcile logic.
 
@@ -10,13 +10,14 @@ pub mod names;
 pub mod reason;
 pub mod resource;
 pub mod table;
+pub mod upload;
 
-mod condition;
+#[rustfmt::skip]
 mod generated;
 #[cfg(test)]
 mod tests;
 
-pub use generated::{CRDS, KINDS, types};
+pub use generated::{CRDS, KINDS};
 pub use reason::Reason;
 pub use resource::{Key, Resource};
 pub use table::Kind;

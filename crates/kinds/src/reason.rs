@@ -105,6 +105,34 @@ reasons! {
     TunnelNotFound => Wait,
     /// The referenced Tunnel is not Ready or has no ID yet. Check the Tunnel's `Ready` condition.
     TunnelNotReady => Wait,
+    /// The referenced WorkerScript does not exist. Create it in the resource's namespace.
+    WorkerScriptNotFound => Wait,
+    /// The referenced WorkerScript is not Ready or has no ID yet. Check the WorkerScript's `Ready` condition.
+    WorkerScriptNotReady => Wait,
+    /// The referenced KVNamespace does not exist. Create it in the resource's namespace.
+    KVNamespaceNotFound => Wait,
+    /// The referenced KVNamespace is not Ready or has no ID yet. Check the KVNamespace's `Ready` condition.
+    KVNamespaceNotReady => Wait,
+    /// The referenced R2Bucket does not exist. Create it in the resource's namespace.
+    R2BucketNotFound => Wait,
+    /// The referenced R2Bucket is not Ready or has no ID yet. Check the R2Bucket's `Ready` condition.
+    R2BucketNotReady => Wait,
+    /// The referenced D1Database does not exist. Create it in the resource's namespace.
+    D1DatabaseNotFound => Wait,
+    /// The referenced D1Database is not Ready or has no ID yet. Check the D1Database's `Ready` condition.
+    D1DatabaseNotReady => Wait,
+    /// The referenced Queue does not exist. Create it in the resource's namespace.
+    QueueNotFound => Wait,
+    /// The referenced Queue is not Ready or has no ID yet. Check the Queue's `Ready` condition.
+    QueueNotReady => Wait,
+    /// The ConfigMap in `spec.scriptConfigMapRef` does not exist. Create it in the resource's namespace.
+    ScriptConfigMapNotFound => Wait,
+    /// The ConfigMap in `spec.scriptConfigMapRef` lacks a key that the spec names. Add the key or correct the spec.
+    ScriptKeyMissing => Wait,
+    /// The Secret of a Worker's binding does not exist. Create it in the resource's namespace.
+    BindingSecretNotFound => Wait,
+    /// The Secret of a Worker's binding lacks the key in `secretKeyRef`. Add the key or correct the spec.
+    BindingSecretKeyMissing => Wait,
     /// The resource references an object in a different Cloudflare account, such as a Tunnel outside its Zone's
     /// account. Reference an object in the same account.
     AccountMismatch => Wait + Stalled,
@@ -114,6 +142,15 @@ reasons! {
     /// The resource is being deleted, but other resources still reference it. Delete those resources to let the
     /// deletion finish.
     InUse => Wait,
+    /// The R2Bucket is being deleted, but the bucket still holds objects, which kflare never deletes. Empty the bucket,
+    /// or annotate the resource with `kflare.dev/deletion-policy: retain`.
+    BucketNotEmpty => Wait,
+    /// The IPList is being deleted, but a rule still uses the list. Change the rule, or annotate the resource with
+    /// `kflare.dev/deletion-policy: retain`.
+    ListInUse => Wait,
+    /// Cloudflare is replacing the items of the list, and serves the old ones until it has finished. kflare checks
+    /// every 2 seconds.
+    ReplacingItems => Wait,
     /// A matching object already exists in Cloudflare, and kflare did not create it. To manage it, annotate the
     /// resource with `kflare.dev/adoption-policy: adopt`.
     AlreadyExists => Rejected + Stalled,
@@ -121,6 +158,13 @@ reasons! {
     RecordConflict => Look,
     /// Another resource already manages this tunnel. Remove one of the two.
     TunnelConflict => Look,
+    /// Another resource already manages the Worker, bucket, database, queue or list with this name, or the name belongs
+    /// to a list of another type. Use another name, or remove one of the two.
+    NameConflict => Look,
+    /// Another resource already manages the KV namespace with this title. Use another title, or remove one of the two.
+    TitleConflict => Look,
+    /// Another resource already manages the route with this pattern. Use another pattern, or remove one of the two.
+    PatternConflict => Look,
     /// Another TunnelConfiguration manages the tunnel, or the tunnel serves Ingresses. As an Event on an Ingress: a
     /// TunnelConfiguration manages the tunnel, so nothing is written. Remove one of the two, or use separate tunnels.
     TunnelAlreadyConfigured => Wait,

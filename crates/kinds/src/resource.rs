@@ -1,5 +1,5 @@
 //! An untyped representation of kflare's custom resources, with typed metadata and JSON spec and status. It lets one
-//! reconciler handle all kinds without generics. The typed specs and statuses are in [`crate::types`].
+//! reconciler handle all kinds without generics.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;

@@ -1,8 +1,7 @@
-//! Checks that the generated kind descriptions, Rust types and CRDs agree with each other.
+//! Checks that the generated kind descriptions and CRDs agree with each other.
 
 use serde_json::{Value, json};
 
-use crate::types::{DnsRecordSpec, DnsRecordStatus, DnsRecordType, ZoneSpec, ZoneType};
 use crate::{CRDS, KINDS, Kind, names};
 
 fn schema(kind: &Kind) -> Value {
@@ -18,7 +17,10 @@ fn schema(kind: &Kind) -> Value {
 
 /// The schema of the field at a JSON pointer below `spec` or `status`.
 fn property<'s>(schema: &'s Value, root: &str, pointer: &str) -> Option<&'s Value> {
-    schema.pointer(&format!("/{root}{}", pointer.replace('/', "/properties/")))
+    schema.pointer(&format!(
+        "/{root}{}",
+        pointer.replace('/', "/properties/").replace("[].", "/items/properties/")
+    ))
 }
 
 #[test]
@@ -61,30 +63,4 @@ fn all_labels_are_ours_and_differ() {
     assert!(labels.iter().all(|label| label.starts_with("kflare.dev/")));
     labels.sort_unstable();
     assert!(labels.windows(2).all(|pair| pair[0] != pair[1]), "{labels:?}");
-}
-
-#[test]
-fn a_spec_reads_with_its_defaults_and_writes_without_what_is_unset() {
-    let written =
-        json!({ "zoneRef": { "name": "z" }, "name": "www", "type": "CNAME", "content": "a.example" });
-    let spec: DnsRecordSpec = serde_json::from_value(written).expect("a spec");
-    assert_eq!((spec.type_, spec.ttl, spec.proxied), (DnsRecordType::Cname, 1, None));
-    let back = serde_json::to_value(&spec).expect("JSON");
-    let full = json!({
-        "zoneRef": { "name": "z" }, "name": "www", "type": "CNAME", "content": "a.example",
-        "ttl": 1,
-    });
-    assert_eq!(back, full);
-    let zone: ZoneSpec =
-        serde_json::from_value(json!({ "name": "a.example", "accountRef": { "name": "m" } }))
-            .expect("a spec");
-    assert_eq!((zone.type_, zone.plan), (ZoneType::Full, None));
-}
-
-#[test]
-fn a_status_reads_from_what_the_server_fills_in() {
-    let status: DnsRecordStatus =
-        serde_json::from_value(json!({ "observedGeneration": -1 })).expect("a status");
-    assert_eq!(status.observed_generation, Some(-1));
-    assert!(status.conditions.is_empty());
 }

@@ -3,7 +3,7 @@
 
 use crate::TableError;
 use crate::project::Kind;
-use crate::table::{Field, Type, Unset};
+use crate::table::{Field, ListType, Type, Unset};
 
 /// Checks every field of spec and status.
 pub(crate) fn all(kind: &Kind) -> Result<(), TableError> {
@@ -69,6 +69,7 @@ fn named(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
 fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     use Type::{Free, Integer, List, Map, Object, String};
     let is = |types: &[Type]| types.contains(&field.type_);
+    let is_map_list = field.list == Some(ListType::Map);
     let given = [
         ("min", field.min.is_some(), is(&[Integer]), "only integers have it"),
         ("max", field.max.is_some(), is(&[Integer]), "only integers have it"),
@@ -80,6 +81,7 @@ fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
         ("fields", !field.fields.is_empty(), is(&[Object]), "only objects have it"),
         ("item", field.item.is_some(), is(&[List, Map]), "only lists and maps have it"),
         ("list", field.list.is_some(), is(&[List]), "only lists have it"),
+        ("keys", !field.keys.is_empty(), is_map_list, "only lists with list = \"map\" have it"),
         ("min_items", field.min_items.is_some(), is(&[List]), "only lists have it"),
         ("max_items", field.max_items.is_some(), is(&[List]), "only lists have it"),
         ("max_properties", field.max_properties.is_some(), is(&[Map, Free]), "only maps have it"),
@@ -95,6 +97,7 @@ fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
         ),
         ("item", is(&[List, Map]) && field.item.is_none(), "say what it holds: item = { type = \"string\" }"),
         ("list", is(&[List]) && field.list.is_none(), "say whether order counts: \"ordered\" or \"set\""),
+        ("keys", is_map_list && field.keys.is_empty(), "list the fields that identify an item"),
     ];
     if let Some((name, _, fix)) = needed.into_iter().find(|(_, lacks, _)| *lacks) {
         return Err(missing(kind, place, name, fix));

@@ -2,6 +2,7 @@
 //! unique, and the fields that a table refers to exist. Checks on a single field are in `check::field`.
 
 mod field;
+mod routes;
 
 use std::collections::BTreeMap;
 
@@ -21,6 +22,7 @@ pub(crate) fn kinds(kinds: &[Kind], manager: &Manager, known: &[Reason]) -> Resu
         reasons(kind, known)?;
         identity(kind, manager)?;
         places(kind)?;
+        routes::all(kind)?;
         permissions(kind)?;
         rules(kind, "rules", &kind.table.rules)?;
         field::all(kind)
@@ -70,6 +72,11 @@ fn reasons(kind: &Kind, known: &[Reason]) -> Result<(), TableError> {
     named.extend(references.flat_map(|it| [("references", &it.not_found), ("references", &it.not_ready)]));
     named.extend(table.identity.conflict.iter().map(|reason| ("identity.conflict", reason)));
     named.extend(table.issued.iter().map(|issued| ("issued.conflict", &issued.conflict)));
+    let inputs = table.inputs.iter();
+    named.extend(inputs.flat_map(|it| [("inputs", &it.not_found), ("inputs", &it.key_missing)]));
+    named.extend(table.errors.iter().map(|rule| ("errors", &rule.reason)));
+    let operations = table.spec.iter().filter_map(|field| field.own_call.as_ref()?.operation.as_ref());
+    named.extend(operations.map(|operation| ("own_call.operation", &operation.reason)));
     named.into_iter().try_for_each(|(place, reason)| reason_exists(&kind.path, place, reason, known))
 }
 
@@ -270,13 +277,13 @@ fn status_path(kind: &Kind, place: &str, pointer: &str) -> Result<(), TableError
 
 fn path(kind: &Kind, place: &str, root: &str, fields: &[Field], pointer: &str) -> Result<(), TableError> {
     let mut fields = fields;
-    for name in pointer.trim_start_matches('/').split('/') {
+    for name in pointer.replace("[].", "/").trim_start_matches('/').split('/') {
         let Some(field) = fields.iter().find(|field| field.name == name) else {
             let (file, place) = (kind.path.clone(), place.to_owned());
             let field = format!("{root}{}", pointer.replace('/', "."));
             return Err(TableError::NoSuchField { file, place, field });
         };
-        fields = &field.fields;
+        fields = field.item.as_deref().map_or(&field.fields, |item| &item.fields);
     }
     Ok(())
 }

@@ -33,7 +33,10 @@ pub(super) fn definition(project: &Project, kind: &Kind) -> Value {
     let mut columns: Vec<Value> = table
         .columns
         .iter()
-        .map(|column| json!({ "name": column.name, "type": "string", "jsonPath": column.path }))
+        .map(|column| {
+            let type_ = column.type_.as_deref().unwrap_or("string");
+            json!({ "name": column.name, "type": type_, "jsonPath": column.path })
+        })
         .collect();
     columns.push(json!({
         "name": "Ready", "type": "string", "jsonPath": r#".status.conditions[?(@.type=="Ready")].status"#,
@@ -79,7 +82,7 @@ pub(super) fn definition(project: &Project, kind: &Kind) -> Value {
                 "plural": table.plural,
                 "singular": table.singular,
                 "shortNames": table.short_names,
-                "categories": [manager.category],
+                "categories": manager.categories,
             },
             "versions": [version],
         },

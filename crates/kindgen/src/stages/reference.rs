@@ -69,11 +69,11 @@ fn names(text: &mut String, project: &Project, kind: &Kind) {
     let manager = &project.manager;
     let _ = write!(
         text,
-        "| | |\n| --- | --- |\n| API | `{}/{}`, {scope} |\n| kubectl | `{}`, {short}; category `{}` |\n| Columns | {}, Ready, Age; Reason and Message with `-o wide` |\n",
+        "| | |\n| --- | --- |\n| API | `{}/{}`, {scope} |\n| kubectl | `{}`, {short}; categories `{}` |\n| Columns | {}, Ready, Age; Reason and Message with `-o wide` |\n",
         manager.group,
         manager.version,
         table.plural,
-        manager.category,
+        manager.categories.join("`, `"),
         columns.join(", "),
     );
     if !table.selectable.fields.is_empty() {
@@ -229,6 +229,9 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
             dependents.join(" and ")
         );
     }
+    if let Some(warning) = &kind.table.deletion_warning {
+        let _ = writeln!(text, "Deleting the object in Cloudflare {warning}.");
+    }
     if let Some(secret) = &kind.table.secret {
         let _ = writeln!(text, "The Secret named in `{}` cannot be deleted while in use.", secret.field);
     }
@@ -267,6 +270,10 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     let shared = &project.manager.reasons;
     names.extend(shared.credentials.iter().map(String::as_str));
     names.extend(kind.table.identity.conflict.as_deref());
+    names.extend(kind.table.inputs.iter().flat_map(|input| [&*input.not_found, &*input.key_missing]));
+    names.extend(kind.table.errors.iter().map(|rule| rule.reason.as_str()));
+    let operations = kind.table.spec.iter().filter_map(|field| field.own_call.as_ref()?.operation.as_ref());
+    names.extend(operations.map(|operation| operation.reason.as_str()));
     names.extend(kind.table.issued.iter().map(|issued| issued.conflict.as_str()));
     if kind.table.lifecycle == Lifecycle::Managed {
         names.extend(shared.managed.iter().map(String::as_str));

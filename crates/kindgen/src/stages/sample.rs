@@ -26,6 +26,7 @@ fn documents(project: &Project, kind: &Kind) -> Vec<String> {
         if let (true, Some(secret)) = (sample.secret, &kind.table.secret) {
             documents.extend(token(secret, &sample.spec));
         }
+        documents.extend(sample.requires.clone());
         let mut metadata = json!({ "name": sample.name });
         if kind.table.scope == Scope::Namespaced {
             metadata["namespace"] = json!(NAMESPACE);

@@ -119,6 +119,13 @@ fn object(fields: &[Field]) -> Map<String, Value> {
     if !required.is_empty() {
         schema.insert("required".to_owned(), json!(required));
     }
+    // A field's own `self == oldSelf` is not evaluated when the field is added or removed.
+    for field in fields.iter().filter(|field| field.immutable && !field.required && field.default.is_none()) {
+        let name = &field.name;
+        let rule = format!("has(self.{name}) == has(oldSelf.{name})");
+        let message = format!("{name}: is immutable; delete and recreate the resource to add or remove it");
+        rules(&mut schema, &[Rule { rule, message }]);
+    }
     schema
 }
 
@@ -150,7 +157,12 @@ fn property(field: &Field) -> Value {
     match field.type_ {
         Type::List => {
             set("items", Some(item()));
-            let list = if field.list == Some(ListType::Set) { "set" } else { "atomic" };
+            let list = match field.list {
+                Some(ListType::Set) => "set",
+                Some(ListType::Map) => "map",
+                Some(ListType::Ordered) | None => "atomic",
+            };
+            set("x-kubernetes-list-map-keys", (!field.keys.is_empty()).then(|| json!(field.keys)));
             set("x-kubernetes-list-type", Some(json!(list)));
         }
         Type::Map => set("additionalProperties", Some(item())),

@@ -2,12 +2,22 @@
 //!
 //! The `check` module validates constraints across fields and tables. `docs/dev/kind-tables.md` documents the format.
 
+mod field;
+mod manager;
 mod routes;
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-pub use self::routes::{Batch, BeforeDelete, Document, Routes, Singleton, Update, Usage};
+pub use self::field::{Field, ListType, Operation, OwnCall, OwnRead, Sent, Type, Unset};
+pub use self::manager::{AccessRule, Alone, Manager, SharedReasons};
+pub use self::routes::{
+    Batch, BeforeDelete, Call, Document, ErrorRule, List, ReadBy, Routes, Singleton, Update, Upload, Usage,
+};
+
+const fn yes() -> bool {
+    true
+}
 
 /// One kind.
 #[derive(Debug, Deserialize)]
@@ -30,6 +40,11 @@ pub struct Table {
     pub grouping: Grouping,
     /// The reason of `Ready=True`.
     pub ready: String,
+    /// Whether the kind has a module in `kinds::hooks`. Otherwise its hooks follow from the table.
+    #[serde(default)]
+    pub hooks: bool,
+    /// Completes the sentence "Deleting the object ..." if more than the object itself is lost.
+    pub deletion_warning: Option<String>,
     /// One line for lists.
     pub summary: String,
     /// One paragraph: what it is and what `Ready` promises.
@@ -37,6 +52,9 @@ pub struct Table {
     /// References to other kinds, the parent first.
     #[serde(default)]
     pub references: Vec<Reference>,
+    /// The ConfigMaps and Secrets whose data the spec uses.
+    #[serde(default)]
+    pub inputs: Vec<Input>,
     /// The token Secret, for the kind that holds credentials.
     pub secret: Option<Secret>,
     /// The Secret that is kept for each resource.
@@ -45,6 +63,9 @@ pub struct Table {
     pub routes: Routes,
     /// How resource and object are tied.
     pub identity: Identity,
+    /// The Cloudflare errors that have a special meaning for this kind.
+    #[serde(default)]
+    pub errors: Vec<ErrorRule>,
     /// What a token must be allowed.
     pub permissions: Vec<Permission>,
     /// CEL rules over the whole spec.
@@ -117,10 +138,51 @@ pub struct Reference {
     /// It must lead to the account that the parent leads to.
     #[serde(default)]
     pub same_account: bool,
+    /// Whether the target's deletion waits until nothing references it.
+    #[serde(default = "yes")]
+    pub blocks_deletion: bool,
     /// The reason while the object does not exist.
     pub not_found: String,
     /// The reason while the object is not Ready.
     pub not_ready: String,
+}
+
+/// A spec field that selects a value of a ConfigMap or Secret.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Input {
+    /// The spec field, an object with `name` and `key`.
+    pub field: String,
+    /// The type of the object that it names.
+    pub kind: Source,
+    /// A spec field with further keys that the object must have.
+    pub keys: Option<String>,
+    /// The reason while the object does not exist.
+    pub not_found: String,
+    /// The reason while the object lacks a key.
+    pub key_missing: String,
+}
+
+/// The type of object that an [`Input`] names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+pub enum Source {
+    /// A ConfigMap.
+    ConfigMap,
+    /// A Secret.
+    Secret,
+}
+
+/// The form of a kind's Cloudflare IDs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum IdFormat {
+    /// Cloudflare chooses the ID.
+    #[default]
+    Opaque,
+    /// Cloudflare chooses a UUID.
+    Uuid,
+    /// The ID is the name in the spec.
+    Name,
 }
 
 /// The spec field that names the token Secret.
@@ -164,6 +226,9 @@ fn created_on() -> String {
 pub struct Identity {
     /// The ID in Cloudflare's object.
     pub wire: String,
+    /// The form of the ID.
+    #[serde(default)]
+    pub format: IdFormat,
     /// The time of its creation in Cloudflare's object.
     #[serde(default = "created_on")]
     pub created: String,
@@ -236,129 +301,6 @@ pub struct Rule {
     pub message: String,
 }
 
-/// The type of a field.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Type {
-    /// Text.
-    String,
-    /// A whole number.
-    Integer,
-    /// True or false.
-    Boolean,
-    /// An object with named fields.
-    Object,
-    /// A list of `item`.
-    List,
-    /// An object with free names and values of `item`.
-    Map,
-    /// An object of which the schema knows nothing.
-    Free,
-}
-
-/// How a list merges and compares.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum ListType {
-    /// Order does not count, each item once.
-    Set,
-    /// Order counts.
-    Ordered,
-}
-
-/// What the spec's silence about a field means.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Unset {
-    /// Cannot happen: required, guarded by a rule, or part of the key.
-    Required,
-    /// Left alone, unless we once wrote it: then `clear` is sent.
-    Clear,
-    /// Left alone, always.
-    Keep,
-    /// The hook gives it a value by what else the spec says.
-    Derived,
-}
-
-/// A field of spec or status, or the item of a list or map.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Field {
-    /// As written in manifests; an item has none.
-    #[serde(default)]
-    pub name: String,
-    /// Its type.
-    #[serde(rename = "type")]
-    pub type_: Type,
-    /// Prose; an item has none.
-    #[serde(default)]
-    pub doc: String,
-    /// Must be given.
-    #[serde(default)]
-    pub required: bool,
-    /// Filled in by the API server.
-    pub default: Option<Value>,
-    /// Cannot change once set.
-    #[serde(default)]
-    pub immutable: bool,
-    /// Cloudflare never shows it again, so it is not compared.
-    #[serde(default)]
-    pub write_only: bool,
-    /// Least value.
-    pub min: Option<i64>,
-    /// Greatest value.
-    pub max: Option<i64>,
-    /// Least length.
-    pub min_length: Option<u64>,
-    /// Greatest length.
-    pub max_length: Option<u64>,
-    /// Regular expression (RE2).
-    pub pattern: Option<String>,
-    /// A format that the API server checks.
-    pub format: Option<String>,
-    /// The only values.
-    #[serde(rename = "enum", default)]
-    pub values: Vec<String>,
-    /// Fields of an object.
-    #[serde(default)]
-    pub fields: Vec<Field>,
-    /// Item of a list or map.
-    pub item: Option<Box<Field>>,
-    /// How a list merges.
-    pub list: Option<ListType>,
-    /// Fewest items.
-    pub min_items: Option<u64>,
-    /// Most items.
-    pub max_items: Option<u64>,
-    /// Most names of a map.
-    pub max_properties: Option<u64>,
-    /// CEL rules over this field.
-    #[serde(default)]
-    pub rules: Vec<Rule>,
-    /// JSON pointer in Cloudflare's object.
-    pub wire: Option<String>,
-    /// What leaving it out means.
-    pub unset: Option<Unset>,
-    /// JSON that clears it.
-    pub clear: Option<String>,
-    /// Written by a request of its own.
-    pub own_call: Option<OwnCall>,
-}
-
-/// A request of its own.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct OwnCall {
-    /// Path template; the method is PUT.
-    pub path: String,
-    /// Where the value stands in the body.
-    pub body: String,
-    /// The name of one of the table's permissions.
-    pub permission: String,
-    /// What a new object has before the call.
-    pub initial: Value,
-}
-
 /// A column of `kubectl get`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -367,6 +309,9 @@ pub struct Column {
     pub name: String,
     /// JSON path.
     pub path: String,
+    /// The column's type, if it is not `string`.
+    #[serde(rename = "type")]
+    pub type_: Option<String>,
 }
 
 /// Fields for field selectors.
@@ -397,75 +342,8 @@ pub struct Sample {
     /// The token Secret and its namespace come before it.
     #[serde(default)]
     pub secret: bool,
+    /// YAML of other objects that it needs, such as a ConfigMap.
+    pub requires: Option<String>,
     /// The spec.
     pub spec: Map<String, Value>,
-}
-
-/// What the manager is called and may do besides its own kinds: `kinds/manager.toml`.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Manager {
-    /// The API group.
-    pub group: String,
-    /// The served version.
-    pub version: String,
-    /// kubectl's category of all kinds.
-    pub category: String,
-    /// Name of the ServiceAccount and prefix of the roles.
-    pub name: String,
-    /// Where it runs.
-    pub namespace: String,
-    /// Reasons that are no single kind's.
-    pub reasons: SharedReasons,
-    /// Rules for the whole cluster.
-    pub rules: Vec<AccessRule>,
-    /// Rules for its own namespace.
-    pub namespaced_rules: Vec<AccessRule>,
-}
-
-/// Reasons that kinds have by what they are; the reference pages list them.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct SharedReasons {
-    /// Every kind has these.
-    pub every: Vec<String>,
-    /// The account's Secret gives these to all kinds below it.
-    pub credentials: Vec<String>,
-    /// Managed kinds have these.
-    pub managed: Vec<String>,
-    /// Kinds that others refer to have these.
-    pub parents: Vec<String>,
-}
-
-/// One rule of a role.
-#[derive(Clone, Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct AccessRule {
-    /// What it is for.
-    pub why: String,
-    /// API groups.
-    pub groups: Vec<String>,
-    /// Resources.
-    pub resources: Vec<String>,
-    /// The only objects, by name.
-    #[serde(default)]
-    pub names: Vec<String>,
-    /// Verbs.
-    pub verbs: Vec<String>,
-    /// Whether it is there where Ingresses alone are served.
-    #[serde(default)]
-    pub alone: Alone,
-}
-
-/// Which of the two installations a rule is for.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Alone {
-    /// The whole of kflare.
-    #[default]
-    No,
-    /// Both.
-    Too,
-    /// The one for Ingresses alone; the whole has it by a wider rule.
-    Only,
 }

@@ -10,10 +10,6 @@ pub struct BeforeDelete {
     pub path: String,
     /// What it does, after "cannot".
     pub doing: String,
-    /// The code of a delete that comes too early.
-    pub busy: i64,
-    /// What may keep it so.
-    pub advice: String,
 }
 
 /// How an update is sent.
@@ -42,8 +38,19 @@ pub struct Routes {
     pub update: Update,
     /// Batched writes.
     pub batch: Option<Batch>,
-    /// `per_page` of a full list.
-    pub page_size: u32,
+    /// The paging of `collection`.
+    #[serde(default)]
+    pub list: List,
+    /// `per_page` of a list with pages.
+    pub page_size: Option<u32>,
+    /// The endpoint from which one object is read.
+    #[serde(default)]
+    pub read: ReadBy,
+    /// Headers of every request, as (header, spec field).
+    #[serde(default)]
+    pub headers: Vec<(String, String)>,
+    /// Set if the object is written by a multipart upload.
+    pub upload: Option<Upload>,
     /// Query parameter and JSON pointer into the key.
     #[serde(default)]
     pub lookup: Vec<(String, String)>,
@@ -111,4 +118,72 @@ pub struct Usage {
     pub most: String,
     /// JSON pointer to how many it holds.
     pub held: String,
+}
+
+/// The paging of a kind's list.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum List {
+    /// Numbered pages.
+    #[default]
+    Pages,
+    /// Pages with cursors.
+    Cursor,
+    /// One response with all objects.
+    Single,
+    /// Objects are never listed, but read by their name.
+    None,
+}
+
+/// The endpoint from which one object is read.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ReadBy {
+    /// The object's own path.
+    #[default]
+    Item,
+    /// The list of all objects.
+    List,
+}
+
+/// An object that is written by a multipart upload and cannot be read back.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Upload {
+    /// Path template of its settings.
+    pub settings: String,
+    /// JSON pointer to its modification time.
+    pub modified: String,
+}
+
+/// A type of request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Call {
+    /// Any read.
+    Read,
+    /// A create.
+    Create,
+    /// An update.
+    Update,
+    /// A delete.
+    Delete,
+}
+
+/// The meaning of a Cloudflare error for one kind.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ErrorRule {
+    /// The requests that it applies to.
+    pub on: Vec<Call>,
+    /// The HTTP status.
+    pub status: Option<u16>,
+    /// Cloudflare's error code.
+    pub code: Option<i64>,
+    /// The reason to report.
+    pub reason: String,
+    /// Advice to add to the message.
+    pub advice: Option<String>,
+    /// Seconds until the request is tried again.
+    pub recheck: Option<u64>,
 }

@@ -1,46 +1,49 @@
-// Generated from kinds/*.toml (sha256 32fb7ec1b2cc6fd217dab4c2b100672a6c01dddb6a460dee464e1cf43d268f25) by kindgen, do not edit.
-//! The metadata, Rust types and CRD of every kind.
+// Generated from kinds/*.toml (sha256 ebb0fefba39f6dafe08fe98986ea6e6ba7a60625a4ff07cf8d00edf63c40d01f) by kindgen, do not edit.
+//! The metadata and CRD of every kind.
 
-mod cloudflare_account;
-mod dns_record;
-mod tunnel;
-mod tunnel_configuration;
-mod zone;
+pub(crate) mod cloudflare_account;
+pub(crate) mod d1_database;
+pub(crate) mod dns_record;
+pub(crate) mod ip_list;
+pub(crate) mod kv_namespace;
+pub(crate) mod queue;
+pub(crate) mod r2_bucket;
+pub(crate) mod tunnel;
+pub(crate) mod tunnel_configuration;
+pub(crate) mod worker_route;
+pub(crate) mod worker_script;
+pub(crate) mod zone;
 
 use crate::Kind;
 
 /// The metadata of all kinds, parents first.
-pub static KINDS: &[&Kind] =
-    &[&cloudflare_account::KIND, &tunnel::KIND, &tunnel_configuration::KIND, &zone::KIND, &dns_record::KIND];
+pub static KINDS: &[&Kind] = &[
+    &cloudflare_account::KIND,
+    &d1_database::KIND,
+    &ip_list::KIND,
+    &kv_namespace::KIND,
+    &queue::KIND,
+    &r2_bucket::KIND,
+    &tunnel::KIND,
+    &tunnel_configuration::KIND,
+    &worker_script::KIND,
+    &zone::KIND,
+    &dns_record::KIND,
+    &worker_route::KIND,
+];
 
 /// The CRDs as JSON, in the same order as `KINDS`.
 pub static CRDS: &[&str] = &[
     include_str!("crds/cloudflareaccounts.json"),
+    include_str!("crds/d1databases.json"),
+    include_str!("crds/iplists.json"),
+    include_str!("crds/kvnamespaces.json"),
+    include_str!("crds/queues.json"),
+    include_str!("crds/r2buckets.json"),
     include_str!("crds/tunnels.json"),
     include_str!("crds/tunnelconfigurations.json"),
+    include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
     include_str!("crds/dnsrecords.json"),
+    include_str!("crds/workerroutes.json"),
 ];
-
-/// The spec and status types of all kinds.
-pub mod types {
-    pub use crate::condition::Condition;
-
-    pub use super::cloudflare_account::{
-        CloudflareAccountAllowedNamespaces, CloudflareAccountAllowedNamespacesSelector,
-        CloudflareAccountAllowedNamespacesSelectorMatchExpressions,
-        CloudflareAccountAllowedNamespacesSelectorMatchExpressionsOperator, CloudflareAccountSpec,
-        CloudflareAccountStatus, CloudflareAccountTokenSecretRef,
-    };
-    pub use super::dns_record::{
-        DnsRecordSettings, DnsRecordSpec, DnsRecordStatus, DnsRecordTunnelRef, DnsRecordType,
-        DnsRecordZoneRef,
-    };
-    pub use super::tunnel::{TunnelAccountRef, TunnelCredentialsSecretRef, TunnelSpec, TunnelStatus};
-    pub use super::tunnel_configuration::{
-        TunnelConfigurationIngress, TunnelConfigurationIngressOriginRequest,
-        TunnelConfigurationIngressOriginRequestAccess, TunnelConfigurationIngressOriginRequestProxyType,
-        TunnelConfigurationSpec, TunnelConfigurationStatus, TunnelConfigurationTunnelRef,
-    };
-    pub use super::zone::{ZoneAccountRef, ZoneCloudflareMetadata, ZonePlan, ZoneSpec, ZoneStatus, ZoneType};
-}

@@ -8,19 +8,7 @@ use super::json_field;
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for CloudflareAccount.
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    key,
-    loose_key: key,
-    rejects_duplicates: |_| true,
-    unusable: |_| None,
-    described: |_| None,
-    recheck: |_| None,
-    awaits: |_| None,
-    refused: |_, _| None,
-    remark: |_| None,
-};
+pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, ..Hooks::NONE };
 
 // This body is never sent. It exists so that the key derived from the spec equals the account's key.
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {

@@ -17,6 +17,11 @@ pub(super) fn text<'v>(object: &'v Value, member: &str) -> &'v str {
     object.get(member).and_then(Value::as_str).unwrap_or_default()
 }
 
+/// Returns a list field, or an empty list if it is absent or not a list.
+pub(super) fn items<'v>(object: &'v Value, member: &str) -> &'v [Value] {
+    object.get(member).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+}
+
 /// Parses a non-negative integer written as `10`, `10.0` or `"10"`. Cloudflare accepts CAA flags as strings and returns
 /// them as numbers, and JSON does not distinguish 10 from 10.0.
 pub(super) fn count(value: &Value) -> Option<u64> {

@@ -3,9 +3,14 @@
 //! (fields, routes, identity) belong in `kinds/<kind>.toml`.
 
 pub mod cloudflare_account;
+pub(crate) mod derived;
 pub mod dns_record;
 pub mod domain_name;
+pub mod ip_list;
 mod json_field;
 pub mod tunnel;
 pub mod tunnel_configuration;
+pub mod worker_script;
 pub mod zone;
+
+pub use self::derived::put;

@@ -9,19 +9,7 @@ use super::json_field::text;
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for Tunnel. Cloudflare rejects a second tunnel with the same name (error 1013), ignoring deleted ones.
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    key,
-    loose_key: key,
-    rejects_duplicates: |_| true,
-    unusable,
-    described: |_| None,
-    recheck: |_| None,
-    awaits: |_| None,
-    refused: |_, _| None,
-    remark: |_| None,
-};
+pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, unusable, ..Hooks::NONE };
 
 /// `config_src` of a tunnel that is configured through the API.
 const REMOTE: &str = "cloudflare";

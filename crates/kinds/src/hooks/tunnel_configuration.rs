@@ -11,19 +11,8 @@ use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for TunnelConfiguration. A tunnel has exactly one configuration, so duplicates are impossible.
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    key,
-    loose_key: key,
-    rejects_duplicates: |_| true,
-    unusable: |_| None,
-    described,
-    recheck: |_| None,
-    awaits: |_| None,
-    refused,
-    remark,
-};
+pub static HOOKS: Hooks =
+    Hooks { body, canonical, key, loose_key: key, described, refused, remark, ..Hooks::NONE };
 
 /// The spec field that references the Tunnel.
 const TUNNEL: &str = "tunnelRef";

@@ -11,19 +11,7 @@ use super::json_field::{self, invalid};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for Zone. Cloudflare rejects a second zone with the same name in any account (error 1061).
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    key,
-    loose_key: key,
-    rejects_duplicates: |_| true,
-    unusable,
-    described: |_| None,
-    recheck,
-    awaits: |_| None,
-    refused: |_, _| None,
-    remark: |_| None,
-};
+pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, unusable, recheck, ..Hooks::NONE };
 
 /// Cloudflare's default zone type.
 const TYPE_DEFAULT: &str = "full";

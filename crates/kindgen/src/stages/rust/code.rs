@@ -1,5 +1,4 @@
-//! Formats Rust expressions and imports as rustfmt would with the repository's `rustfmt.toml`, so that `cargo fmt` does
-//! not change generated files. It supports only the syntax that the generated constants use.
+//! Formats the Rust expressions of the generated constants, breaking those that do not fit on one line.
 
 /// `max_width` of `rustfmt.toml`; with heuristics `Max`, whatever fits it stands on one line.
 const WIDTH: usize = 110;
@@ -30,13 +29,6 @@ impl Code {
         let flat = format!("{prefix}{}", self.flat());
         if indent + flat.len() < WIDTH {
             return flat;
-        }
-        // A list that fits on the line below its `=` stands there.
-        if let (Some(before), Self::Slice(_)) = (prefix.strip_suffix("= "), self) {
-            let below = format!("{}{}", " ".repeat(indent + 4), self.flat());
-            if below.len() < WIDTH {
-                return format!("{before}=\n{below}");
-            }
         }
         format!("{prefix}{}", self.broken(indent))
     }
@@ -80,37 +72,6 @@ impl Code {
     }
 }
 
-/// `use a::{B, C};` with names in the order of rustfmt, wrapped where it does not fit.
-pub(super) fn import(prefix: &str, names: &[String]) -> String {
-    let mut names = names.to_vec();
-    names.sort_unstable();
-    names.dedup();
-    if let [name] = names.as_slice() {
-        return format!("{prefix}{name};\n");
-    }
-    let flat = format!("{prefix}{{{}}};\n", names.join(", "));
-    if flat.len() <= WIDTH + 1 {
-        return flat;
-    }
-    let indent = prefix.len() - prefix.trim_start().len();
-    let inner = " ".repeat(indent + 4);
-    let mut text = format!("{prefix}{{\n");
-    let mut line = inner.clone();
-    for name in &names {
-        // rustfmt leaves a column of a wrapped list unused.
-        if line.len() + name.len() + 1 >= WIDTH {
-            text.push_str(line.trim_end());
-            text.push('\n');
-            line.clone_from(&inner);
-        }
-        line.push_str(name);
-        line.push_str(", ");
-    }
-    text.push_str(line.trim_end());
-    text.push_str(&format!("\n{}}};\n", " ".repeat(indent)));
-    text
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -122,21 +83,5 @@ mod tests {
         let wide = Code::Slice(vec![pair(), pair(), pair(), pair()]);
         let expected = format!("x = &[\n{}]", "    Pair { left: \"l\", right: \"r\" },\n".repeat(4));
         assert_eq!(wide.after("x = ", 0), expected);
-    }
-
-    #[test]
-    fn imports_are_sorted() {
-        assert_eq!(import("use a::", &["C".to_owned(), "B".to_owned()]), "use a::{B, C};\n");
-        assert_eq!(import("use a::", &["B".to_owned()]), "use a::B;\n");
-    }
-
-    #[test]
-    fn a_wrapped_import_leaves_the_last_column_free() {
-        let first_line = |second: usize| {
-            let names = ["a".repeat(60), "b".repeat(second), "c".to_owned(), "d".repeat(30)];
-            import("use x::", &names).lines().nth(1).map(str::len)
-        };
-        assert_eq!(first_line(39), Some(109), "as rustfmt leaves it");
-        assert_eq!(first_line(40), Some(107), "as rustfmt breaks it");
     }
 }

@@ -1,9 +1,8 @@
-//! Generates the Rust code in `crates/kinds/src/generated`: one module per kind with its metadata and its spec and
-//! status types, and a module that lists all kinds.
+//! Generates the Rust code in `crates/kinds/src/generated`: one module per kind with its metadata, and a module that
+//! lists all kinds.
 
 mod code;
 mod row;
-mod types;
 
 use std::fmt::Write as _;
 
@@ -19,25 +18,20 @@ pub(super) fn files(project: &Project) -> Vec<File> {
 }
 
 fn module(kind: &Kind) -> File {
-    let types = types::of(kind);
     let mut text = format!("// {}\n", origin(kind));
-    let _ = writeln!(text, "//! Metadata, spec and status of {}.\n", kind.table.kind);
-    text.push_str(&types.imports);
-    text.push('\n');
-    text.push_str(&row::imports(kind));
-    text.push('\n');
+    let _ = writeln!(text, "//! The metadata of {}.\n", kind.table.kind);
+    text.push_str("use crate::Reason;\nuse crate::table::*;\n\n");
     text.push_str(&row::of(kind));
-    text.push_str(&types.items);
     File { path: format!("{HOME}/{}.rs", kind.stem), text }
 }
 
 fn list(project: &Project) -> String {
     let mut text = format!("// {}\n", origin_of_all(project));
-    text.push_str("//! The metadata, Rust types and CRD of every kind.\n\n");
+    text.push_str("//! The metadata and CRD of every kind.\n\n");
     let mut stems: Vec<&str> = project.kinds.iter().map(|kind| kind.stem.as_str()).collect();
     stems.sort_unstable();
     for stem in stems {
-        let _ = writeln!(text, "mod {stem};");
+        let _ = writeln!(text, "pub(crate) mod {stem};");
     }
     text.push_str("\nuse crate::Kind;\n\n/// The metadata of all kinds, parents first.\n");
     let rows = project.kinds.iter().map(|kind| code::Code::atom(format!("&{}::KIND", kind.stem))).collect();
@@ -47,14 +41,5 @@ fn list(project: &Project) -> String {
     let path = |kind: &Kind| code::Code::atom(format!("include_str!(\"crds/{}.json\")", kind.table.plural));
     let crds = code::Code::Slice(project.kinds.iter().map(path).collect());
     let _ = writeln!(text, "{};", crds.after("pub static CRDS: &[&str] = ", 0));
-    text.push_str("\n/// The spec and status types of all kinds.\npub mod types {\n    pub use crate::condition::Condition;\n\n");
-    let mut modules: Vec<&Kind> = project.kinds.iter().collect();
-    modules.sort_by(|a, b| a.stem.cmp(&b.stem));
-    for kind in modules {
-        let names = types::of(kind).names;
-        let prefix = format!("    pub use super::{}::", kind.stem);
-        text.push_str(&code::import(&prefix, &names));
-    }
-    text.push_str("}\n");
     text
 }

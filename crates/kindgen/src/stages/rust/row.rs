@@ -1,50 +1,19 @@
 //! Generates a kind's "row": a `kinds::table::Kind` constant with the parts of its table that kflare needs at run time.
 
-use super::code::{Code, import};
+use super::code::Code;
 use crate::project::Kind;
 use crate::table::{
-    BeforeDelete, Field, GrantedOn, Grouping, Identity, Issued, Lifecycle, Permission, Purpose, Reference,
-    Routes, Scope, Secret, Table, Type, Unset, Update, Usage,
+    BeforeDelete, ErrorRule, Field, Input, Issued, List, OwnCall, Permission, Purpose, ReadBy, Reference,
+    Routes, Secret, Table, Type, Unset, Usage,
 };
-
-/// What a row uses of the crate's row types.
-pub(super) fn imports(kind: &Kind) -> String {
-    let table = &kind.table;
-    let wired = || table.spec.iter().filter(|field| field.wire.is_some());
-    let used = [
-        ("GrantedOn", true),
-        ("Grouping", true),
-        ("Identity", true),
-        ("Lifecycle", true),
-        ("Permission", true),
-        ("Permissions", true),
-        ("Routes", true),
-        ("Scope", true),
-        ("Update", true),
-        ("Batch", table.routes.batch.is_some()),
-        ("BeforeDelete", table.routes.before_delete.is_some()),
-        ("IssuedSecret", table.issued.is_some()),
-        ("Document", table.routes.document.is_some()),
-        ("Field", wired().next().is_some()),
-        ("OwnCall", wired().any(|field| field.own_call.is_some())),
-        ("Reference", !table.references.is_empty()),
-        ("SecretReference", table.secret.is_some()),
-        ("Shape", table.status.iter().any(|field| !copied("", field).is_empty())),
-        ("StatusField", table.status.iter().any(|field| !copied("", field).is_empty())),
-        ("Usage", table.routes.batch.as_ref().is_some_and(|batch| batch.usage.is_some())),
-        ("WhenUnset", wired().next().is_some()),
-        ("Singleton", table.routes.whole.is_some()),
-    ];
-    let names: Vec<String> =
-        used.into_iter().filter(|(_, used)| *used).map(|(name, _)| name.to_owned()).collect();
-    let limits = if table.routes.batch.is_some() { ", limits" } else { "" };
-    let own = format!("use crate::{{Kind, Reason, hooks{limits}}};\n");
-    format!("{}{own}", import("use crate::table::", &names))
-}
 
 pub(super) fn of(kind: &Kind) -> String {
     let table = &kind.table;
-    let texts = |texts: &[String]| Code::Slice(texts.iter().map(|text| Code::text(text)).collect());
+    let hooks = if table.hooks {
+        format!("crate::hooks::{}::HOOKS", kind.stem)
+    } else {
+        "crate::hooks::derived::derived_hooks!(KIND)".to_owned()
+    };
     let row = Code::Struct(
         "Kind",
         vec![
@@ -52,23 +21,26 @@ pub(super) fn of(kind: &Kind) -> String {
             ("plural", Code::text(&table.plural)),
             ("singular", Code::text(&table.singular)),
             ("short_names", texts(&table.short_names)),
-            ("scope", scope(table.scope)),
-            ("lifecycle", lifecycle(table.lifecycle)),
-            ("grouping", grouping(table.grouping)),
+            ("scope", variant("Scope", table.scope)),
+            ("lifecycle", variant("Lifecycle", table.lifecycle)),
+            ("grouping", variant("Grouping", table.grouping)),
             ("references", Code::Slice(table.references.iter().map(reference).collect())),
+            ("inputs", Code::Slice(table.inputs.iter().map(input).collect())),
             ("secret", Code::option(table.secret.as_ref().map(secret))),
             ("issued", Code::option(table.issued.as_ref().map(issued))),
             ("routes", routes(&table.routes)),
-            ("identity", identity(&table.identity)),
+            ("identity", identity(table)),
+            ("errors", Code::Slice(table.errors.iter().map(error).collect())),
+            ("deletion_warning", text(&table.deletion_warning)),
             ("permissions", permissions(table)),
             ("fields", Code::Slice(table.spec.iter().filter_map(|it| field(table, it)).collect())),
             ("status", Code::Slice(table.status.iter().flat_map(|field| copied("", field)).collect())),
             ("ready", reason(&table.ready)),
-            ("hooks", Code::atom(format!("hooks::{}::HOOKS", kind.stem))),
+            ("hooks", Code::atom(hooks)),
         ],
     );
     let summary = table.summary.trim();
-    format!("/// {summary}\n{};\n", row.after("pub(super) static KIND: Kind = ", 0))
+    format!("/// {summary}\n{};\n", row.after("pub(crate) static KIND: Kind = ", 0))
 }
 
 fn reason(name: &str) -> Code {
@@ -79,26 +51,58 @@ fn boolean(value: bool) -> Code {
     Code::atom(value.to_string())
 }
 
-fn scope(scope: Scope) -> Code {
-    Code::atom(match scope {
-        Scope::Cluster => "Scope::Cluster",
-        Scope::Namespaced => "Scope::Namespaced",
-    })
+/// A variant of the enum in `kinds::table` that has the same variants as the table format's.
+fn variant(name: &str, value: impl std::fmt::Debug) -> Code {
+    Code::atom(format!("{name}::{value:?}"))
 }
 
-fn lifecycle(lifecycle: Lifecycle) -> Code {
-    Code::atom(match lifecycle {
-        Lifecycle::Observed => "Lifecycle::Observed",
-        Lifecycle::Managed => "Lifecycle::Managed",
-    })
+fn text(text: &Option<String>) -> Code {
+    Code::option(text.as_deref().map(Code::text))
 }
 
-fn grouping(grouping: Grouping) -> Code {
-    Code::atom(match grouping {
-        Grouping::Object => "Grouping::Object",
-        Grouping::ParentList => "Grouping::ParentList",
-        Grouping::ParentDocument => "Grouping::ParentDocument",
-    })
+fn texts(texts: &[String]) -> Code {
+    Code::Slice(texts.iter().map(|text| Code::text(text)).collect())
+}
+
+fn number(number: Option<impl ToString>) -> Code {
+    Code::option(number.map(|number| Code::atom(number.to_string())))
+}
+
+fn input(input: &Input) -> Code {
+    Code::Struct(
+        "Input",
+        vec![
+            ("field", Code::text(&input.field)),
+            ("source", variant("Source", input.kind)),
+            ("keys", text(&input.keys)),
+            ("not_found", reason(&input.not_found)),
+            ("key_missing", reason(&input.key_missing)),
+        ],
+    )
+}
+
+fn error(rule: &ErrorRule) -> Code {
+    Code::Struct(
+        "ErrorRule",
+        vec![
+            ("on", Code::Slice(rule.on.iter().map(|call| variant("Call", call)).collect())),
+            ("status", number(rule.status)),
+            ("code", number(rule.code)),
+            ("reason", reason(&rule.reason)),
+            ("advice", text(&rule.advice)),
+            ("recheck", number(rule.recheck.map(|secs| format!("std::time::Duration::from_secs({secs})")))),
+        ],
+    )
+}
+
+fn paging(routes: &Routes) -> Option<Code> {
+    let size = routes.page_size.unwrap_or_default();
+    match routes.list {
+        List::Pages => Some(Code::atom(format!("Paging::Pages({size})"))),
+        List::Cursor => Some(Code::atom(format!("Paging::Cursor({size})"))),
+        List::Single => Some(Code::atom("Paging::Single")),
+        List::None => None,
+    }
 }
 
 fn reference(reference: &Reference) -> Code {
@@ -110,6 +114,7 @@ fn reference(reference: &Reference) -> Code {
             ("parent", boolean(reference.parent)),
             ("optional", boolean(reference.optional)),
             ("same_account", boolean(reference.same_account)),
+            ("blocks_deletion", boolean(reference.blocks_deletion)),
             ("not_found", reason(&reference.not_found)),
             ("not_ready", reason(&reference.not_ready)),
         ],
@@ -144,12 +149,7 @@ fn issued(issued: &Issued) -> Code {
 fn before_delete(before: &BeforeDelete) -> Code {
     Code::Struct(
         "BeforeDelete",
-        vec![
-            ("path", Code::text(&before.path)),
-            ("doing", Code::text(&before.doing)),
-            ("busy", Code::atom(before.busy.to_string())),
-            ("advice", Code::text(&before.advice)),
-        ],
+        vec![("path", Code::text(&before.path)), ("doing", Code::text(&before.doing))],
     )
 }
 
@@ -159,14 +159,8 @@ fn usage(usage: &Usage) -> Code {
 }
 
 fn routes(routes: &Routes) -> Code {
-    let update = match routes.update {
-        Update::Never => "Update::Never",
-        Update::Patch => "Update::Patch",
-        Update::PatchEach => "Update::PatchEach",
-        Update::Put => "Update::Put",
-    };
     let batch = routes.batch.as_ref().map(|batch| {
-        let limit = Code::atom(format!("limits::{}", batch.limit));
+        let limit = Code::atom(format!("crate::limits::{}", batch.limit));
         Code::Struct(
             "Batch",
             vec![
@@ -185,6 +179,10 @@ fn routes(routes: &Routes) -> Code {
         let entries = Code::text(&whole.entries);
         Code::Struct("Singleton", vec![("entries", entries), ("empty", Code::text(&whole.empty))])
     });
+    let upload = routes.upload.as_ref().map(|upload| {
+        let settings = Code::text(&upload.settings);
+        Code::Struct("UploadRoute", vec![("settings", settings), ("modified", Code::text(&upload.modified))])
+    });
     let pairs = |pairs: &[(String, String)]| {
         Code::Slice(pairs.iter().map(|(name, value)| Code::atom(format!("({name:?}, {value:?})"))).collect())
     };
@@ -193,9 +191,12 @@ fn routes(routes: &Routes) -> Code {
         vec![
             ("collection", Code::text(&routes.collection)),
             ("item", Code::text(&routes.item)),
-            ("update", Code::atom(update)),
+            ("update", variant("Update", routes.update)),
             ("batch", Code::option(batch)),
-            ("page_size", Code::atom(routes.page_size.to_string())),
+            ("list", Code::option(paging(routes))),
+            ("read_by_list", boolean(routes.read == ReadBy::List)),
+            ("headers", pairs(&routes.headers)),
+            ("upload", Code::option(upload)),
             ("lookup", pairs(&routes.lookup)),
             ("filter", pairs(&routes.filter)),
             ("tombstone", Code::option(routes.tombstone.as_deref().map(Code::text))),
@@ -209,14 +210,19 @@ fn routes(routes: &Routes) -> Code {
     )
 }
 
-fn identity(identity: &Identity) -> Code {
-    let text = |text: &Option<String>| Code::option(text.as_deref().map(Code::text));
+fn identity(table: &Table) -> Code {
+    let identity = &table.identity;
+    let is_strict = |name: &String| identity.key.contains(name) && !identity.loose_key.contains(name);
+    let renames = table.spec.iter().any(|it| is_strict(&it.name) && it.wire.is_some() && !it.immutable);
     // A kind that claims nothing meets no conflict over a claim; its key can still be taken.
     let conflict = identity.conflict.as_deref().unwrap_or("AlreadyExists");
     Code::Struct(
         "Identity",
         vec![
             ("wire", Code::text(&identity.wire)),
+            ("format", variant("IdFormat", identity.format)),
+            ("key", texts(&identity.key)),
+            ("renames", boolean(renames)),
             ("created", Code::text(&identity.created)),
             ("status", Code::text(identity.status.as_deref().unwrap_or_default())),
             ("spec", text(&identity.spec)),
@@ -229,11 +235,8 @@ fn identity(identity: &Identity) -> Code {
 }
 
 fn permission(permission: &Permission) -> Code {
-    let on = match permission.on {
-        GrantedOn::Account => "GrantedOn::Account",
-        GrantedOn::Zone => "GrantedOn::Zone",
-    };
-    Code::Struct("Permission", vec![("name", Code::text(&permission.name)), ("on", Code::atom(on))])
+    let on = variant("GrantedOn", permission.on);
+    Code::Struct("Permission", vec![("name", Code::text(&permission.name)), ("on", on)])
 }
 
 fn permissions(table: &Table) -> Code {
@@ -254,17 +257,6 @@ fn field(table: &Table, field: &Field) -> Option<Code> {
         (None, Some(Unset::Keep)) => "WhenUnset::Kept".to_owned(),
         (None, Some(Unset::Required | Unset::Derived) | None) => "WhenUnset::Required".to_owned(),
     };
-    let own_call = field.own_call.as_ref().map(|call| {
-        // The check saw that it is there.
-        let named = table.permissions.iter().find(|it| it.name == call.permission).map(permission);
-        let (path, body, initial) =
-            (Code::text(&call.path), Code::text(&call.body), Code::text(&call.initial.to_string()));
-        let named = named.unwrap_or_else(|| Code::atom("None"));
-        Code::Struct(
-            "OwnCall",
-            vec![("path", path), ("body", body), ("permission", named), ("initial", initial)],
-        )
-    });
     Some(Code::Struct(
         "Field",
         vec![
@@ -272,9 +264,45 @@ fn field(table: &Table, field: &Field) -> Option<Code> {
             ("wire", Code::text(wire)),
             ("unset", Code::atom(unset)),
             ("immutable", boolean(field.immutable)),
-            ("own_call", Code::option(own_call)),
+            ("own_call", Code::option(field.own_call.as_ref().map(|call| own_call(table, call)))),
+            ("sent", variant("Sent", field.sent)),
+            ("wire_in", text(&field.wire_in)),
+            ("update_header", text(&field.update_header)),
+            ("write_only", boolean(field.write_only)),
+            ("listed", boolean(field.listed)),
         ],
     ))
+}
+
+fn own_call(table: &Table, call: &OwnCall) -> Code {
+    // The table's validation ensures that the permission exists.
+    let named = table.permissions.iter().find(|it| it.name == call.permission).map(permission);
+    let read = call.read.as_ref().map(|read| {
+        let (page_size, at) = (number(read.page_size), Code::text(&read.at));
+        Code::Struct("OwnRead", vec![("page_size", page_size), ("at", at), ("count", text(&read.count))])
+    });
+    let operation = call.operation.as_ref().map(|operation| {
+        Code::Struct(
+            "Operation",
+            vec![
+                ("path", Code::text(&operation.path)),
+                ("status", Code::text(&operation.status)),
+                ("generation", Code::text(&operation.generation)),
+                ("reason", reason(&operation.reason)),
+            ],
+        )
+    });
+    Code::Struct(
+        "OwnCall",
+        vec![
+            ("path", Code::text(&call.path)),
+            ("body", Code::text(&call.body)),
+            ("permission", named.unwrap_or_else(|| Code::atom("None"))),
+            ("initial", Code::text(&call.initial.to_string())),
+            ("read", Code::option(read)),
+            ("operation", Code::option(operation)),
+        ],
+    )
 }
 
 /// What is copied is a value or a list of texts; the check saw that no other field has a wire place.

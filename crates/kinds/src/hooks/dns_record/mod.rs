@@ -35,12 +35,9 @@ pub static HOOKS: Hooks = Hooks {
     key,
     loose_key,
     rejects_duplicates,
-    unusable: |_| None,
-    described: |_| None,
-    recheck: |_| None,
     awaits,
     refused: validation::refused,
-    remark: |_| None,
+    ..Hooks::NONE
 };
 
 /// The spec field that names the record's zone.

@@ -1,0 +1,58 @@
+//! Validates the parts of a kind table that decide how Cloudflare is called: paging, headers, inputs and errors.
+
+use super::{spec_path, status_path};
+use crate::TableError;
+use crate::project::Kind;
+use crate::table::{IdFormat, List, ReadBy};
+
+/// Checks that the table's routes can work together.
+pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
+    let table = &kind.table;
+    let (routes, identity) = (&table.routes, &table.identity);
+    let has_pages = matches!(routes.list, List::Pages | List::Cursor);
+    let is_named = identity.format == IdFormat::Name;
+    let is_wired = |name: &String| table.spec.iter().any(|field| field.name == *name && field.wire.is_some());
+    let problems = [
+        ("routes.page_size", has_pages != routes.page_size.is_some(), "set it exactly if the list has pages"),
+        (
+            "routes.list",
+            routes.list == List::None && (!is_named || routes.read == ReadBy::List),
+            "without a list, objects are read by name; set identity.format = \"name\" and remove routes.read",
+        ),
+        ("identity.key", is_named && identity.key.len() != 1, "the name is the ID, so list only its field"),
+        (
+            "identity.key",
+            !table.hooks && !identity.key.iter().all(is_wired),
+            "a kind without hooks finds objects by comparing these fields; give each a `wire`",
+        ),
+        (
+            "routes.upload",
+            routes.upload.is_some() && !(table.hooks && is_named),
+            "an upload needs hooks = true and identity.format = \"name\"",
+        ),
+        (
+            "errors",
+            table
+                .errors
+                .iter()
+                .any(|rule| rule.on.is_empty() || rule.code.is_none() && rule.status.is_none()),
+            "give each error the requests that it is `on`, and a `code` or a `status`",
+        ),
+    ];
+    if let Some((place, _, problem)) = problems.into_iter().find(|(_, is_wrong, _)| *is_wrong) {
+        let (file, place, problem) = (kind.path.clone(), place.to_owned(), problem.to_owned());
+        return Err(TableError::BadValue { file, place, problem });
+    }
+    for (_, field) in &routes.headers {
+        spec_path(kind, "routes.headers", &format!("/{field}"))?;
+    }
+    for input in &table.inputs {
+        let own = ["name", "key"].map(|part| format!("{}/{part}", input.field));
+        own.iter().chain(&input.keys).try_for_each(|path| spec_path(kind, "inputs", &format!("/{path}")))?;
+    }
+    for operation in table.spec.iter().filter_map(|field| field.own_call.as_ref()?.operation.as_ref()) {
+        status_path(kind, "own_call.operation", &operation.status)?;
+        status_path(kind, "own_call.operation", &operation.generation)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,188 @@
+//! The format of the `[[spec]]` and `[[status]]` sections of a kind table.
+
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::{Rule, yes};
+
+/// The type of a field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Type {
+    /// Text.
+    String,
+    /// A whole number.
+    Integer,
+    /// True or false.
+    Boolean,
+    /// An object with named fields.
+    Object,
+    /// A list of `item`.
+    List,
+    /// An object with free names and values of `item`.
+    Map,
+    /// An object of which the schema knows nothing.
+    Free,
+}
+
+/// How a list merges and compares.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ListType {
+    /// Order does not count, each item once.
+    Set,
+    /// Order counts.
+    Ordered,
+    /// Items are objects that `keys` identifies.
+    Map,
+}
+
+/// What the spec's silence about a field means.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Unset {
+    /// Cannot happen: required, guarded by a rule, or part of the key.
+    Required,
+    /// Left alone, unless we once wrote it: then `clear` is sent.
+    Clear,
+    /// Left alone, always.
+    Keep,
+    /// The hook gives it a value by what else the spec says.
+    Derived,
+}
+
+/// A field of spec or status, or the item of a list or map.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Field {
+    /// As written in manifests; an item has none.
+    #[serde(default)]
+    pub name: String,
+    /// Its type.
+    #[serde(rename = "type")]
+    pub type_: Type,
+    /// Prose; an item has none.
+    #[serde(default)]
+    pub doc: String,
+    /// Must be given.
+    #[serde(default)]
+    pub required: bool,
+    /// Filled in by the API server.
+    pub default: Option<Value>,
+    /// Cannot change once set.
+    #[serde(default)]
+    pub immutable: bool,
+    /// Cloudflare never shows it again, so it is not compared.
+    #[serde(default)]
+    pub write_only: bool,
+    /// Least value.
+    pub min: Option<i64>,
+    /// Greatest value.
+    pub max: Option<i64>,
+    /// Least length.
+    pub min_length: Option<u64>,
+    /// Greatest length.
+    pub max_length: Option<u64>,
+    /// Regular expression (RE2).
+    pub pattern: Option<String>,
+    /// A format that the API server checks.
+    pub format: Option<String>,
+    /// The only values.
+    #[serde(rename = "enum", default)]
+    pub values: Vec<String>,
+    /// Fields of an object.
+    #[serde(default)]
+    pub fields: Vec<Field>,
+    /// Item of a list or map.
+    pub item: Option<Box<Field>>,
+    /// How a list merges.
+    pub list: Option<ListType>,
+    /// The fields that identify an item of a `map` list.
+    #[serde(default)]
+    pub keys: Vec<String>,
+    /// Fewest items.
+    pub min_items: Option<u64>,
+    /// Most items.
+    pub max_items: Option<u64>,
+    /// Most names of a map.
+    pub max_properties: Option<u64>,
+    /// CEL rules over this field.
+    #[serde(default)]
+    pub rules: Vec<Rule>,
+    /// JSON pointer in Cloudflare's object.
+    pub wire: Option<String>,
+    /// JSON pointer in a request body, if it differs from `wire`.
+    pub wire_in: Option<String>,
+    /// The header that carries the value in an update.
+    pub update_header: Option<String>,
+    /// The requests that can set it.
+    #[serde(default)]
+    pub sent: Sent,
+    /// Whether a list of objects shows it.
+    #[serde(default = "yes")]
+    pub listed: bool,
+    /// What leaving it out means.
+    pub unset: Option<Unset>,
+    /// JSON that clears it.
+    pub clear: Option<String>,
+    /// Written by a request of its own.
+    pub own_call: Option<OwnCall>,
+}
+
+/// A request of its own.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OwnCall {
+    /// Path template; the method is PUT.
+    pub path: String,
+    /// Where the value stands in the body.
+    pub body: String,
+    /// The name of one of the table's permissions.
+    pub permission: String,
+    /// What a new object has before the call.
+    pub initial: Value,
+    /// Set if the field is a list that is read from the same path.
+    pub read: Option<OwnRead>,
+    /// Set if the write is asynchronous.
+    pub operation: Option<Operation>,
+}
+
+/// The requests that can set a field.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Sent {
+    /// Creates and updates.
+    #[default]
+    Always,
+    /// Only a create.
+    Create,
+    /// Only an update.
+    Update,
+}
+
+/// The read of a list that has its own endpoint.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OwnRead {
+    /// The page size, if the response is a list with cursors.
+    pub page_size: Option<u32>,
+    /// JSON pointer to the list in the response.
+    #[serde(default)]
+    pub at: String,
+    /// JSON pointer in Cloudflare's object to replace with the length of the list.
+    pub count: Option<String>,
+}
+
+/// An asynchronous write.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Operation {
+    /// Path template of the request that polls it.
+    pub path: String,
+    /// JSON pointer to the status field for its ID.
+    pub status: String,
+    /// JSON pointer to the status field for the generation that it writes.
+    pub generation: String,
+    /// The reason reported while it runs.
+    pub reason: String,
+}

@@ -1,0 +1,80 @@
+//! The hooks that follow from a kind's table. A kind whose spec fields map directly to Cloudflare's JSON needs no
+//! others.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Map, Value};
+
+use super::json_field::{present, rendered};
+use crate::Kind;
+use crate::table::{Parents, WhenUnset};
+
+/// Builds the [`Hooks`](crate::table::Hooks) that follow from the table in a `static` [`Kind`].
+macro_rules! derived_hooks {
+    ($kind:path) => {
+        $crate::table::Hooks {
+            body: |spec, parents| Ok($crate::hooks::derived::body(&$kind, spec, parents)),
+            canonical: |wire, _| $crate::hooks::derived::canonical(&$kind, wire),
+            key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
+            loose_key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
+            ..$crate::table::Hooks::NONE
+        }
+    };
+}
+pub(crate) use derived_hooks;
+
+/// Copies each field that the spec sets to its place in Cloudflare's object. A reference becomes its target's ID.
+pub(crate) fn body(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Value {
+    let mut body = Value::Object(Map::new());
+    for field in kind.fields {
+        let value = match kind.references.iter().find(|reference| reference.field == field.name) {
+            Some(reference) => parents
+                .get(reference.field)
+                .and_then(|target| crate::kind(reference.kind)?.shown_id(target))
+                .map(Value::from),
+            None => present(spec, field.name).cloned().or_else(|| default(field.unset)),
+        };
+        if let Some(value) = value {
+            put(&mut body, field.wire, value);
+        }
+    }
+    body
+}
+
+/// Keeps the fields that can be compared. A missing one gets the table's default, or else null.
+pub(crate) fn canonical(kind: &Kind, wire: &Value) -> Value {
+    let mut canonical = Value::Object(Map::new());
+    for field in kind.fields.iter().filter(|field| !field.write_only) {
+        let value = wire.pointer(field.wire).filter(|value| !value.is_null()).cloned();
+        let unset = || match field.unset {
+            WhenUnset::Unmanaged { clear } => serde_json::from_str(clear).ok(),
+            unset => default(unset),
+        };
+        put(&mut canonical, field.wire, value.or_else(unset).unwrap_or_default());
+    }
+    canonical
+}
+
+/// Returns the values of the table's key fields.
+pub(crate) fn key(kind: &Kind, canonical: &Value) -> BTreeMap<&'static str, String> {
+    let fields = kind.fields.iter().filter(|field| kind.identity.key.contains(&field.name));
+    fields.map(|field| (field.name, rendered(canonical.pointer(field.wire)))).collect()
+}
+
+fn default(unset: WhenUnset) -> Option<Value> {
+    let WhenUnset::Default(json) = unset else { return None };
+    serde_json::from_str(json).ok()
+}
+
+/// Sets `value` at a JSON pointer, creating intermediate objects as needed.
+pub fn put(target: &mut Value, pointer: &str, value: Value) {
+    let mut place = target;
+    for name in pointer.split('/').skip(1) {
+        if !place.is_object() {
+            *place = Value::Object(Map::new());
+        }
+        let Value::Object(members) = place else { return };
+        place = members.entry(name).or_insert(Value::Null);
+    }
+    *place = value;
+}

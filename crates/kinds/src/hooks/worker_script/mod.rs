@@ -1,0 +1,93 @@
+//! Hooks for WorkerScript. The name and the cron triggers are compared like any other fields. The code, bindings and
+//! settings are sent in one upload, whose hash is stored in the status because Cloudflare does not return secrets.
+
+mod bindings;
+mod modules;
+mod replace;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
+
+use serde_json::{Map, Value, json};
+use sha2::{Digest, Sha256};
+
+use super::derived::derived_hooks;
+use super::json_field::{items, present, text};
+use crate::generated::worker_script::KIND;
+use crate::table::{Hooks, Parents, SpecError};
+use crate::upload::{Inputs, Upload};
+
+/// The hooks for WorkerScript.
+pub static HOOKS: Hooks =
+    Hooks { body, canonical, upload, replace: replace::replace, ..derived_hooks!(KIND) };
+
+/// The status field with the hash of the whole upload.
+const APPLIED_HASH: &str = "appliedHash";
+/// The status field that describes the uploaded code.
+const APPLIED_CODE: &str = "appliedCode";
+/// The status field with the uploaded secret bindings.
+const APPLIED_SECRETS: &str = "appliedSecrets";
+
+/// The number of hexadecimal digits in a short hash. It is only compared with the previous one, so 64 bits suffice.
+const SHORT_DIGITS: usize = 16;
+
+fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
+    let schedules: Vec<Value> = items(spec, "crons").iter().map(|cron| json!({ "cron": cron })).collect();
+    Ok(json!({ "id": text(spec, "name"), "schedules": schedules }))
+}
+
+fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
+    let crons: BTreeSet<&str> = items(wire, "schedules").iter().map(|entry| text(entry, "cron")).collect();
+    let schedules: Vec<Value> = crons.into_iter().map(|cron| json!({ "cron": cron })).collect();
+    json!({ "id": text(wire, "id"), "schedules": schedules })
+}
+
+fn upload(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError> {
+    let files = modules::files(spec, inputs)?;
+    let bound = bindings::of(spec, parents, inputs)?;
+    let entry = if modules::is_service_worker(spec) { "body_part" } else { "main_module" };
+    let mut metadata = json!({ entry: files.first().map(|main| &main.name), "bindings": bound.bindings });
+    if let Some(date) = present(spec, "compatibilityDate") {
+        metadata["compatibility_date"] = date.clone();
+    }
+    let flags = sorted_texts(items(spec, "compatibilityFlags"));
+    if !flags.is_empty() {
+        metadata["compatibility_flags"] = json!(flags);
+    }
+    if let Some(observability) = present(spec, "observability") {
+        let percent = observability.get("samplingPercent").and_then(Value::as_f64).unwrap_or(100.0);
+        metadata["observability"] =
+            json!({ "enabled": observability.get("enabled"), "head_sampling_rate": percent / 100.0 });
+    }
+    let code = modules::summary(&files);
+    let mut hashed = json!([metadata, code, bound.hashes]);
+    hashed.sort_all_objects();
+    let receipt = Map::from_iter([
+        (APPLIED_HASH.to_owned(), json!(hash([hashed.to_string().as_bytes()]))),
+        (APPLIED_CODE.to_owned(), json!(code)),
+        (APPLIED_SECRETS.to_owned(), if bound.hashes.is_empty() { Value::Null } else { json!(bound.hashes) }),
+    ]);
+    Ok(Upload { metadata, secrets: bound.secrets, files, receipt })
+}
+
+fn sorted_texts(values: &[Value]) -> BTreeSet<&str> {
+    values.iter().filter_map(Value::as_str).collect()
+}
+
+/// Returns the SHA-256 of the pieces in hexadecimal. Each is prefixed with its length, so that moving bytes from one
+/// piece to the next changes the hash.
+fn hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
+    let mut hasher = Sha256::new();
+    for piece in pieces {
+        hasher.update((piece.len() as u64).to_be_bytes());
+        hasher.update(piece);
+    }
+    format!("{:x}", hasher.finalize())
+}
+
+fn short_hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
+    let mut hash = hash(pieces);
+    hash.truncate(SHORT_DIGITS);
+    hash
+}

@@ -1,0 +1,81 @@
+//! Collects the files of a Worker from its spec and its ConfigMap.
+
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use super::short_hash;
+use crate::hooks::json_field::{invalid, items, text};
+use crate::table::{Source, SpecError};
+use crate::upload::{File, Inputs};
+
+/// The file name of a Worker that has only one file.
+const SINGLE_FILE: &str = "worker.js";
+
+/// The name of the upload's JSON part, which no file may have.
+const RESERVED: &str = "metadata";
+
+const ESM: &str = "application/javascript+module";
+const SCRIPT: &str = "application/javascript";
+const WASM: &str = "application/wasm";
+const DATA: &str = "application/octet-stream";
+const TEXT: &str = "text/plain";
+
+pub(super) fn is_service_worker(spec: &Value) -> bool {
+    text(spec, "format") == "serviceWorker"
+}
+
+/// Returns the main file, followed by the other modules in the order of their names.
+pub(super) fn files(spec: &Value, inputs: &Inputs) -> Result<Vec<File>, SpecError> {
+    let content_type = if is_service_worker(spec) { SCRIPT } else { ESM };
+    let Some(source) = spec.get("scriptConfigMapRef") else {
+        let bytes = text(spec, "script").as_bytes().into();
+        return Ok(vec![File { name: SINGLE_FILE.to_owned(), content_type, bytes }]);
+    };
+    let (config_map, key) = (text(source, "name"), text(source, "key"));
+    let data = inputs.get(&(Source::ConfigMap, config_map.to_owned()));
+    let value = |key: &str| data.and_then(|data| data.entries.get(key)).map(Arc::clone).unwrap_or_default();
+    let modules = items(spec, "modules");
+    // Other modules may import the main one by its key.
+    let name = if modules.is_empty() { SINGLE_FILE } else { key }.to_owned();
+    let main = File { name, content_type, bytes: value(key) };
+    if main.bytes.trim_ascii().is_empty() {
+        let problem = format!("{key} is empty in ConfigMap {config_map}; store the Worker's code there");
+        return Err(invalid("scriptConfigMapRef.key", problem));
+    }
+    let mut others: Vec<File> = Vec::new();
+    for (position, module) in modules.iter().enumerate() {
+        let key = text(module, "key");
+        let name = Some(text(module, "name")).filter(|name| !name.is_empty()).unwrap_or(key);
+        if name == RESERVED || name == main.name || others.iter().any(|file| file.name == name) {
+            let problem =
+                format!("the module name {name} is already in use; remove this entry or set another name");
+            return Err(invalid(&format!("modules[{position}]"), problem));
+        }
+        let content_type = media_type(text(module, "type"), name);
+        others.push(File { name: name.to_owned(), content_type, bytes: value(key) });
+    }
+    others.sort_by(|a, b| a.name.cmp(&b.name));
+    others.insert(0, main);
+    Ok(others)
+}
+
+fn media_type(declared: &str, name: &str) -> &'static str {
+    let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
+    match (declared, extension) {
+        ("esm", _) | ("", "js" | "mjs") => ESM,
+        ("commonjs", _) | ("", "cjs") => SCRIPT,
+        ("wasm", _) | ("", "wasm") => WASM,
+        ("data", _) | ("", "bin") => DATA,
+        _ => TEXT,
+    }
+}
+
+/// Describes the code for the status and for plans, such as `sha256:1f0c… (2 files, 512 bytes)`.
+pub(super) fn summary(files: &[File]) -> String {
+    let pieces =
+        files.iter().flat_map(|file| [file.name.as_bytes(), file.content_type.as_bytes(), &file.bytes]);
+    let bytes: usize = files.iter().map(|file| file.bytes.len()).sum();
+    let count = if files.len() == 1 { String::new() } else { format!("{} files, ", files.len()) };
+    format!("sha256:{} ({count}{bytes} bytes)", short_hash(pieces))
+}

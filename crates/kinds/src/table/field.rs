@@ -1,0 +1,133 @@
+//! The parts of a kind table that map spec and status fields to Cloudflare's JSON.
+
+use super::Permission;
+use crate::Reason;
+
+/// The meaning of omitting a field from the spec.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WhenUnset {
+    /// The default from the kind table applies.
+    Default(&'static str),
+    /// The field is not managed. If kflare wrote it earlier, kflare clears it.
+    Unmanaged {
+        /// The JSON value that clears the field in Cloudflare.
+        clear: &'static str,
+    },
+    /// The field is not managed and is never cleared, even if kflare wrote it earlier. Used for a zone's plan, where a
+    /// change affects billing.
+    Kept,
+    /// The field cannot be unset, because it is required, enforced by a CRD rule, or part of the key.
+    Required,
+}
+
+/// A field of the Cloudflare object that is set from the spec.
+#[derive(Clone, Copy, Debug)]
+pub struct Field {
+    /// Its name in the spec (top level) and in `status.appliedFields`.
+    pub name: &'static str,
+    /// JSON pointer in Cloudflare's object.
+    pub wire: &'static str,
+    /// The meaning of omitting the field.
+    pub unset: WhenUnset,
+    /// Whether the field is immutable. Adoption requires immutable fields to match.
+    pub immutable: bool,
+    /// Set if the field is written by a separate request instead of in the object's body.
+    pub own_call: Option<OwnCall>,
+    /// The requests that can set the field.
+    pub sent: Sent,
+    /// JSON pointer in a request body, if it differs from `wire`.
+    pub wire_in: Option<&'static str>,
+    /// The header that carries the value in an update, if the body does not.
+    pub update_header: Option<&'static str>,
+    /// Whether Cloudflare never returns the field, so that it is not compared.
+    pub write_only: bool,
+    /// Whether a list shows the field. If not, an object whose spec sets it is read on its own.
+    pub listed: bool,
+}
+
+impl Field {
+    /// Whether the field is a list with its own endpoint for reading and writing. It is compared as a set, and a
+    /// difference shows only the entries that differ.
+    #[must_use]
+    pub fn is_separate_set(&self) -> bool {
+        self.own_call.is_some_and(|call| call.read.is_some())
+    }
+}
+
+/// The requests that can set a field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sent {
+    /// Creates and updates.
+    Always,
+    /// Only a create.
+    Create,
+    /// Only an update, which follows the create if necessary.
+    Update,
+}
+
+/// A separate API request that writes one field, such as a zone's plan.
+#[derive(Clone, Copy, Debug)]
+pub struct OwnCall {
+    /// Path template with `{id}`; the method is PUT.
+    pub path: &'static str,
+    /// JSON pointer of the value in the body.
+    pub body: &'static str,
+    /// The permission that the request requires.
+    pub permission: Permission,
+    /// The field's JSON value in a new object. The create request cannot set it.
+    pub initial: &'static str,
+    /// Set if the field is a list that the object does not show, and that a GET of `path` returns.
+    pub read: Option<OwnRead>,
+    /// Set if the write is asynchronous.
+    pub operation: Option<Operation>,
+}
+
+/// The read of a list that has its own endpoint, such as the items of an IP list.
+#[derive(Clone, Copy, Debug)]
+pub struct OwnRead {
+    /// The page size, if the response is a list with cursors.
+    pub page_size: Option<u32>,
+    /// JSON pointer to the list in the response's `result`.
+    pub at: &'static str,
+    /// JSON pointer in Cloudflare's object to replace with the length of the list.
+    pub count: Option<&'static str>,
+}
+
+/// An asynchronous write. Its response has an `operation_id`, which is polled until its `status` is `completed` or
+/// `failed`.
+#[derive(Clone, Copy, Debug)]
+pub struct Operation {
+    /// Path template of the GET request, in which `{id}` is the operation's ID.
+    pub path: &'static str,
+    /// JSON pointer to the status field that holds the ID while the operation runs.
+    pub status: &'static str,
+    /// JSON pointer to the status field that holds the generation that the operation writes.
+    pub generation: &'static str,
+    /// The reason reported while the operation runs.
+    pub reason: Reason,
+}
+
+/// A status field copied from Cloudflare's object.
+#[derive(Clone, Copy, Debug)]
+pub struct StatusField {
+    /// JSON pointer below `status`.
+    pub status: &'static str,
+    /// JSON pointer in Cloudflare's object, or `{parent}` for the parent's Cloudflare ID.
+    pub wire: &'static str,
+    /// The type that the CRD requires. A value of another type is omitted, because the API server would reject the
+    /// whole status.
+    pub shape: Shape,
+}
+
+/// The JSON type of a status field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shape {
+    /// A string.
+    Text,
+    /// A list of strings.
+    Texts,
+    /// A boolean.
+    Flag,
+    /// An integer.
+    Number,
+}

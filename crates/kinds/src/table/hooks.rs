@@ -1,0 +1,93 @@
+//! [`Hooks`]: the functions through which a kind adds logic that its table cannot express.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::time::Duration;
+
+use serde_json::Value;
+
+use crate::Resource;
+use crate::upload::{Change, Inputs, Upload};
+
+/// A spec validation error that the CRD's own validation cannot detect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SpecError {
+    /// Dotted path of the field below `spec`.
+    pub field: String,
+    /// The problem and how to fix it.
+    pub problem: String,
+}
+
+impl fmt::Display for SpecError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "spec.{}: {}", self.field, self.problem)
+    }
+}
+
+/// The resources that a spec references, keyed by the path of the reference, such as `zoneRef` or
+/// `bindings[2].kvNamespaceRef`.
+pub type Parents<'a> = BTreeMap<&'a str, &'a Resource>;
+
+/// Kind-specific logic that a kind table cannot express. All hooks are pure functions.
+#[derive(Clone, Copy)]
+pub struct Hooks {
+    /// Builds the body of a create request from a spec, with every field that the spec sets. The result is not
+    /// normalized.
+    pub body: fn(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError>,
+    /// Normalizes a Cloudflare object or a request body, so that two values are equal exactly when Cloudflare treats
+    /// them as the same. Idempotent. The result contains at least all of [`super::Kind::fields`].
+    pub canonical: fn(wire: &Value, parents: &Parents<'_>) -> Value,
+    /// Returns the natural key of a normalized object. Two objects with equal keys are the same object to a user.
+    /// [`super::Routes::lookup`] uses some of the values to find candidates.
+    pub key: fn(canonical: &Value) -> BTreeMap<&'static str, String>,
+    /// Returns the key without the parts that adoption may change, such as a DNS record's content.
+    pub loose_key: fn(canonical: &Value) -> BTreeMap<&'static str, String>,
+    /// Whether Cloudflare rejects a duplicate with the same key. If so, no lookup is needed before a create.
+    pub rejects_duplicates: fn(canonical: &Value) -> bool,
+    /// Returns a message if a Cloudflare object has the right key but cannot be used, such as a zone that has moved.
+    pub unusable: fn(wire: &Value) -> Option<String>,
+    /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
+    pub described: fn(wire: &Value) -> Option<String>,
+    /// Returns a requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
+    pub recheck: fn(wire: &Value) -> Option<Duration>,
+    /// Describes a prerequisite that Cloudflare may require for this object. If there is one, a rejected create is
+    /// retried instead of being treated as terminal.
+    pub awaits: fn(canonical: &Value) -> Option<&'static str>,
+    /// Returns a validation error if Cloudflare or cloudflared would reject the object, so that no API call is made.
+    pub refused: fn(canonical: &Value, parents: &Parents<'_>) -> Option<SpecError>,
+    /// Returns a warning about a spec that is valid and is still applied. The warning names the field.
+    pub remark: fn(spec: &Value) -> Option<String>,
+    /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
+    pub incompatible: fn(wire: &Value) -> Option<String>,
+    /// For a kind with [`super::Routes::upload`]: builds the upload that creates the object.
+    pub upload: fn(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError>,
+    /// For a kind with [`super::Routes::upload`]: adds what must be preserved of an existing object to the upload, and
+    /// returns what the upload changes. The result is never empty and contains no secret.
+    pub replace: fn(upload: &mut Upload, resource: &Resource, wire: &Value, settings: &Value) -> Vec<Change>,
+}
+
+impl Hooks {
+    /// Hooks that do nothing. A kind overrides at least `body`, `canonical` and the two keys.
+    pub const NONE: Self = Self {
+        body: |_, _| Ok(Value::Null),
+        canonical: |_, _| Value::Null,
+        key: |_| BTreeMap::new(),
+        loose_key: |_| BTreeMap::new(),
+        rejects_duplicates: |_| true,
+        unusable: |_| None,
+        described: |_| None,
+        recheck: |_| None,
+        awaits: |_| None,
+        refused: |_, _| None,
+        remark: |_| None,
+        incompatible: |_| None,
+        upload: |_, _, _| Ok(Upload::default()),
+        replace: |_, _, _, _| Vec::new(),
+    };
+}
+
+impl fmt::Debug for Hooks {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Hooks")
+    }
+}

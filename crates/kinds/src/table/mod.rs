@@ -1,0 +1,240 @@
+//! [`Kind`] and its parts: a constant description of everything the reconciler needs to know about one kind. The values
+//! are generated from the kind tables in `kinds/*.toml`. Logic that a table cannot express is in [`Hooks`].
+
+mod field;
+mod hooks;
+mod references;
+mod routes;
+
+use std::fmt;
+
+pub use self::field::{Field, Operation, OwnCall, OwnRead, Sent, Shape, StatusField, WhenUnset};
+pub use self::hooks::{Hooks, Parents, SpecError};
+pub use self::references::{Input, IssuedSecret, Reference, SecretReference, Source};
+pub use self::routes::{
+    Batch, BeforeDelete, Call, Document, ErrorRule, Paging, Routes, Singleton, Update, UploadRoute, Usage,
+};
+use crate::{Reason, Resource};
+
+/// Whether a kind is cluster-scoped or namespaced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// Names are unique in the cluster.
+    Cluster,
+    /// Names are unique in a namespace.
+    Namespaced,
+}
+
+/// Whether kflare only reads the Cloudflare object or also writes it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lifecycle {
+    /// kflare only reads the object. Used for accounts.
+    Observed,
+    /// kflare creates, updates and deletes the object.
+    Managed,
+}
+
+/// Determines which resources of a kind are reconciled together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Grouping {
+    /// Each resource is reconciled on its own.
+    Object,
+    /// Resources with the same Cloudflare parent share one list call and batched writes. Any subset can be written.
+    ParentList,
+    /// Resources with the same parent map to one document that is written as a whole. They either each contribute
+    /// entries or compete to define all of it.
+    ParentDocument,
+}
+
+/// The form of a kind's Cloudflare IDs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum IdFormat {
+    /// Cloudflare chooses the ID.
+    Opaque,
+    /// Cloudflare chooses a UUID, and other text in its place may address an object too.
+    Uuid,
+    /// The ID is the name in the spec. It is unique only within the parent and [`Routes::headers`].
+    Name,
+}
+
+/// Describes how a resource is linked to its Cloudflare object.
+#[derive(Clone, Copy, Debug)]
+pub struct Identity {
+    /// JSON pointer to the ID in Cloudflare's object.
+    pub wire: &'static str,
+    /// The form of the ID.
+    pub format: IdFormat,
+    /// The spec fields that identify an object.
+    pub key: &'static [&'static str],
+    /// Whether editing the spec can give an existing object another key, such as a new title.
+    pub renames: bool,
+    /// JSON pointer to the time of its creation in Cloudflare's object.
+    pub created: &'static str,
+    /// JSON pointer to the ID in the resource's status. Empty if the user sets the ID in the spec.
+    pub status: &'static str,
+    /// JSON pointer to the ID in the spec, for kinds where the user sets it (accounts).
+    pub spec: Option<&'static str>,
+    /// The label that carries the ID.
+    pub label: Option<&'static str>,
+    /// Whether the label is an exclusive claim, so that no other resource of the kind may have the same ID. Otherwise
+    /// it is informational (zones).
+    pub claims: bool,
+    /// The reason when another resource holds the claim.
+    pub conflict: Reason,
+    /// Whether an object's key is immutable in Cloudflare. If so, an object with a different key never belongs to the
+    /// resource, even if the label or status has its ID, and the key is checked before a delete.
+    pub fixed_key: bool,
+}
+
+/// A Cloudflare API token permission.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Permission {
+    /// The name shown in the dashboard, such as `DNS: Edit`.
+    pub name: &'static str,
+    /// The scope of the permission: a zone, or the account and all its zones.
+    pub on: GrantedOn,
+}
+
+impl fmt::Display for Permission {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:?} on the {}", self.name, self.on)
+    }
+}
+
+/// The scope of a token permission.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GrantedOn {
+    /// The account.
+    Account,
+    /// A zone.
+    Zone,
+}
+
+impl fmt::Display for GrantedOn {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Account => "account",
+            Self::Zone => "zone",
+        })
+    }
+}
+
+/// The token permissions that a kind's API calls require. See also [`OwnCall::permission`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Permissions {
+    /// Required to read objects.
+    pub read: Permission,
+    /// Required to create objects. `None` for read-only kinds.
+    pub create: Option<Permission>,
+    /// Required to update or delete objects. `None` for read-only kinds.
+    pub change: Option<Permission>,
+}
+
+/// The description of one custom resource kind, generated from its kind table.
+#[derive(Clone, Copy, Debug)]
+pub struct Kind {
+    /// The name used in a manifest's `kind:` field.
+    pub name: &'static str,
+    /// The plural name used in API paths.
+    pub plural: &'static str,
+    /// The singular name used by kubectl.
+    pub singular: &'static str,
+    /// kubectl's short names.
+    pub short_names: &'static [&'static str],
+    /// Cluster or namespaced.
+    pub scope: Scope,
+    /// Whether kflare only reads the Cloudflare object or also writes it.
+    pub lifecycle: Lifecycle,
+    /// Determines which resources are reconciled together.
+    pub grouping: Grouping,
+    /// References to other objects, the parent first.
+    pub references: &'static [Reference],
+    /// The ConfigMaps and Secrets whose data the spec uses.
+    pub inputs: &'static [Input],
+    /// The token Secret, for the kind that holds credentials.
+    pub secret: Option<SecretReference>,
+    /// The Secret that kflare maintains for each resource, if any.
+    pub issued: Option<IssuedSecret>,
+    /// The Cloudflare API paths.
+    pub routes: Routes,
+    /// The link between a resource and its Cloudflare object.
+    pub identity: Identity,
+    /// The Cloudflare errors that have a special meaning for this kind.
+    pub errors: &'static [ErrorRule],
+    /// Completes the sentence "Deleting the object ..." if more than the object itself is lost.
+    pub deletion_warning: Option<&'static str>,
+    /// The required token permissions.
+    pub permissions: Permissions,
+    /// Fields of the Cloudflare object that are set from the spec.
+    pub fields: &'static [Field],
+    /// Fields that are copied from the Cloudflare object to the status.
+    pub status: &'static [StatusField],
+    /// The reason of `Ready=True`.
+    pub ready: Reason,
+    /// Kind-specific logic.
+    pub hooks: Hooks,
+}
+
+impl Kind {
+    /// The reference that leads to the account, if the kind has one.
+    #[must_use]
+    pub fn parent(&self) -> Option<&'static Reference> {
+        self.references.iter().find(|reference| reference.parent)
+    }
+
+    /// Returns the [`Routes::headers`] with a resource's values.
+    pub fn headers<'r>(&self, resource: &'r Resource) -> impl Iterator<Item = (&'static str, &'r str)> {
+        let headers = self.routes.headers.iter();
+        headers.filter_map(|(header, field)| Some((*header, resource.spec.get(field)?.as_str()?)))
+    }
+
+    /// Returns a suffix for the parent's ID that separates objects with different [`Routes::headers`], such as `/eu`.
+    /// It is empty for most kinds.
+    #[must_use]
+    pub fn partition(&self, resource: &Resource) -> String {
+        self.headers(resource).flat_map(|(_, value)| ["/", value]).collect()
+    }
+
+    /// The Cloudflare ID of a resource's object. It comes from the spec if the user sets it there, else from the label,
+    /// else from the status. The label takes precedence because it is written first: when a lost object is recreated,
+    /// only the label has the new ID until the status is updated.
+    #[must_use]
+    pub fn external_id<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
+        if let Some(pointer) = self.identity.spec {
+            return resource.spec_str(pointer);
+        }
+        let labelled =
+            self.identity.label.and_then(|label| resource.label(label)).filter(|id| !id.is_empty());
+        labelled.or_else(|| resource.status_str(self.identity.status))
+    }
+
+    /// The Cloudflare ID that dependent resources use. Prefers the status, which only kflare writes, over the label, so
+    /// that editing the label cannot redirect dependents to another object.
+    #[must_use]
+    pub fn shown_id<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
+        match self.identity.spec {
+            Some(pointer) => resource.spec_str(pointer),
+            None => resource.status_str(self.identity.status).or_else(|| self.external_id(resource)),
+        }
+    }
+
+    /// Whether an object must be read before it is updated or deleted, to verify its immutable key or, for a singleton
+    /// document, its current content.
+    #[must_use]
+    pub const fn is_seen_first(&self) -> bool {
+        self.identity.fixed_key || self.routes.whole.is_some()
+    }
+
+    /// Whether several resources may refer to the same Cloudflare object, because the ID label is not an exclusive
+    /// claim.
+    #[must_use]
+    pub const fn is_shared(&self) -> bool {
+        self.identity.label.is_some() && !self.identity.claims
+    }
+
+    /// Whether only the label, which a user may have edited, links the resource to the given Cloudflare ID.
+    #[must_use]
+    pub fn only_labelled(&self, resource: &Resource, external: &str) -> bool {
+        self.identity.spec.is_none() && resource.status_str(self.identity.status) != Some(external)
+    }
+}

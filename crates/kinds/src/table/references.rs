@@ -1,0 +1,155 @@
+//! The parts of a kind table that name other Kubernetes objects: references to kflare resources, and the Secrets and
+//! ConfigMaps that a resource reads or writes.
+
+use std::borrow::Cow;
+
+use serde_json::Value;
+
+use super::Scope;
+use crate::{Key, Reason, Resource};
+
+/// A spec field that references another Kubernetes resource.
+#[derive(Clone, Copy, Debug)]
+pub struct Reference {
+    /// Path of the spec field, such as `zoneRef` or `bindings[].kvNamespaceRef`. Its value is an object with `name`.
+    pub field: &'static str,
+    /// The kind of the referenced resource.
+    pub kind: &'static str,
+    /// Whether this is the parent reference, which leads to the account and its credentials. The parent's Cloudflare ID
+    /// replaces `{parent}` in paths.
+    pub parent: bool,
+    /// Whether the spec may omit the reference.
+    pub optional: bool,
+    /// Whether the referenced resource must belong to the same account as the parent.
+    pub same_account: bool,
+    /// Whether the deletion of the referenced resource waits until nothing references it.
+    pub blocks_deletion: bool,
+    /// The reason reported while the referenced resource does not exist.
+    pub not_found: Reason,
+    /// The reason reported while the referenced resource is not Ready or has no ID.
+    pub not_ready: Reason,
+}
+
+/// A spec field that references a Secret with an API token.
+#[derive(Clone, Copy, Debug)]
+pub struct SecretReference {
+    /// The spec field, an object with `name`, `namespace` and `key`.
+    pub field: &'static str,
+    /// The Secret key to use if the field sets none.
+    pub default_key: &'static str,
+    /// API path that verifies a token. Account-owned tokens are verified under the account's path instead.
+    pub verify: &'static str,
+    /// JSON pointer to the status field that records which Secret has kflare's finalizer, as `namespace/name`.
+    pub protected_status: &'static str,
+}
+
+/// A Secret that kflare maintains for each resource, holding a credential that Cloudflare issues, such as a tunnel
+/// token.
+#[derive(Clone, Copy, Debug)]
+pub struct IssuedSecret {
+    /// The spec field, an object with `name`. If it is unset, the Secret is named after the resource.
+    pub field: &'static str,
+    /// The key of the Secret's data.
+    pub key: &'static str,
+    /// Path template of the GET request that returns the credential as a string.
+    pub path: &'static str,
+    /// The status field that records the Secret's name.
+    pub status: &'static str,
+    /// The reason reported when a Secret with that name exists and does not belong to the resource.
+    pub conflict: Reason,
+}
+
+impl IssuedSecret {
+    /// The desired Secret: the one named in the spec, or else one named after the resource.
+    #[must_use]
+    pub fn wanted(&self, resource: &Resource) -> Key {
+        let named = resource.spec_str(&format!("/{}/name", self.field)).filter(|name| !name.is_empty());
+        Key::new(&resource.metadata.namespace, named.unwrap_or(&resource.metadata.name))
+    }
+
+    /// The Secret recorded in the resource's status.
+    #[must_use]
+    pub fn recorded(&self, resource: &Resource) -> Option<Key> {
+        let name = resource.status_str(&format!("/{}", self.status))?;
+        Some(Key::new(&resource.metadata.namespace, name))
+    }
+}
+
+/// The type of a Kubernetes object whose data a resource reads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Source {
+    /// A ConfigMap.
+    ConfigMap,
+    /// A Secret.
+    Secret,
+}
+
+impl Source {
+    /// The kind, as written in `kind:`.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::ConfigMap => "ConfigMap",
+            Self::Secret => "Secret",
+        }
+    }
+}
+
+/// A spec field that selects a value of a ConfigMap or Secret in the resource's namespace.
+#[derive(Clone, Copy, Debug)]
+pub struct Input {
+    /// Path of the spec field, in the form of [`Reference::field`]. Its value is an object with `name` and `key`.
+    pub field: &'static str,
+    /// The type of the object that it names.
+    pub source: Source,
+    /// Path of a spec field with further keys that the object must have.
+    pub keys: Option<&'static str>,
+    /// The reason reported while the object does not exist.
+    pub not_found: Reason,
+    /// The reason reported while the object lacks a key.
+    pub key_missing: Reason,
+}
+
+impl Input {
+    /// Returns each place where the spec sets this field, with the object that it names.
+    pub fn targets(&self, resource: &Resource) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
+        named(&resource.spec, self.field, &resource.metadata.namespace)
+    }
+
+    /// Returns the keys that the object named at `place` must have, each with the spec field that requires it.
+    pub fn required_keys<'r>(&self, resource: &'r Resource, place: &str) -> Vec<(String, &'r str)> {
+        let own = places(&resource.spec, self.field).filter(|(at, _)| at == place);
+        let own = own.filter_map(|(at, value)| Some((format!("{at}.key"), value.get("key")?.as_str()?)));
+        let further = self.keys.into_iter().flat_map(|keys| places(&resource.spec, keys));
+        own.chain(further.filter_map(|(at, key)| Some((at.into_owned(), key.as_str()?)))).collect()
+    }
+}
+
+impl Reference {
+    /// Returns each place where the spec sets this reference, such as `zoneRef` or `bindings[2].kvNamespaceRef`, with
+    /// the resource that it names.
+    pub fn targets(&self, resource: &Resource) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
+        let is_cluster_wide = crate::kind(self.kind).is_some_and(|kind| kind.scope == Scope::Cluster);
+        named(&resource.spec, self.field, if is_cluster_wide { "" } else { &resource.metadata.namespace })
+    }
+}
+
+fn named(
+    spec: &Value,
+    path: &'static str,
+    namespace: &str,
+) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
+    places(spec, path).filter_map(move |(place, value)| {
+        let name = value.get("name")?.as_str().filter(|name| !name.is_empty())?;
+        Some((place, Key::new(namespace, name)))
+    })
+}
+
+/// Returns the values at a path of the form `field` or `list[].field`, each with its concrete path.
+fn places<'s>(spec: &'s Value, path: &'static str) -> impl Iterator<Item = (Cow<'static, str>, &'s Value)> {
+    let listed = path.split_once("[].").into_iter().flat_map(|(list, field)| {
+        let items = spec.get(list).and_then(Value::as_array).into_iter().flatten().enumerate();
+        items.filter_map(move |(at, item)| Some((format!("{list}[{at}].{field}").into(), item.get(field)?)))
+    });
+    spec.get(path).map(|value| (Cow::Borrowed(path), value)).into_iter().chain(listed)
+}

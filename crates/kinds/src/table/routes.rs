@@ -1,0 +1,177 @@
+//! The parts of a kind table that describe Cloudflare's API: endpoints, paging and the meaning of error codes.
+
+use std::time::Duration;
+
+use crate::Reason;
+
+/// An API call that must be made before an object can be deleted.
+#[derive(Clone, Copy, Debug)]
+pub struct BeforeDelete {
+    /// Path template; the method is DELETE.
+    pub path: &'static str,
+    /// Description of the call for messages, such as `disconnect its connectors`.
+    pub doing: &'static str,
+}
+
+/// The way in which updates are sent to Cloudflare.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Update {
+    /// The object is never updated.
+    Never,
+    /// One PATCH with the fields that differ.
+    Patch,
+    /// One PATCH per changed field, for APIs that accept one property per call (zones).
+    PatchEach,
+    /// One PUT of the whole object.
+    Put,
+}
+
+/// An API endpoint that writes many objects in one request.
+#[derive(Clone, Copy, Debug)]
+pub struct Batch {
+    /// Path template below the parent.
+    pub path: &'static str,
+    /// JSON pointer to the Cloudflare plan in the parent's status. The plan determines the batch size.
+    pub plan: &'static str,
+    /// Returns the maximum number of writes per request for a plan.
+    pub limit: fn(plan: &str) -> usize,
+    /// The endpoint that reports the parent's quota, if the API has one.
+    pub usage: Option<Usage>,
+}
+
+/// An API endpoint that reports a parent's object quota and current usage.
+#[derive(Clone, Copy, Debug)]
+pub struct Usage {
+    /// Path template below the parent.
+    pub path: &'static str,
+    /// JSON pointer to the quota. The value is null if there is no quota.
+    pub most: &'static str,
+    /// JSON pointer to the current number of objects.
+    pub held: &'static str,
+}
+
+/// The Cloudflare API paths of a kind. In path templates, `{account}` is the account ID, `{parent}` is the parent's
+/// Cloudflare ID, and `{id}` is the object's ID.
+#[derive(Clone, Copy, Debug)]
+pub struct Routes {
+    /// List (GET) and create (POST).
+    pub collection: &'static str,
+    /// Read, update and delete.
+    pub item: &'static str,
+    /// The way in which updates are sent to `item`.
+    pub update: Update,
+    /// Batched writes, where the API has them.
+    pub batch: Option<Batch>,
+    /// The paging of `collection`. `None` if objects are never listed, but read by their name.
+    pub list: Option<Paging>,
+    /// Whether `item` cannot be read, so that an object is read by listing `collection`.
+    pub read_by_list: bool,
+    /// Headers of every request, as (header, spec field). Objects with different values are unrelated, even if they
+    /// have the same name.
+    pub headers: &'static [(&'static str, &'static str)],
+    /// Set if the object is written by a multipart upload.
+    pub upload: Option<UploadRoute>,
+    /// Query parameters that find objects by key, as (parameter, JSON pointer into the result of [`super::Hooks::key`]). The
+    /// pointer `{parent}` means the parent's Cloudflare ID.
+    pub lookup: &'static [(&'static str, &'static str)],
+    /// Fixed query parameters added to every list and lookup.
+    pub filter: &'static [(&'static str, &'static str)],
+    /// JSON pointer to the deletion time, for APIs that still return deleted objects. If the value is not null, the
+    /// object is treated as nonexistent.
+    pub tombstone: Option<&'static str>,
+    /// JSON pointer to a secret in the create body that is generated when the request is sent.
+    pub generated: Option<&'static str>,
+    /// A call that must be made before a delete.
+    pub before_delete: Option<BeforeDelete>,
+    /// JSON pointer to the parent's ID in the create body (`/account/id`), if the body needs it.
+    pub parent_in_body: Option<&'static str>,
+    /// Whether Cloudflare returns 403 instead of 404 for a deleted object (zones). If so, a 403 on delete does not show
+    /// whether the object exists.
+    pub absent_is_forbidden: bool,
+    /// Set for [`super::Grouping::ParentDocument`] kinds where many resources contribute entries to the document.
+    pub document: Option<Document>,
+    /// Set for [`super::Grouping::ParentDocument`] kinds where one resource defines the document.
+    pub whole: Option<Singleton>,
+}
+
+/// A document to which many resources contribute entries. It is read and written as a whole at [`Routes::collection`].
+#[derive(Clone, Copy, Debug)]
+pub struct Document {
+    /// JSON pointer to its list of entries.
+    pub entries: &'static str,
+    /// The entry field that identifies the owning resource: `kflare-<Kind>/<namespace>/<name>`, or a hash of it.
+    pub mark: &'static str,
+}
+
+/// A singleton document of a parent, such as a tunnel's configuration. One resource defines it: the current owner, or
+/// else the oldest. It is read and written as a whole at [`Routes::item`], has the parent's ID, and cannot be deleted.
+#[derive(Clone, Copy, Debug)]
+pub struct Singleton {
+    /// JSON pointer to the list that the resource defines. The rest of the document is preserved.
+    pub entries: &'static str,
+    /// The JSON list that is written when the resource is deleted. A list with no more entries than this one is
+    /// considered empty and can be overwritten without adoption.
+    pub empty: &'static str,
+}
+
+/// The way in which Cloudflare divides a list into pages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Paging {
+    /// Numbered pages of this size.
+    Pages(u32),
+    /// Pages of this size, each with a cursor to the next.
+    Cursor(u32),
+    /// One response with all items.
+    Single,
+}
+
+impl Paging {
+    /// The number of requests that a list of `items` objects takes.
+    #[must_use]
+    pub fn requests(self, items: usize) -> usize {
+        match self {
+            Self::Pages(size) | Self::Cursor(size) => items.div_ceil(size.max(1) as usize).max(1),
+            Self::Single => 1,
+        }
+    }
+}
+
+/// Describes an object whose content cannot be read back, such as a Worker. One multipart PUT to [`Routes::item`]
+/// creates or replaces it. It is in sync if neither the content nor its modification time has changed since then.
+#[derive(Clone, Copy, Debug)]
+pub struct UploadRoute {
+    /// Path template of the GET request for the settings, which an upload may have to preserve.
+    pub settings: &'static str,
+    /// JSON pointer to the modification time in Cloudflare's object. A status field must copy it.
+    pub modified: &'static str,
+}
+
+/// The type of request that an [`ErrorRule`] applies to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Call {
+    /// Any read.
+    Read,
+    /// A create.
+    Create,
+    /// An update.
+    Update,
+    /// A delete.
+    Delete,
+}
+
+/// The meaning of a Cloudflare error for one kind. Products use the same code for different errors.
+#[derive(Clone, Copy, Debug)]
+pub struct ErrorRule {
+    /// The requests that it applies to.
+    pub on: &'static [Call],
+    /// The HTTP status, or `None` to match any.
+    pub status: Option<u16>,
+    /// Cloudflare's error code, or `None` to match any.
+    pub code: Option<i64>,
+    /// The reason to report. With `AlreadyExists`, kflare first looks up the object that has the same key.
+    pub reason: Reason,
+    /// Advice to add to the message.
+    pub advice: Option<&'static str>,
+    /// The delay before the request is tried again, if it differs from the reason's.
+    pub recheck: Option<Duration>,
+}

@@ -1,0 +1,65 @@
+//! The data types of an upload: the ConfigMaps and Secrets that it is built from, and its metadata and files.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::Arc;
+
+use serde_json::{Map, Value};
+
+use crate::table::Source;
+
+/// Placeholder in a request body for a secret value that is filled in when the request is sent.
+pub const HIDDEN: &str = "(hidden)";
+
+/// The data of a ConfigMap or Secret.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Data {
+    /// `metadata.uid`.
+    pub uid: String,
+    /// The values by key.
+    pub entries: BTreeMap<String, Arc<[u8]>>,
+}
+
+impl fmt::Debug for Data {
+    /// Prints only the keys, never the values.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_set().entries(self.entries.keys()).finish()
+    }
+}
+
+/// The ConfigMaps and Secrets that a spec uses, by type and name.
+pub type Inputs = BTreeMap<(Source, String), Arc<Data>>;
+
+/// One file of an upload.
+#[derive(Clone, PartialEq, Eq)]
+pub struct File {
+    /// The file name.
+    pub name: String,
+    /// The media type.
+    pub content_type: &'static str,
+    /// The content.
+    pub bytes: Arc<[u8]>,
+}
+
+/// Everything that one upload sends.
+#[derive(Clone, Default, PartialEq)]
+pub struct Upload {
+    /// The JSON part, with a placeholder for each secret.
+    pub metadata: Value,
+    /// The secret values, each with the JSON pointer of its placeholder in `metadata`.
+    pub secrets: Vec<(String, String)>,
+    /// The files.
+    pub files: Vec<File>,
+    /// The status fields to store after the upload. They contain no secret, and differ whenever the content differs.
+    pub receipt: Map<String, Value>,
+}
+
+impl fmt::Debug for Upload {
+    /// Omits the secrets and the files.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Upload").field("metadata", &self.metadata).finish_non_exhaustive()
+    }
+}
+
+/// A change that an upload makes, as (spec field, old value, new value).
+pub type Change = (&'static str, Value, Value);

@@ -1,0 +1,211 @@
+# Generated from kinds/r2_bucket.toml (sha256 1e966814e93843968f3ce63b4e4cbc12069b7dbf2635da6161445552fd683d3d) by kindgen, do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 1e966814e93843968f3ce63b4e4cbc12069b7dbf2635da6161445552fd683d3d) by kindgen, do not edit.
+  name: r2buckets.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: R2Bucket
+    listKind: R2BucketList
+    plural: r2buckets
+    shortNames:
+    - cfr2
+    singular: r2bucket
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.jurisdiction
+      name: Jurisdiction
+      type: string
+    - jsonPath: .status.cloudflareMetadata.bucketName
+      name: Bucket
+      type: string
+    - jsonPath: .status.cloudflareMetadata.location
+      name: Location
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An R2Bucket is a bucket in Cloudflare's object storage. kflare manages the bucket, and never reads, writes or deletes the objects in it. `Ready` is true when the bucket exists and has the storage class in the spec.
+        properties:
+          apiVersion:
+            description: "`kflare.dev/v1alpha1`."
+            type: string
+          kind:
+            description: "`R2Bucket`."
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the R2Bucket.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the bucket belongs to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "name: is immutable; delete and recreate the resource to change it"
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              jurisdiction:
+                default: default
+                description: The jurisdiction in which the bucket's objects are stored and processed.
+                enum:
+                - default
+                - eu
+                - us
+                - fedramp
+                - fedramp-high
+                type: string
+                x-kubernetes-validations:
+                - message: "jurisdiction: is immutable; delete and recreate the resource to change it"
+                  rule: self == oldSelf
+              locationHint:
+                description: The region in which to create the bucket. A jurisdiction takes precedence.
+                enum:
+                - apac
+                - eeur
+                - enam
+                - weur
+                - wnam
+                - oc
+                type: string
+                x-kubernetes-validations:
+                - message: "locationHint: is immutable; delete and recreate the resource to change it"
+                  rule: self == oldSelf
+              name:
+                description: "Name of the bucket, unique in the account and jurisdiction: 3 to 63 lowercase letters, digits and hyphens."
+                maxLength: 63
+                pattern: "^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$"
+                type: string
+                x-kubernetes-validations:
+                - message: "name: is immutable; delete and recreate the resource to change it"
+                  rule: self == oldSelf
+              storageClass:
+                default: Standard
+                description: The storage class of new objects.
+                enum:
+                - Standard
+                - InfrequentAccess
+                type: string
+            required:
+            - accountRef
+            - name
+            type: object
+            x-kubernetes-validations:
+            - message: "locationHint: is immutable; delete and recreate the resource to add or remove it"
+              rule: has(self.locationHint) == has(oldSelf.locationHint)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the R2Bucket.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare. If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The bucket as last seen in Cloudflare.
+                properties:
+                  bucketName:
+                    description: Name of the bucket.
+                    type: string
+                  creationDate:
+                    description: The time at which the bucket was created.
+                    type: string
+                  location:
+                    description: The region that stores the bucket.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "The condition type: `Ready` or `Stalled`."
+                      maxLength: 316
+                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

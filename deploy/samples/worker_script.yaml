@@ -1,0 +1,79 @@
+# Generated from kinds/worker_script.toml (sha256 eabe4ad0cf180bb44ec822ccc9574d44c41eef625f5f3d73c13ad9d61cf778f8) by kindgen, do not edit.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: counter
+  namespace: default
+data:
+  index.js: |
+    import banner from "./banner.txt";
+    export default {
+      async fetch(request, env) {
+        if (request.headers.get("x-api-key") !== env.API_KEY) return new Response("Forbidden", { status: 403 });
+        const visits = Number(await env.SESSIONS.get("visits")) + 1;
+        await env.SESSIONS.put("visits", String(visits));
+        return new Response(`${banner} ${visits}`);
+      },
+      async scheduled(event, env) {
+        await env.SESSIONS.delete("visits");
+      },
+    };
+  banner.txt: "Visits today:"
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: counter
+  namespace: default
+stringData:
+  api-key: replace-with-a-random-key
+---
+apiVersion: kflare.dev/v1alpha1
+kind: WorkerScript
+metadata:
+  name: counter
+  namespace: default
+spec:
+  accountRef:
+    name: main
+  name: counter
+  scriptConfigMapRef:
+    key: index.js
+    name: counter
+  modules:
+  - key: banner.txt
+  compatibilityDate: "2025-09-01"
+  bindings:
+  - name: API_KEY
+    secretKeyRef:
+      key: api-key
+      name: counter
+  - kvNamespaceRef:
+      name: sessions
+    name: SESSIONS
+  - name: MEDIA
+    r2BucketRef:
+      name: media
+  - d1DatabaseRef:
+      name: orders
+    name: ORDERS
+  - name: JOBS
+    queueRef:
+      name: jobs
+  crons:
+  - "0 0 * * *"
+---
+apiVersion: kflare.dev/v1alpha1
+kind: WorkerScript
+metadata:
+  name: hello
+  namespace: default
+spec:
+  accountRef:
+    name: main
+  name: hello
+  script: "export default { fetch: (request, env) => new Response(env.GREETING) };"
+  compatibilityDate: "2025-09-01"
+  bindings:
+  - name: GREETING
+    plainText: Hello from kflare
