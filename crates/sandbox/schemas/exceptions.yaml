@@ -5,7 +5,7 @@
 # operation: method and path template; `*` matches any text
 # side:      answer (the response) or request
 # at:        JSON pointers; `*` matches one segment, and in a request they begin with /path, /query or /body
-# flaw:      null, type, enum, bound, form, missing, unknown, readonly
+# flaw:      null, type, enum, bound, form, missing, unknown, readonly, unheard (there is no schema)
 # of:        restricts the exception to objects with this `type`
 # got:       restricts the exception to this value
 # facts:     document or sdk; restricts the exception to the schemas from that source
@@ -174,3 +174,272 @@
   flaw: unknown
   why: The SDK left the field out, which the API still answers.
   source: The document, tunnel_config; Cloudflare's Go SDK v0, type TunnelConfiguration
+
+# The products below are checked against the document alone, because their SDK types are not extracted.
+- operation: "*/storage/kv/namespaces"
+  side: request
+  at: [/query/per_page]
+  flaw: bound
+  why: The largest page has grown from 100 to 1,000, and the sandbox refuses a larger one.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "GET */r2/buckets"
+  side: answer
+  at: [/result]
+  flaw: type
+  why: The rows are in result.buckets.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/r2/buckets*"
+  side: answer
+  at: [/result/jurisdiction]
+  flaw: unknown
+  why: The field is newer than the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/r2/buckets*"
+  side: answer
+  at: [/result/location]
+  flaw: enum
+  why: The location is returned in upper case.
+  source: Observed on the live API by the authors of the Go kflare
+- operation: "POST */r2/buckets"
+  side: request
+  at: [/body/locationHint]
+  flaw: enum
+  got: '"oc"'
+  why: The hint is newer than the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "PATCH */r2/buckets/{}"
+  side: request
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "PATCH */r2/buckets/{}"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "GET */d1/database"
+  side: answer
+  at: [/result]
+  flaw: type
+  why: The document puts the list in an envelope whose result is an object.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "DELETE */d1/database/{}"
+  side: answer
+  at: [/result]
+  flaw: "null"
+  why: A delete has no result.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/d1/database*"
+  side: answer
+  at: [
+    /result/file_size, /result/num_tables, /result/read_replication, /result/running_in_region, /result/jurisdiction,
+    /result/*/jurisdiction,
+    ]
+  flaw: unknown
+  why: The fields are newer than the document, which also has fewer for a create than for a read.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "POST */d1/database"
+  side: request
+  at: [/body/jurisdiction, /body/read_replication]
+  flaw: unknown
+  why: The fields are newer than the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/d1/database*"
+  side: answer
+  at: [/result/name, /result/*/name]
+  flaw: form
+  why: A name may have capitals.
+  source: Observed on the live API by the authors of the Go kflare
+- operation: "POST */d1/database"
+  side: request
+  at: [/body/name]
+  flaw: form
+  why: A name may have capitals.
+  source: Observed on the live API by the authors of the Go kflare
+- operation: "P*/d1/database/{}"
+  side: request
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "P*/d1/database/{}"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/queues*"
+  side: answer
+  at: [
+    /queue_id, /queue_name, /created_on, /modified_on, /producers, /producers_total_count, /consumers,
+    /consumers_total_count,
+    ]
+  flaw: missing
+  why: The document requires the fields of a queue on the envelope instead of on its result.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/queues*"
+  side: answer
+  at: [/result, /result/producers, /result/consumers, /result/*/producers, /result/*/consumers]
+  flaw: type
+  why: The document calls a single queue an array, and its producers and consumers objects.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "DELETE */queues/{}"
+  side: answer
+  at: [/result]
+  flaw: "null"
+  why: A delete has no result.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/queues*"
+  side: answer
+  at: [
+    /result/jurisdiction, /result/settings, /result/*/jurisdiction, /result/*/settings, /result/producers,
+    /result/producers_total_count, /result/consumers, /result/consumers_total_count,
+    ]
+  flaw: unknown
+  why: The fields are newer than the document, which also has fewer for an update than for a read.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "GET */queues"
+  side: request
+  at: [/query]
+  flaw: unheard
+  why: The document has no parameters for the list, although it describes its pages.
+  source: Wrangler, which sends page and name
+- operation: "PATCH */queues/{}"
+  side: request
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "PATCH */queues/{}"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/workers/scripts*"
+  side: answer
+  at: [
+    /result/compatibility_date, /result/compatibility_flags, /result/deployment_id, /result/handlers,
+    /result/has_assets, /result/has_modules, /result/last_deployed_from, /result/limits, /result/observability,
+    /result/placement, /result/tag, /result/tags, /result/*/compatibility_date, /result/*/compatibility_flags,
+    /result/*/deployment_id, /result/*/handlers, /result/*/has_assets, /result/*/has_modules,
+    /result/*/last_deployed_from, /result/*/limits, /result/*/observability, /result/*/placement, /result/*/tag,
+    /result/*/tags, /result/*/routes, /result/bindings/*/database_id, /result/bindings/*/entrypoint,
+    /result/bindings/*/jurisdiction,
+    ]
+  flaw: unknown
+  why: The fields are newer than the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026; Wrangler
+- operation: "*/workers/scripts*"
+  side: answer
+  at: [/result/usage_model, /result/*/usage_model]
+  flaw: form
+  got: '"standard"'
+  why: The usage model is newer than the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "GET */workers/scripts/{}/settings"
+  side: answer
+  at: [/result/bindings/*/type]
+  flaw: enum
+  why: The document lacks the binding types for text, secrets and JSON, and the newer ones.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "GET */workers/scripts/{}/settings"
+  side: answer
+  at: [/result/bindings/*/binding]
+  flaw: missing
+  why: The document requires a field that it does not define. A binding has a name.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "GET */workers/scripts/{}/*"
+  side: answer
+  at: [/success]
+  flaw: enum
+  got: "false"
+  why: The document describes a refusal with the envelope of a success.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "GET */workers/scripts/{}/*"
+  side: answer
+  at: [/result]
+  flaw: unknown
+  got: "null"
+  why: A refusal has a result of null, which that envelope lacks.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "PUT */workers/scripts/{}"
+  side: request
+  at: [/query/bindings_inherit]
+  flaw: unknown
+  why: The parameter is newer than the document.
+  source: Wrangler, which sends it
+- operation: "GET */workers/scripts/{}"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The download is raw JavaScript or a form.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "GET */workers/scripts/{}/content/v2"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The download is raw JavaScript or a form.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "DELETE */workers/scripts/{}"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The document describes no body for this response.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/workers/scripts/{}/secrets*"
+  side: request
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/workers/scripts/{}/secrets*"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/workers/scripts/{}/subdomain"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Wrangler, which calls it
+- operation: "GET */workers/services/{}"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Wrangler, which calls it
+- operation: "GET */workers/subdomain"
+  side: answer
+  at: [/result/subdomain]
+  flaw: unknown
+  why: The document calls the field name.
+  source: Wrangler, which reads subdomain
+- operation: "*/workers/routes*"
+  side: answer
+  at: [/result/script, /result/*/script]
+  flaw: "null"
+  why: A route without a Worker reads null.
+  source: Observed on the live API by the authors of the Go kflare
+- operation: "*/rules/lists*"
+  side: answer
+  at: [/result]
+  flaw: type
+  why: The document puts a single object in the envelope of a collection.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/rules/lists*"
+  side: answer
+  at: [/result/description, /result/*/description, /result/*/comment]
+  flaw: "null"
+  why: An empty text is stored as null.
+  source: Observed on the live API by the authors of the Go kflare
+- operation: "GET */rules/lists/{}/items"
+  side: answer
+  at: [/result/*]
+  flaw: type
+  why: The document requires an item to be both an object and the value of its ip field.
+  source: Cloudflare's SDK and OpenAPI document of 2026

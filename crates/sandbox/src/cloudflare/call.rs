@@ -16,6 +16,9 @@ use super::state::{OUT_OF_BAND, World};
 use super::token::{Permission, Scope, Token, TokenKind};
 use super::{account, dns, hold, products, subscription, token_calls, tunnel, user, zone_calls};
 
+/// The request headers that handlers can read. Credentials are not among them.
+pub(super) const PRODUCT_HEADERS: [&str; 3] = ["cf-r2-jurisdiction", "cf-r2-storage-class", "user-agent"];
+
 /// Who asks.
 #[derive(Clone, Debug)]
 pub(super) struct Actor {
@@ -75,6 +78,8 @@ pub(super) struct Call {
     pub(super) query: Query,
     /// The value of `Content-Type`, empty without one.
     pub(super) content_type: String,
+    /// The headers in [`PRODUCT_HEADERS`] that the request has.
+    pub(super) headers: Vec<(&'static str, String)>,
     pub(super) body: Bytes,
 }
 
@@ -82,6 +87,11 @@ impl Call {
     /// The id at this place of the route; rows and their handlers agree on the number.
     pub(super) fn id(&self, place: usize) -> &str {
         self.routed.ids.get(place).map_or("", String::as_str)
+    }
+
+    /// The value of one of [`PRODUCT_HEADERS`].
+    pub(super) fn header(&self, name: &str) -> Option<&str> {
+        self.headers.iter().find(|(header, _)| *header == name).map(|(_, value)| value.as_str())
     }
 
     pub(super) fn json(&self) -> Result<Value, ApiErrors> {

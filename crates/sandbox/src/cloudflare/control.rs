@@ -8,12 +8,11 @@ use serde_json::{Value, json};
 
 use super::envelope::ApiErrors;
 use super::plan::Plan;
-use super::rate_limit;
 use super::route::is_hex32;
-use super::service::{Answer, Arrived};
+use super::service::{Answer, Arrived, page};
 use super::switches::Switches;
 use super::token::{Permission, Scope, Token, TokenKind, TokenStatus};
-use super::{ChangeKind, Checked, Cloudflare, ObjectKind};
+use super::{ChangeKind, Checked, Cloudflare, ObjectKind, PRODUCTS};
 use crate::fault::{Fault, Target};
 
 /// Where the control surface begins.
@@ -41,6 +40,8 @@ enum ControlError {
     NotFound,
     #[error("the Cloudflare API would reject this change: {0}")]
     Refused(#[from] ApiErrors),
+    #[error("{0}")]
+    Object(String),
 }
 
 /// Answers one control request; `path` comes without the prefix.
@@ -55,14 +56,7 @@ pub(super) fn answer(cloudflare: &Cloudflare, arrived: &Arrived, path: &str) -> 
             (status, json!({ "error": error.to_string() }))
         }
     };
-    Answer {
-        status,
-        content_type: "application/json",
-        body: format!("{body:#}\n"),
-        left: rate_limit::UNCOUNTED,
-        retry_after: None,
-        slow: false,
-    }
+    page(status, "application/json", format!("{body:#}\n"))
 }
 
 fn act(cloudflare: &Cloudflare, arrived: &Arrived, path: &str) -> Result<Value, ControlError> {
@@ -118,7 +112,38 @@ fn act(cloudflare: &Cloudflare, arrived: &Arrived, path: &str) -> Result<Value, 
             Ok(json!({ "id": cloudflare.put_tunnel(text(&body, "account_id")?, &body)? }))
         }
         (_, ["tunnels", tunnel, rest @ ..]) => tunnel_act(cloudflare, method, tunnel, rest, &body),
+        ("GET", ["objects"]) => Ok(serde_json::to_value(cloudflare.objects())?),
+        (_, ["objects", product, name @ ..]) => {
+            object_act(cloudflare, method, product, &name.join("/"), &body)
+        }
         _ => Err(ControlError::NoRoute(format!("{method} {PREFIX}{path}"))),
+    }
+}
+
+/// The generic view of one product. POST takes `scope` and `json`. PATCH and DELETE take a key or ID in the path.
+fn object_act(
+    cloudflare: &Cloudflare,
+    method: &str,
+    product: &str,
+    name: &str,
+    body: &Value,
+) -> Result<Value, ControlError> {
+    let name = percent_encoding::percent_decode_str(name).decode_utf8_lossy();
+    match (method, name.is_empty()) {
+        ("GET", true) if PRODUCTS.contains(&product) => {
+            Ok(serde_json::to_value(cloudflare.objects_of(product))?)
+        }
+        ("POST", true) => {
+            let id = cloudflare.put_object(product, text(body, "scope")?, &body["json"]);
+            Ok(json!({ "id": id.map_err(ControlError::Object)? }))
+        }
+        ("PATCH", false) => {
+            cloudflare.set_object(product, &name, body).map_err(ControlError::Object).and(done())
+        }
+        ("DELETE", false) => {
+            cloudflare.delete_object(product, &name).map_err(ControlError::Object).and(done())
+        }
+        _ => Err(ControlError::NoRoute(format!("{method} {PREFIX}/objects/{product}/{name}"))),
     }
 }
 

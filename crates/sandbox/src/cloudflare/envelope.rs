@@ -4,6 +4,7 @@
 
 use std::fmt;
 
+use bytes::Bytes;
 use serde::Serialize;
 
 /// One entry of `errors`.
@@ -138,12 +139,16 @@ pub(super) enum Reply {
     Result { result: String, info: Option<PageInfo>, extra: Extra },
     /// An answer without envelope.
     Text(String),
+    /// A download, with its own content type and further headers.
+    Raw { content_type: &'static str, headers: Vec<(&'static str, String)>, body: Bytes },
 }
 
 /// What some answers carry beside the result.
 #[derive(Clone, Debug)]
 pub(super) enum Extra {
     Nothing,
+    /// The response lacks the rate limit headers that all others have.
+    NoRateLimitHeaders,
     Message {
         code: u32,
         message: &'static str,
@@ -176,7 +181,7 @@ impl Reply {
     pub(super) fn with(self, extra: Extra) -> Self {
         match self {
             Self::Result { result, info, .. } => Self::Result { result, info, extra },
-            Self::Text(text) => Self::Text(text),
+            other => other,
         }
     }
 
@@ -184,16 +189,18 @@ impl Reply {
         match self {
             Self::Result { .. } => "application/json",
             Self::Text(_) => "text/plain; charset=utf-8",
+            Self::Raw { content_type, .. } => content_type,
         }
     }
 
-    pub(super) fn into_body(self) -> String {
+    pub(super) fn into_body(self) -> Bytes {
         let (result, info, extra) = match self {
-            Self::Text(text) => return text,
+            Self::Text(text) => return text.into(),
+            Self::Raw { body, .. } => return body,
             Self::Result { result, info, extra } => (result, info, extra),
         };
         let (messages, member) = match extra {
-            Extra::Nothing => (String::new(), String::new()),
+            Extra::Nothing | Extra::NoRateLimitHeaders => (String::new(), String::new()),
             Extra::Message { code, message } => {
                 (serde_json::json!({ "code": code, "message": message }).to_string(), String::new())
             }
@@ -203,6 +210,6 @@ impl Reply {
             .and_then(|info| serde_json::to_string(&info).ok())
             .map_or_else(String::new, |info| format!(r#","result_info":{info}"#));
         let result = if result.is_empty() { result } else { format!(r#","result":{result}"#) };
-        format!(r#"{{"success":true,"errors":[],"messages":[{messages}]{result}{info}{member}}}"#)
+        format!(r#"{{"success":true,"errors":[],"messages":[{messages}]{result}{info}{member}}}"#).into()
     }
 }

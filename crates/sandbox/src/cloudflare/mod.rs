@@ -88,7 +88,9 @@ impl Shared {
     /// The world as it is now, with what was held back for too long.
     fn world(&self) -> MutexGuard<'_, World> {
         let mut world = self.world.lock().unwrap_or_else(PoisonError::into_inner);
-        world.commit_overdue(self.clock.now());
+        let now = self.clock.now();
+        world.commit_overdue(now);
+        products::advance(&mut world, now);
         world
     }
 }

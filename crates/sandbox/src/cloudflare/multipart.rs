@@ -2,8 +2,28 @@
 
 use std::collections::BTreeMap;
 
-/// The parts of a body by their names; none when it is not what `content_type` says.
+use bytes::Bytes;
+
+/// One part of a form.
+#[derive(Clone, Debug)]
+pub(super) struct Part {
+    /// In lower case and without parameters. RFC 7578: `text/plain` if the part names none.
+    pub(super) content_type: String,
+    pub(super) content: Bytes,
+}
+
+/// The contents of a body's parts by their names; none when it is not what `content_type` says.
 pub(super) fn parts(content_type: &str, body: &[u8]) -> Option<BTreeMap<String, Vec<u8>>> {
+    Some(
+        typed_parts(content_type, body)?
+            .into_iter()
+            .map(|(name, part)| (name, part.content.into()))
+            .collect(),
+    )
+}
+
+/// Like [`parts`], with the content type of each.
+pub(super) fn typed_parts(content_type: &str, body: &[u8]) -> Option<BTreeMap<String, Part>> {
     let boundary = content_type
         .split(';')
         .filter_map(|parameter| parameter.trim().split_once('='))
@@ -22,7 +42,10 @@ pub(super) fn parts(content_type: &str, body: &[u8]) -> Option<BTreeMap<String, 
         let part = rest.strip_prefix(newline.as_bytes())?;
         let end = find(part, inner.as_bytes())?;
         let (head, content) = split_head(part.get(..end)?, newline)?;
-        parts.insert(name_of(head)?, content.to_vec());
+        parts.insert(
+            name_of(head)?,
+            Part { content_type: type_of(head), content: Bytes::copy_from_slice(content) },
+        );
         rest = part.get(end + inner.len()..)?;
     }
     Some(parts)
@@ -43,6 +66,12 @@ fn name_of(head: &str) -> Option<String> {
         .filter_map(|parameter| parameter.trim().split_once('='))
         .find(|(name, _)| *name == "name")
         .map(|(_, value)| value.trim_matches('"').to_owned())
+}
+
+fn type_of(head: &str) -> String {
+    let head = head.to_ascii_lowercase();
+    let value = head.lines().find_map(|line| line.strip_prefix("content-type:")?.split(';').next());
+    value.map_or("text/plain", str::trim).to_owned()
 }
 
 fn find(bytes: &[u8], wanted: &[u8]) -> Option<usize> {

@@ -26,7 +26,7 @@ pub const PRODUCTS: [&str; READ_ONLY.len() + products::ALL.len()] = {
 };
 
 /// One live object of any product.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct CloudObject {
     /// One of [`PRODUCTS`].
     pub product: &'static str,
@@ -81,6 +81,9 @@ impl Cloudflare {
         let product = editable(product)?;
         let mut world = self.world();
         let mut object = only(&world, product, name)?;
+        if !patch.is_object() {
+            return Err("the patch must be a JSON object".to_owned());
+        }
         json_patch::merge(&mut object.json, patch);
         let context =
             Context { now: self.shared.clock.now(), actor: &Actor::out_of_band(), scope: &object.scope };

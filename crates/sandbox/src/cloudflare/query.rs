@@ -71,6 +71,11 @@ impl Page {
         Ok(Self { page, per_page })
     }
 
+    /// The page size, for lists that are paged with a cursor.
+    pub(super) fn size(&self) -> usize {
+        usize::try_from(self.per_page).unwrap_or(usize::MAX)
+    }
+
     /// The rows of this page; past the end there are none.
     pub(super) fn cut<'a, T>(&self, rows: &'a [T]) -> (&'a [T], PageInfo) {
         let total = rows.len() as u64;

@@ -84,6 +84,8 @@ pub(super) enum BodyKind {
     Ignored,
     Json,
     Multipart,
+    /// The handler checks the content type.
+    Any,
 }
 
 /// One operation.

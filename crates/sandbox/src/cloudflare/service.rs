@@ -18,8 +18,8 @@ use http_body_util::{BodyExt, Full, Limited, StreamBody};
 use jiff::{SignedDuration, Timestamp};
 use tower::Service;
 
-use super::call::{self, Call};
-use super::envelope::{ApiErrors, Reply};
+use super::call::{self, Call, PRODUCT_HEADERS};
+use super::envelope::{ApiErrors, Extra, Reply};
 use super::gateway::{BadHeader, Gateway, bad_header};
 use super::query::Query;
 use super::rate_limit::{self, Left, Limit};
@@ -86,9 +86,9 @@ enum Outcome {
 pub(super) struct Answer {
     pub(super) status: u16,
     pub(super) content_type: &'static str,
-    pub(super) body: String,
-    pub(super) left: Left,
-    pub(super) retry_after: Option<u64>,
+    pub(super) body: Bytes,
+    /// Headers other than the content type.
+    pub(super) headers: Vec<(&'static str, String)>,
     /// The body never ends.
     pub(super) slow: bool,
 }
@@ -140,8 +140,9 @@ fn handle(shared: &Arc<Shared>, arrived: &Arrived) -> Outcome {
     let mut world = shared.world();
     let who = access::who(&world, &arrived.headers);
     let subject = access::subject(&world, &arrived.headers);
-    // What one token is shown is no answer to another.
-    let read = (arrived.method == Method::GET).then(|| format!("{who} {}", arrived.uri));
+    // What one token is shown is no answer to another, and each R2 jurisdiction has its own buckets.
+    let jurisdiction = arrived.headers.get("cf-r2-jurisdiction");
+    let read = (arrived.method == Method::GET).then(|| format!("{who} {jurisdiction:?} {}", arrived.uri));
     let recalled = read
         .as_deref()
         .filter(|_| fault == Some(Fault::StaleRead))
@@ -235,8 +236,10 @@ fn act(world: &mut World, now: Timestamp, arrived: &Arrived, path: &str, fault: 
         }
         Some(Fault::CutBody) => {
             let answer = carry_out(world, now, arrived, path);
-            let half = answer.body.floor_char_boundary(answer.body.len() / 2);
-            Outcome::Answer(Answer { body: answer.body[..half].to_owned(), ..answer })
+            let middle = answer.body.len() / 2;
+            let half =
+                std::str::from_utf8(&answer.body).map_or(middle, |text| text.floor_char_boundary(middle));
+            Outcome::Answer(Answer { body: answer.body.slice(..half), ..answer })
         }
         // What was not read before is read now; the rest are faults of the Kubernetes API.
         Some(
@@ -291,7 +294,10 @@ fn prepare(
         let content_type = content_type(&arrived.headers, routed.row.body)?;
         access::authorise(world, now, &actor, routed.row)?;
         let query = Query::parse(arrived.uri.query().unwrap_or(""));
-        Ok(Call { actor, routed, query, content_type, body: arrived.body.clone() })
+        let header =
+            |name| Some((name, String::from_utf8_lossy(arrived.headers.get(name)?.as_bytes()).into_owned()));
+        let headers = PRODUCT_HEADERS.into_iter().filter_map(header).collect();
+        Ok(Call { actor, routed, query, content_type, headers, body: arrived.body.clone() })
     });
     (call, left)
 }
@@ -333,6 +339,7 @@ fn content_type(headers: &HeaderMap, body: BodyKind) -> Result<String, ApiErrors
     let text = value.to_str().unwrap_or("");
     let essence = text.split(';').next().unwrap_or("").trim().to_ascii_lowercase();
     let fits = match body {
+        BodyKind::Any => true,
         BodyKind::Multipart => essence == "multipart/form-data",
         BodyKind::Json => essence == "application/json",
         BodyKind::Ignored => matches!(essence.as_str(), "application/json" | "multipart/form-data"),
@@ -340,63 +347,64 @@ fn content_type(headers: &HeaderMap, body: BodyKind) -> Result<String, ApiErrors
     if fits { Ok(text.to_owned()) } else { Err(bad_header(BadHeader::ContentType)) }
 }
 
+fn rate_limit_headers(left: Left) -> Vec<(&'static str, String)> {
+    vec![("ratelimit", rate_limit::header(left)), ("ratelimit-policy", rate_limit::policy_header())]
+}
+
 fn answered(reply: Reply, left: Left) -> Answer {
+    let mut headers = rate_limit_headers(left);
+    match &reply {
+        Reply::Result { extra: Extra::NoRateLimitHeaders, .. } => headers.clear(),
+        Reply::Raw { headers: own, .. } => headers.extend_from_slice(own),
+        _ => {}
+    }
+    Answer { status: 200, content_type: reply.content_type(), body: reply.into_body(), headers, slow: false }
+}
+
+/// An answer that is not counted against the rate limit, such as that of a proxy in front of the API.
+pub(super) fn page(status: u16, content_type: &'static str, body: impl Into<Bytes>) -> Answer {
     Answer {
-        status: 200,
-        content_type: reply.content_type(),
-        body: reply.into_body(),
-        left,
-        retry_after: None,
+        status,
+        content_type,
+        body: body.into(),
+        headers: rate_limit_headers(rate_limit::UNCOUNTED),
         slow: false,
     }
 }
 
-/// What something in front of the API answers.
-fn page(status: u16, content_type: &'static str, body: &str) -> Answer {
-    let left = rate_limit::UNCOUNTED;
-    Answer { status, content_type, body: body.to_owned(), left, retry_after: None, slow: false }
-}
-
 fn refused(errors: ApiErrors, left: Left) -> Answer {
+    let mut headers = rate_limit_headers(left);
+    headers.extend(errors.retry_after.map(|seconds| ("retry-after", seconds.to_string())));
     Answer {
         status: errors.status,
         content_type: "application/json",
-        body: errors.body(),
-        left,
-        retry_after: errors.retry_after,
+        body: errors.body().into(),
+        headers,
         slow: false,
     }
 }
 
 fn response(answer: Answer) -> Response<ResponseBody> {
-    let Answer { status, content_type, body, left, retry_after, slow } = answer;
+    let Answer { status, content_type, body, headers, slow } = answer;
     let body = if slow { endless(body) } else { whole(body) };
     let mut response = Response::new(body);
     *response.status_mut() = StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-    let headers = response.headers_mut();
-    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(content_type));
-    let mut put = |name: &'static str, value: String| {
+    response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(content_type));
+    for (name, value) in headers {
         if let Ok(value) = HeaderValue::try_from(value) {
-            headers.insert(name, value);
+            response.headers_mut().insert(name, value);
         }
-    };
-    put("ratelimit", rate_limit::header(left));
-    put("ratelimit-policy", rate_limit::policy_header());
-    if let Some(seconds) = retry_after {
-        put("retry-after", seconds.to_string());
     }
     response
 }
 
-fn whole(body: String) -> ResponseBody {
-    Full::new(Bytes::from(body)).map_err(|never: Infallible| match never {}).boxed_unsync()
+fn whole(body: Bytes) -> ResponseBody {
+    Full::new(body).map_err(|never: Infallible| match never {}).boxed_unsync()
 }
 
 /// The first half of the body, and then nothing more.
-fn endless(body: String) -> ResponseBody {
-    let mut half = Bytes::from(body);
-    half.truncate(half.len() / 2);
-    let first = futures::stream::iter([Ok::<_, ConnectionReset>(Frame::data(half))]);
+fn endless(body: Bytes) -> ResponseBody {
+    let first = futures::stream::iter([Ok::<_, ConnectionReset>(Frame::data(body.slice(..body.len() / 2)))]);
     StreamBody::new(first.chain(futures::stream::pending())).boxed_unsync()
 }
 

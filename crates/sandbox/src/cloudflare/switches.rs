@@ -10,6 +10,11 @@ use serde::{Deserialize, Serialize};
 
 use super::plan::Plan;
 
+/// Cloudflare docs: bytes of a Worker on a paid plan.
+const WORKER_SIZE_MAX: usize = 10 * 1024 * 1024;
+/// The lists of an Enterprise account, so that only a test of the quota meets it.
+const LIST_QUOTA: usize = 1000;
+
 /// How far a batch's error names the operation that failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -139,9 +144,9 @@ pub enum Unconfigured {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Lag {
-    /// A new zone or record is missing from lists for this long.
+    /// A new zone, record or KV namespace is missing from lists for this long.
     pub list_after_create: Duration,
-    /// A new zone or record reads 404 for this long.
+    /// A new zone, record or KV namespace reads 404 for this long.
     pub read_after_create: Duration,
     /// A new token, or any token on a new zone, is refused with 403/10000 for this long.
     pub access_after_create: Duration,
@@ -203,6 +208,16 @@ pub struct Switches {
     pub tunnel_tells_connections: bool,
     /// Connections that a call removed count for half a minute more, as those do that ended by themselves.
     pub tunnel_connections_linger: bool,
+    /// For this long after a Worker's first upload, a route to it is refused with 10019.
+    pub route_after_upload: Duration,
+    /// Bytes of a Worker's modules beyond which an upload is refused with 10027. The sandbox does not compress them.
+    pub worker_size_max: usize,
+    /// How many lists of one kind an account may have, else 10019. The Free plan allows one.
+    pub list_quota: usize,
+    /// The next bulk operation on a list fails with this text. That operation resets the switch.
+    pub list_operation_error: Option<String>,
+    /// Replacing a list's items is refused with 429 while another operation is open in the account; else it is queued.
+    pub list_operations_exclusive: bool,
     /// Eventual consistency.
     pub lag: Lag,
 }
@@ -243,6 +258,11 @@ impl Default for Switches {
             tunnel_create_tells_token: false,
             tunnel_tells_connections: false,
             tunnel_connections_linger: false,
+            route_after_upload: Duration::ZERO,
+            worker_size_max: WORKER_SIZE_MAX,
+            list_quota: LIST_QUOTA,
+            list_operation_error: None,
+            list_operations_exclusive: false,
             lag: Lag::default(),
         }
     }

@@ -13,6 +13,7 @@ use super::envelope::{ApiErrors, Coded};
 use super::gateway::Gateway;
 use super::hold::Hold;
 use super::plan::Plan;
+use super::products::{self, Context};
 use super::state::{ObjectKind, Recorded, World, digest_of, stamp};
 use super::switches::{Switches, UnknownZone};
 
@@ -305,6 +306,7 @@ impl World {
 
     /// Removes a zone with its records (cloudflare API docs: zones are deleted with what is in them).
     pub(super) fn drop_zone(&mut self, now: Timestamp, actor: &Actor, id: &str) -> bool {
+        products::clear_zone(self, &Context { now, actor, scope: id });
         let Some(zone) = self.zones.remove(id) else { return false };
         for record in zone.records.iter() {
             self.history.push(Recorded {

@@ -114,11 +114,14 @@ fn is_ours(arrived: &Arrived) -> bool {
 /// What is wrong with an answer. One that no operation gave (a path that there is not) must be a refusal.
 fn response(operation: &str, answer: &Answer) -> Vec<SchemaViolation> {
     let facts = FACTS.operation(operation);
-    let schemas = if facts.is_empty() { FACTS.refusal() } else { answers(&facts, answer.status) };
+    let mut schemas = answers(&facts, answer.status);
+    if schemas.is_empty() && answer.status >= 400 {
+        schemas = FACTS.refusal();
+    }
     let value = if answer.content_type == "application/json" {
-        serde_json::from_str(&answer.body).unwrap_or(Value::Null)
+        serde_json::from_slice(&answer.body).unwrap_or(Value::Null)
     } else {
-        Value::from(answer.body.as_str())
+        Value::from(String::from_utf8_lossy(&answer.body))
     };
     let mut check = Check::new(operation, Side::Answer(answer.status));
     if schemas.is_empty() {
@@ -157,6 +160,11 @@ fn request(operation: &str, arrived: &Arrived, path: &str) -> Vec<SchemaViolatio
         query.pairs().map(|(name, text)| (name.to_owned(), FACTS.parsed(name, text, &schemas))).collect();
     check.part("query", &Value::Object(members), &schemas);
     let schemas: Vec<Id> = requests.iter().filter_map(|request| request.body).collect();
+    let content_type = arrived.headers.get(header::CONTENT_TYPE);
+    if content_type.is_some_and(|value| value.as_bytes().starts_with(b"multipart/")) {
+        // The schemas describe JSON bodies only. A form can also hold secrets, which a violation would print.
+        return check.found;
+    }
     if !arrived.body.is_empty() {
         let body = serde_json::from_slice(&arrived.body).unwrap_or(Value::Null);
         check.part("body", &body, &schemas);

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::table::{self, Object, Table};
 use super::{Context, Outcome, Product, Tables, route};
 use crate::cloudflare::call::Call;
-use crate::cloudflare::envelope::{Coded, Reply};
+use crate::cloudflare::envelope::{Coded, Extra, Reply};
 use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
@@ -45,6 +45,7 @@ pub(super) const PRODUCT: Product = Product {
     put: |world, context, json| Ok(create(world, context, json)?.id),
     set: |world, context, object| rename(world, context, &object.id, &object.json).map(drop),
     delete: |world, context, object| delete(world, context, &object.id),
+    advance: None,
 };
 
 #[derive(Debug, thiserror::Error)]
@@ -124,7 +125,8 @@ fn list(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
         Some(_) => return Err(KvError::Query.into()),
     }
     let (rows, info) = page.cut(&rows);
-    Ok(Reply::page(rows.iter().map(|row| row.json()).collect::<Value>().to_string(), info))
+    Ok(Reply::page(rows.iter().map(|row| row.json()).collect::<Value>().to_string(), info)
+        .with(Extra::NoRateLimitHeaders))
 }
 
 fn get(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {

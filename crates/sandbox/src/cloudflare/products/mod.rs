@@ -3,8 +3,14 @@
 //! A product is one module with a [`Product`] constant. To add one, list it in [`ALL`] and give it a field in
 //! [`Tables`]. Routing, token permissions, the change history and the generic object view follow from that.
 
+mod d1;
 mod kv;
+mod lists;
+mod queues;
+mod r2;
 mod table;
+mod worker_routes;
+mod workers;
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -19,12 +25,30 @@ use super::state::World;
 use super::token::{Permission, PermissionGroup};
 
 /// Every registered product.
-pub(super) const ALL: &[Product] = &[kv::PRODUCT];
+pub(super) const ALL: &[Product] = &[
+    kv::PRODUCT,
+    r2::PRODUCT,
+    d1::PRODUCT,
+    queues::PRODUCT,
+    workers::PRODUCT,
+    worker_routes::PRODUCT,
+    lists::PRODUCT,
+];
+
+/// RFC 1035: characters of a DNS label.
+const LABEL_MAX: usize = 63;
 
 /// The objects of every registered product.
 #[derive(Default)]
 pub(super) struct Tables {
     namespaces: Table<kv::Namespace>,
+    buckets: Table<r2::Bucket>,
+    databases: Table<d1::Database>,
+    queues: Table<queues::Queue>,
+    scripts: Table<workers::Script>,
+    routes: Table<worker_routes::Route>,
+    lists: Table<lists::List>,
+    list_operations: lists::Operations,
 }
 
 /// The result of an operation that the API may refuse.
@@ -44,6 +68,8 @@ pub(super) struct Product {
     /// Stores an object whose `json` was edited. Its ID and key are those from before the edit.
     pub(super) set: fn(&mut World, &Context<'_>, &CloudObject) -> Outcome<()>,
     pub(super) delete: fn(&mut World, &Context<'_>, &CloudObject) -> Outcome<()>,
+    /// Finishes asynchronous work that is due. It runs before every request and every look at the state.
+    advance: Option<fn(&mut World, Timestamp)>,
 }
 
 /// When, by whom and where an operation is carried out.
@@ -67,6 +93,38 @@ pub(super) fn perform(world: &mut World, now: Timestamp, call: &Call, handler: H
         account::visible(world, &call.actor, scope)?;
     }
     handler(world, &Context { now, actor: &call.actor, scope }, call)
+}
+
+/// Lets every product finish the asynchronous work that is due.
+pub(super) fn advance(world: &mut World, now: Timestamp) {
+    for advance in ALL.iter().filter_map(|product| product.advance) {
+        advance(world, now);
+    }
+}
+
+/// Deletes the objects of the zone in `context`, which is about to be deleted.
+pub(super) fn clear_zone(world: &mut World, context: &Context<'_>) {
+    for product in ALL.iter().filter(|product| product.permission.is_zone_scoped) {
+        for object in (product.objects)(world).iter().filter(|object| object.scope == context.scope) {
+            // The object was just listed, and nothing in a zone refuses to be deleted with it.
+            let _ = (product.delete)(world, context, object);
+        }
+    }
+}
+
+/// An optional field that must be one of these words.
+fn one_of<E>(value: &Value, words: &[&'static str], error: E) -> Result<Option<&'static str>, E> {
+    if value.is_null() {
+        return Ok(None);
+    }
+    words.iter().copied().find(|word| value == word).map(Some).ok_or(error)
+}
+
+/// Lower-case letters, digits and inner hyphens.
+fn is_dns_label(name: &str) -> bool {
+    (1..=LABEL_MAX).contains(&name.len())
+        && name.trim_matches('-') == name
+        && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
 }
 
 /// A route that needs the group's Read permission for GET, and its Edit permission otherwise.

@@ -1,4 +1,4 @@
-//! Storage for the objects of a registered product. Every write through it is recorded in the change history.
+//! Storage for the objects of a registered product. [`store`] and [`remove`] record each write in the history.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -53,6 +53,11 @@ impl<T> Table<T> {
 
     pub(super) fn in_scope(&self, scope: &str) -> impl Iterator<Item = &T> + use<'_, T> {
         self.0.get(scope).into_iter().flat_map(BTreeMap::values)
+    }
+
+    /// For changes that are side effects, which the history does not record.
+    pub(super) fn in_scope_mut(&mut self, scope: &str) -> impl Iterator<Item = &mut T> + use<'_, T> {
+        self.0.get_mut(scope).into_iter().flat_map(BTreeMap::values_mut)
     }
 
     /// Every object with its scope.

@@ -8,6 +8,7 @@ mod dns_records;
 mod faults;
 mod gateway;
 mod hostile;
+mod products;
 mod schemas;
 mod tunnel_configurations;
 mod tunnels;

@@ -9,9 +9,9 @@ use bytes::Bytes;
 use http::Method;
 use serde_json::{Value, json};
 
-use super::super::rate_limit;
 use super::super::route;
-use super::super::service::{Answer, Arrived};
+use super::super::service::{Arrived, page};
+use super::products::tour;
 use super::*;
 use crate::cloudflare::TokenKind;
 use crate::cloudflare::conformance::{SchemaChecker, SchemaViolation, ViolationKind, known_operations};
@@ -28,7 +28,10 @@ fn key(method: &str, template: &str) -> String {
 fn there_are_facts_of_every_operation_that_is_answered_and_of_no_other() {
     let answered: BTreeSet<String> =
         route::operations().map(|(method, template)| key(method, template)).collect();
-    let known: BTreeSet<String> = known_operations().into_keys().collect();
+    let mut known: BTreeSet<String> = known_operations().into_keys().collect();
+    for operation in tour::WITHOUT_SCHEMA {
+        assert!(known.insert(operation.to_owned()), "{operation} has a schema");
+    }
     assert_eq!(answered, known);
 }
 
@@ -42,7 +45,9 @@ async fn every_operation_fits_and_every_exception_stands_for_something() {
     scene.agent = "kflare/0";
     records(&scene).await;
     tunnels(&scene).await;
+    tour::as_kflare(&scene).await;
     scene.agent = "";
+    tour::as_wrangler(&scene).await;
     tunnels_of_others(&scene).await;
     files_and_scans(&scene).await;
     tokens(&scene, "/user/tokens").await;
@@ -283,14 +288,7 @@ fn looked_at(agent: &str, method: Method, uri: &str, body: &Value, answer: &Valu
     let uri: http::Uri = uri.parse().unwrap();
     let path = uri.path().to_owned();
     let arrived = Arrived { method, uri, headers, body };
-    let answer = Answer {
-        status: 200,
-        content_type: "application/json",
-        body: answer.to_string(),
-        left: rate_limit::UNCOUNTED,
-        retry_after: None,
-        slow: false,
-    };
+    let answer = page(200, "application/json", answer.to_string());
     witness.note(&arrived, &path, Some(&answer).filter(|answer| answer.body != "null"));
     witness.take()
 }

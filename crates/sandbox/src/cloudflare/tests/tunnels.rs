@@ -26,7 +26,7 @@ impl Scene {
         format!("{}/{}", tunnels(), got.id())
     }
 
-    fn switch(&self, change: impl FnOnce(&mut Switches)) {
+    pub(super) fn switch(&self, change: impl FnOnce(&mut Switches)) {
         let mut switches = self.cloudflare.switches();
         change(&mut switches);
         self.cloudflare.set_switches(switches);

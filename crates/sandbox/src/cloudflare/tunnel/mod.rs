@@ -11,4 +11,4 @@ mod filter;
 mod ingress;
 mod object;
 
-pub(super) use self::object::Tunnel;
+pub(super) use self::object::{Tunnel, uuid_of};

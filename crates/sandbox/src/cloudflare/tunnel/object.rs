@@ -139,7 +139,7 @@ impl Tunnel {
 }
 
 /// An identifier as the tunnels product has them, out of one of the world's.
-pub(super) fn uuid_of(hex: &str) -> String {
+pub(in crate::cloudflare) fn uuid_of(hex: &str) -> String {
     let part = |from: usize, to: usize| hex.get(from..to).unwrap_or_default();
     // The digits of version 4, which is what random ones have.
     format!("{}-{}-4{}-8{}-{}", part(0, 8), part(8, 12), part(13, 16), part(17, 20), part(20, 32))

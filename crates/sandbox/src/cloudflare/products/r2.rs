@@ -1,0 +1,292 @@
+//! R2 buckets. A bucket is identified by its name and jurisdiction. Of its objects only the number is simulated.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use super::table::{self, Object, Table};
+use super::{Context, Outcome, Product, Tables, is_dns_label, one_of, route};
+use crate::cloudflare::call::Call;
+use crate::cloudflare::envelope::{Coded, Extra, Reply};
+use crate::cloudflare::objects::CloudObject;
+use crate::cloudflare::query::{Page, PageBounds};
+use crate::cloudflare::state::World;
+use crate::cloudflare::token::PermissionGroup;
+
+const GROUP: &PermissionGroup = &PermissionGroup {
+    read: "Workers R2 Storage Read",
+    edit: "Workers R2 Storage Edit",
+    is_zone_scoped: false,
+    category: "developer_platform",
+};
+const BUCKETS: &str = "/accounts/{account_id}/r2/buckets";
+const BUCKET: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}";
+/// Cloudflare API docs: the page sizes of the list.
+const PAGES: PageBounds = PageBounds { default: 20, min: 1, max: 1000 };
+/// Cloudflare API docs: characters of the shortest name.
+const NAME_MIN: usize = 3;
+const DEFAULT_JURISDICTION: &str = "default";
+const HINTS: [&str; 6] = ["apac", "eeur", "enam", "weur", "wnam", "oc"];
+const STORAGE_CLASSES: [&str; 2] = ["Standard", "InfrequentAccess"];
+
+pub(super) const PRODUCT: Product = Product {
+    name: Bucket::PRODUCT,
+    permission: GROUP,
+    routes: &[
+        route(GROUP, "GET", BUCKETS, list),
+        route(GROUP, "POST", BUCKETS, |world, context, call| {
+            let bucket = new_bucket(world, context, jurisdiction_of(call)?, &call.json()?)?;
+            Ok(Reply::value(&table::store(world, context, bucket)))
+        }),
+        route(GROUP, "GET", BUCKET, |world, context, call| {
+            Ok(Reply::value(&find(world, context, &addressed(call)?)?.json()))
+        }),
+        route(GROUP, "PATCH", BUCKET, patch),
+        route(GROUP, "DELETE", BUCKET, |world, context, call| {
+            delete(world, context, &addressed(call)?).map(|()| Reply::value(&json!({})))
+        }),
+    ],
+    objects: table::objects::<Bucket>,
+    put,
+    set,
+    delete: |world, context, object| delete(world, context, &object.key),
+    advance: None,
+};
+
+#[derive(Debug, thiserror::Error)]
+enum R2Error {
+    #[error("Access Denied: the account may not use this jurisdiction.")]
+    Forbidden,
+    #[error("The bucket you tried to create already exists, and you own it.")]
+    Exists,
+    #[error("The specified bucket name is not valid.")]
+    Name,
+    #[error("The specified bucket does not exist.")]
+    NotFound,
+    #[error("The bucket you tried to delete is not empty.")]
+    NotEmpty,
+    #[error("The specified location hint is not valid.")]
+    Hint,
+    #[error("The specified storage class is not valid.")]
+    StorageClass,
+    #[error("The {0} is not valid.")]
+    Invalid(&'static str),
+    #[error("The name, jurisdiction and location of a bucket cannot be changed.")]
+    Immutable,
+}
+
+impl Coded for R2Error {
+    fn code(&self) -> u32 {
+        match self {
+            Self::Forbidden => 10003,
+            Self::Exists => 10004,
+            Self::Name => 10005,
+            Self::NotFound => 10006,
+            Self::NotEmpty => 10008,
+            Self::Hint => 10044,
+            Self::StorageClass => 10062,
+            Self::Invalid(_) | Self::Immutable => 10040,
+        }
+    }
+
+    fn status(&self) -> u16 {
+        match self {
+            Self::Forbidden => 403,
+            Self::NotFound => 404,
+            Self::Exists | Self::NotEmpty => 409,
+            _ => 400,
+        }
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Bucket {
+    name: String,
+    jurisdiction: &'static str,
+    location: String,
+    storage_class: &'static str,
+    created: Timestamp,
+    objects: u64,
+}
+
+impl Bucket {
+    /// R2 reports milliseconds, where the other products report microseconds.
+    fn creation_date(&self) -> String {
+        format!("{:.3}", self.created)
+    }
+}
+
+impl Object for Bucket {
+    const PRODUCT: &'static str = "r2";
+
+    fn table(tables: &Tables) -> &Table<Self> {
+        &tables.buckets
+    }
+
+    fn table_mut(tables: &mut Tables) -> &mut Table<Self> {
+        &mut tables.buckets
+    }
+
+    fn id(&self) -> &str {
+        &self.name
+    }
+
+    fn key(&self) -> String {
+        key(self.jurisdiction, &self.name)
+    }
+
+    fn slot(&self) -> String {
+        self.key()
+    }
+
+    fn json(&self) -> Value {
+        json!({
+            "name": self.name,
+            "creation_date": self.creation_date(),
+            "location": self.location,
+            "storage_class": self.storage_class,
+            "jurisdiction": self.jurisdiction,
+        })
+    }
+
+    fn view(&self) -> Value {
+        let mut view = self.json();
+        view["objects"] = self.objects.into();
+        view
+    }
+}
+
+/// The key of a bucket: its name, after its jurisdiction unless that is the default.
+pub(super) fn key(jurisdiction: &str, name: &str) -> String {
+    if jurisdiction == DEFAULT_JURISDICTION { name.to_owned() } else { format!("{jurisdiction}/{name}") }
+}
+
+fn jurisdiction(word: Option<&str>) -> Result<&'static str, R2Error> {
+    match word {
+        None | Some(DEFAULT_JURISDICTION) => Ok(DEFAULT_JURISDICTION),
+        Some("eu") => Ok("eu"),
+        Some("us") => Ok("us"),
+        // These need a contract that ordinary accounts lack.
+        Some("fedramp" | "fedramp-high") => Err(R2Error::Forbidden),
+        Some(_) => Err(R2Error::Invalid("jurisdiction")),
+    }
+}
+
+fn jurisdiction_of(call: &Call) -> Result<&'static str, R2Error> {
+    jurisdiction(call.header("cf-r2-jurisdiction"))
+}
+
+/// The key of the bucket that a request is about.
+fn addressed(call: &Call) -> Result<String, R2Error> {
+    Ok(key(jurisdiction_of(call)?, call.id(1)))
+}
+
+fn find<'a>(world: &'a World, context: &Context<'_>, key: &str) -> Result<&'a Bucket, R2Error> {
+    world.tables.buckets.get(context.scope, key).ok_or(R2Error::NotFound)
+}
+
+fn storage_class(value: &Value) -> Result<&'static str, R2Error> {
+    Ok(one_of(value, &STORAGE_CLASSES, R2Error::StorageClass)?.unwrap_or("Standard"))
+}
+
+fn list(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+    let jurisdiction = jurisdiction_of(call)?;
+    let per_page = Page::of(&call.query, PAGES, world.switches.too_large_per_page)?.size();
+    let is_descending = call.query.get("direction") == Some("desc");
+    let after = match call.query.get("cursor").filter(|cursor| !cursor.is_empty()) {
+        Some(cursor) => Some(URL_SAFE_NO_PAD.decode(cursor).map_err(|_| R2Error::Invalid("cursor"))?),
+        None => call.query.get("start_after").map(Vec::from),
+    };
+    let is_after = |name: &[u8], after: &[u8]| if is_descending { name < after } else { name > after };
+    let mut rows: Vec<&Bucket> = world
+        .tables
+        .buckets
+        .in_scope(context.scope)
+        .filter(|bucket| bucket.jurisdiction == jurisdiction)
+        .filter(|bucket| call.query.get("name_contains").is_none_or(|part| bucket.name.contains(part)))
+        .filter(|bucket| after.as_ref().is_none_or(|after| is_after(bucket.name.as_bytes(), after)))
+        .collect();
+    if is_descending {
+        rows.reverse();
+    }
+    let has_more = rows.len() > per_page;
+    rows.truncate(per_page);
+    let mut info = json!({ "per_page": per_page });
+    if let Some(last) = rows.last().filter(|_| has_more) {
+        info["cursor"] = URL_SAFE_NO_PAD.encode(&last.name).into();
+    }
+    let row = |bucket: &Bucket| json!({ "name": bucket.name, "creation_date": bucket.creation_date() });
+    let result = json!({ "buckets": rows.into_iter().map(row).collect::<Value>() });
+    Ok(Reply::value(&result).with(Extra::Member { name: "result_info", json: info.to_string() }))
+}
+
+/// Validates a create request.
+fn new_bucket(
+    world: &World,
+    context: &Context<'_>,
+    jurisdiction: &'static str,
+    body: &Value,
+) -> Outcome<Bucket> {
+    let name = body["name"].as_str().filter(|name| name.len() >= NAME_MIN && is_dns_label(name));
+    let name = name.ok_or(R2Error::Name)?.to_owned();
+    let hint = one_of(&body["locationHint"], &HINTS, R2Error::Hint)?;
+    let storage_class = storage_class(&body["storageClass"])?;
+    if find(world, context, &key(jurisdiction, &name)).is_ok() {
+        return Err(R2Error::Exists.into());
+    }
+    // The jurisdiction wins over the hint.
+    let location = match (jurisdiction, hint) {
+        ("eu", _) => "eeur",
+        (DEFAULT_JURISDICTION, Some(hint)) => hint,
+        _ => "enam",
+    };
+    let location = location.to_uppercase();
+    Ok(Bucket { name, jurisdiction, location, storage_class, created: context.now, objects: 0 })
+}
+
+fn patch(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+    let bucket = find(world, context, &addressed(call)?)?.clone();
+    let storage_class = storage_class(&call.header("cf-r2-storage-class").unwrap_or_default().into())?;
+    Ok(Reply::value(&table::store(world, context, Bucket { storage_class, ..bucket })))
+}
+
+fn delete(world: &mut World, context: &Context<'_>, key: &str) -> Outcome<()> {
+    if find(world, context, key)?.objects > 0 {
+        return Err(R2Error::NotEmpty.into());
+    }
+    table::remove::<Bucket>(world, context, key);
+    Ok(())
+}
+
+fn object_count(json: &Value) -> Result<u64, R2Error> {
+    json.get("objects").map_or(Some(0), Value::as_u64).ok_or(R2Error::Invalid("number of objects"))
+}
+
+/// Accepts the field names of a read as well as those of a create request, and a key as the name.
+fn put(world: &mut World, context: &Context<'_>, json: &Value) -> Outcome<String> {
+    let (prefix, name) = match json["name"].as_str().and_then(|key| key.split_once('/')) {
+        Some((prefix, name)) => (Some(prefix), Some(name)),
+        None => (json["jurisdiction"].as_str(), json["name"].as_str()),
+    };
+    let body = json!({
+        "name": name,
+        "locationHint": json["location"].as_str().or(json["locationHint"].as_str()).map(str::to_lowercase),
+        "storageClass": json.get("storage_class").or(json.get("storageClass")),
+    });
+    let bucket = new_bucket(world, context, jurisdiction(prefix)?, &body)?;
+    let name = bucket.name.clone();
+    table::store(world, context, Bucket { objects: object_count(json)?, ..bucket });
+    Ok(name)
+}
+
+fn set(world: &mut World, context: &Context<'_>, object: &CloudObject) -> Outcome<()> {
+    let bucket = find(world, context, &object.key)?.clone();
+    let before = bucket.json();
+    if ["name", "jurisdiction", "location"].iter().any(|field| before[field] != object.json[field]) {
+        return Err(R2Error::Immutable.into());
+    }
+    let storage_class = storage_class(&object.json["storage_class"])?;
+    table::store(world, context, Bucket { storage_class, objects: object_count(&object.json)?, ..bucket });
+    Ok(())
+}

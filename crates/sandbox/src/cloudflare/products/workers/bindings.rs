@@ -1,0 +1,181 @@
+//! Validates and normalises the bindings of a Worker, and resolves those kept from its previous version.
+
+use serde_json::Value;
+
+use super::error::{WorkerError, invalid};
+use crate::cloudflare::products::{one_of, r2};
+use crate::cloudflare::state::World;
+
+/// Cloudflare docs: bytes of one variable or secret, and their number on a paid plan.
+const VARIABLE_BYTES_MAX: usize = 5 * 1024;
+const VARIABLES_MAX: usize = 128;
+const R2_JURISDICTIONS: [&str; 4] = ["eu", "us", "fedramp", "fedramp-high"];
+/// Binding types that are stored as they are sent, because their products are not simulated.
+const UNCHECKED: [&str; 23] = [
+    "ai",
+    "ai_search",
+    "analytics_engine",
+    "assets",
+    "browser",
+    "data_blob",
+    "dispatch_namespace",
+    "durable_object_namespace",
+    "hyperdrive",
+    "images",
+    "mtls_certificate",
+    "pipelines",
+    "ratelimit",
+    "secret_key",
+    "secrets_store_secret",
+    "send_email",
+    "text_blob",
+    "vectorize",
+    "version_metadata",
+    "vpc_network",
+    "vpc_service",
+    "wasm_module",
+    "workflow",
+];
+
+/// The Worker that bindings are validated for.
+pub(super) struct Target<'a> {
+    pub(super) world: &'a World,
+    pub(super) account: &'a str,
+    pub(super) script: &'a str,
+}
+
+pub(super) fn is_secret(binding: &Value) -> bool {
+    binding["type"] == "secret_text" || binding["type"] == "secret_key"
+}
+
+/// A binding as the API returns it: without a secret's value.
+pub(super) fn redacted(binding: &Value) -> Value {
+    let mut shown = binding.clone();
+    if let Some(fields) = shown.as_object_mut().filter(|_| is_secret(binding)) {
+        fields.retain(|name, _| !["text", "key_base64", "key_jwk"].contains(&name.as_str()));
+    }
+    shown
+}
+
+/// The bindings of a new version. An `inherit` that finds nothing is dropped, unless `is_strict` is set.
+pub(super) fn resolve(
+    target: &Target<'_>,
+    metadata: &Value,
+    previous: &[Value],
+    is_strict: bool,
+) -> Result<Vec<Value>, WorkerError> {
+    let mut bindings: Vec<Value> = Vec::new();
+    for given in array(metadata, "bindings")? {
+        let name = field(given, "name")?;
+        if bindings.iter().any(|other| other["name"] == name) {
+            return Err(invalid(format!("The binding name '{name}' is used more than once.")));
+        }
+        if given["type"] != "inherit" {
+            bindings.push(given.clone());
+            continue;
+        }
+        let old_name = given["old_name"].as_str().unwrap_or(name);
+        match previous.iter().find(|old| old["name"] == old_name).cloned() {
+            Some(mut inherited) => {
+                inherited["name"] = name.into();
+                bindings.push(inherited);
+            }
+            None if is_strict => return Err(WorkerError::Inherit(name.to_owned())),
+            None => {}
+        }
+    }
+    let kept_types = array(metadata, "keep_bindings")?;
+    for old in previous.iter().filter(|old| kept_types.contains(&old["type"])) {
+        if !bindings.iter().any(|binding| binding["name"] == old["name"]) {
+            bindings.push(old.clone());
+        }
+    }
+    check_count(&bindings)?;
+    bindings.into_iter().map(|binding| checked(target, binding)).collect()
+}
+
+pub(super) fn check_count(bindings: &[Value]) -> Result<(), WorkerError> {
+    let is_variable = |binding: &&Value| binding.get("text").or(binding.get("json")).is_some();
+    if bindings.iter().filter(is_variable).count() > VARIABLES_MAX {
+        return Err(WorkerError::TooManyVariables);
+    }
+    Ok(())
+}
+
+/// Checks that a binding is complete and that what it names exists.
+pub(super) fn checked(target: &Target<'_>, mut binding: Value) -> Result<Value, WorkerError> {
+    let Target { world, account, script } = *target;
+    let (tables, name) = (&world.tables, field(&binding, "name")?.to_owned());
+    match field(&binding, "type")? {
+        "plain_text" | "secret_text" => {
+            let text = binding["text"].as_str().ok_or_else(|| incomplete(&binding, "text"))?;
+            require(text.len() <= VARIABLE_BYTES_MAX, WorkerError::VariableTooLarge, &name)?;
+        }
+        "json" => {
+            let json = binding.get("json").ok_or_else(|| incomplete(&binding, "json"))?;
+            require(json.to_string().len() <= VARIABLE_BYTES_MAX, WorkerError::VariableTooLarge, &name)?;
+        }
+        "kv_namespace" => {
+            let id = field(&binding, "namespace_id")?;
+            require(tables.namespaces.get(account, id).is_some(), WorkerError::NoNamespace, id)?;
+        }
+        "r2_bucket" => {
+            let bucket = field(&binding, "bucket_name")?;
+            let refusal = incomplete(&binding, "jurisdiction");
+            let key = match one_of(&binding["jurisdiction"], &R2_JURISDICTIONS, refusal)? {
+                Some(jurisdiction) => r2::key(jurisdiction, bucket),
+                None => bucket.to_owned(),
+            };
+            let exists = !bucket.contains('/') && tables.buckets.get(account, &key).is_some();
+            require(exists, WorkerError::NoBucket, bucket)?;
+        }
+        "d1" => {
+            let id = field(&binding, "database_id").or_else(|_| field(&binding, "id"))?.to_owned();
+            require(tables.databases.get(account, &id).is_some(), WorkerError::NoDatabase, &id)?;
+            // The API accepts the field's old and new name, and returns both.
+            binding["id"] = id.as_str().into();
+            binding["database_id"] = id.into();
+        }
+        "queue" => {
+            let queue = field(&binding, "queue_name")?;
+            require(
+                tables.queues.in_scope(account).any(|other| other.name == queue),
+                WorkerError::NoQueue,
+                queue,
+            )?;
+        }
+        "service" => {
+            let service = field(&binding, "service")?;
+            let exists = service == script || tables.scripts.get(account, service).is_some();
+            require(exists, WorkerError::NoBoundService, service)?;
+            if binding["environment"].is_null() {
+                binding["environment"] = "production".into();
+            }
+        }
+        other if UNCHECKED.contains(&other) => {}
+        other => return Err(invalid(format!("The binding '{name}' has the unknown type '{other}'."))),
+    }
+    Ok(binding)
+}
+
+fn require(holds: bool, error: fn(String) -> WorkerError, subject: &str) -> Result<(), WorkerError> {
+    if holds { Ok(()) } else { Err(error(subject.to_owned())) }
+}
+
+fn field<'a>(binding: &'a Value, name: &str) -> Result<&'a str, WorkerError> {
+    binding[name].as_str().filter(|text| !text.is_empty()).ok_or_else(|| incomplete(binding, name))
+}
+
+fn incomplete(binding: &Value, field: &str) -> WorkerError {
+    let name = binding["name"].as_str().unwrap_or_default();
+    invalid(format!("The binding '{name}' must have a valid `{field}`."))
+}
+
+/// An optional array in the metadata.
+pub(super) fn array<'a>(metadata: &'a Value, name: &str) -> Result<&'a [Value], WorkerError> {
+    match &metadata[name] {
+        Value::Null => Ok(&[]),
+        Value::Array(items) => Ok(items),
+        _ => Err(invalid(format!("{name} must be an array."))),
+    }
+}

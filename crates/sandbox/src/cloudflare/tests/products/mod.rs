@@ -1,0 +1,77 @@
+//! Tests of the registered products and of the generic object view, with the helpers that they share.
+
+mod lists;
+mod objects;
+mod storage;
+pub(super) mod tour;
+mod workers;
+
+use serde_json::json;
+
+use super::*;
+
+const MODULE: &str = "application/javascript+module";
+const HELLO: &str = "export default { fetch() { return new Response('hello') } }";
+
+fn account(path: &str) -> String {
+    format!("/accounts/{ACCOUNT}/{path}")
+}
+
+impl Got {
+    fn refusal(&self) -> (u16, u64) {
+        (self.status, self.code())
+    }
+
+    /// The result of a request that must succeed.
+    #[track_caller]
+    fn ok(&self) -> Value {
+        assert_eq!(self.status, 200, "{}", self.text);
+        self.result().clone()
+    }
+}
+
+impl Scene {
+    fn put(&self, product: &str, json: Value) -> String {
+        self.cloudflare.put_object(product, ACCOUNT, &json).unwrap()
+    }
+
+    /// The generic view of the object with this key.
+    fn view(&self, product: &str, key: &str) -> Value {
+        self.cloudflare.objects_of(product).into_iter().find(|object| object.key == key).unwrap().json
+    }
+
+    async fn delete(&self, path: &str) -> Got {
+        self.ask("DELETE", path, Value::Null).await
+    }
+
+    async fn ask_with(&self, method: &str, path: &str, header: (&'static str, &str), body: &str) -> Got {
+        let mut request = self.request(method, path, Bytes::from(body.to_owned()));
+        request.headers_mut().insert(header.0, header.1.parse().unwrap());
+        self.send(request).await.unwrap()
+    }
+
+    /// Sends a form. Each module is a name, a content type and a text.
+    async fn form(&self, method: &str, path: &str, metadata: Value, modules: &[(&str, &str, &str)]) -> Got {
+        let (metadata, mut body) = (metadata.to_string(), String::new());
+        for (name, kind, text) in [("metadata", "application/json", metadata.as_str())].iter().chain(modules)
+        {
+            body += &format!(
+                "--b\r\nContent-Disposition: form-data; name=\"{name}\"\r\nContent-Type: {kind}\r\n\r\n{text}\r\n"
+            );
+        }
+        body += "--b--\r\n";
+        self.ask_with(method, path, ("content-type", "multipart/form-data; boundary=b"), &body).await
+    }
+
+    /// Uploads a Worker with one module and this further metadata.
+    async fn upload(&self, name: &str, mut metadata: Value) -> Got {
+        metadata["main_module"] = json!("main.js");
+        self.form(
+            "PUT",
+            &account(&format!("workers/scripts/{name}")),
+            metadata,
+            &[("main.js", MODULE, HELLO)],
+        )
+        .await
+    }
+}

@@ -1,0 +1,121 @@
+//! Tests of what all registered products share: the generic view, dashboard edits, permissions and faults.
+
+use super::*;
+use crate::cloudflare::PRODUCTS;
+use crate::fault::{Fault, Target};
+
+#[tokio::test(start_paused = true)]
+async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
+    let scene = Scene::new(Plan::Free);
+    let cloudflare = &scene.cloudflare;
+    cloudflare
+        .put_record(&scene.zone, json!({ "type": "A", "name": "www", "content": "192.0.2.1" }))
+        .unwrap();
+    let tunnel =
+        cloudflare.put_tunnel(ACCOUNT, &json!({ "name": "web", "config_src": "cloudflare" })).unwrap();
+    cloudflare.configure_tunnel(&tunnel, &json!({ "ingress": [{ "service": "http_status:404" }] })).unwrap();
+    let edits = [
+        ("kv", json!({ "title": "a" }), "title", json!("b")),
+        ("r2", json!({ "name": "aaa" }), "storage_class", json!("InfrequentAccess")),
+        ("d1", json!({ "name": "a" }), "read_replication", json!({ "mode": "auto" })),
+        ("queue", json!({ "queue_name": "a" }), "queue_name", json!("b")),
+        ("worker", json!({ "name": "a" }), "schedules", json!(["0 * * * *"])),
+        ("worker-route", json!({ "pattern": "example.com/*" }), "pattern", json!("example.com/a")),
+        ("list", json!({ "name": "a" }), "description", json!("b")),
+    ];
+    for (product, json, field, value) in &edits {
+        let scope = if *product == "worker-route" { &scene.zone } else { ACCOUNT };
+        let id = cloudflare.put_object(product, scope, json).unwrap();
+        assert!(cloudflare.put_object(product, scope, json).is_err(), "a second {product} with that key");
+        cloudflare.set_object(product, &id, &json!({ *field: value })).unwrap();
+        assert_eq!(cloudflare.objects_of(product)[0].json[field], *value);
+        assert!(cloudflare.set_object(product, &id, &json!("not an object")).is_err(), "{product}");
+    }
+    let objects = cloudflare.objects();
+    assert_eq!(objects.iter().map(|object| object.product).collect::<Vec<_>>(), PRODUCTS);
+    let kept =
+        objects.iter().filter_map(|object| cloudflare.delete_object(object.product, &object.key).err());
+    assert!(kept.collect::<Vec<_>>().iter().all(|error| error.contains("`cf delete ")));
+    assert_eq!((cloudflare.objects().len(), cloudflare.log().total()), (PRODUCTS.len() - edits.len(), 0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_key_in_two_accounts_needs_its_scope() {
+    let (scene, other) = (Scene::new(Plan::Free), "f".repeat(32));
+    let title = json!({ "title": "cache" });
+    assert!(scene.cloudflare.put_object("kv", &other, &title).unwrap_err().contains("no account"));
+    scene.cloudflare.add_account(&other, "Other");
+    scene.cloudflare.put_object("kv", &other, &title).unwrap();
+    scene.put("kv", title);
+    assert!(scene.cloudflare.delete_object("kv", "cache").unwrap_err().contains("SCOPE/KEY"));
+    scene.delete(&format!("/_sandbox/objects/kv/{ACCOUNT}/cache")).await;
+    assert_eq!(scene.get("/_sandbox/objects/kv").await.json[0]["scope"], other);
+    assert_eq!(scene.get(&format!("/accounts/{other}/storage/kv/namespaces")).await.status, 403);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_dashboard_edit_of_a_worker_keeps_the_rest_and_moves_modified_on() {
+    let scene = Scene::new(Plan::Free);
+    let wasm = json!({ "type": "application/wasm", "base64": "AGFzbf8=" });
+    let modules = json!({ "main.js": { "content": HELLO }, "a.wasm": wasm });
+    scene.put(
+        "worker",
+        json!({ "id": "app", "main_module": "main.js", "modules": modules, "vars": { "A": "a" } }),
+    );
+    let before = scene.view("worker", "app");
+    scene.cloudflare.set_object("worker", "app", &json!({ "secrets": { "KEY": "k" } })).unwrap();
+    let after = scene.view("worker", "app");
+    assert_eq!((&after["etag"], &after["modules"]["a.wasm"]), (&before["etag"], &wasm));
+    assert_eq!((&after["bindings"][0]["text"], &after["bindings"][1]["text"]), (&json!("a"), &json!("k")));
+    assert!(after["modified_on"].as_str() > before["modified_on"].as_str());
+    scene.cloudflare.set_object("worker", "app", &json!({ "content": "export default {}" })).unwrap();
+    assert_ne!(scene.view("worker", "app")["etag"], before["etag"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_product_needs_its_own_permission() {
+    let scene = Scene::new(Plan::Free);
+    let groups = [
+        ("Workers KV Storage", account("storage/kv/namespaces")),
+        ("Workers R2 Storage", account("r2/buckets")),
+        ("D1", account("d1/database")),
+        ("Queues", account("queues")),
+        ("Workers Scripts", account("workers/scripts")),
+        ("Workers Routes", format!("/zones/{}/workers/routes", scene.zone)),
+        ("Account Filter Lists", account("rules/lists")),
+    ];
+    let grant = |name: String| {
+        scene.cloudflare.set_token(SECRET, Token::all(ACCOUNT).with_permissions([name.parse().unwrap()]))
+    };
+    for (granted, own) in &groups {
+        grant(format!("{granted} Edit"));
+        for (group, path) in &groups {
+            assert_eq!(
+                scene.get(path).await.status,
+                if group == granted { 200 } else { 403 },
+                "{granted}: {path}"
+            );
+        }
+        grant(format!("{granted} Read"));
+        assert_eq!(scene.delete(&format!("{own}/{ACCOUNT}")).await.refusal(), (403, 10000));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_late_upload_takes_effect_after_the_next_list() {
+    let scene = Scene::new(Plan::Free);
+    scene.cloudflare.faults().arm(
+        Fault::LateCommit,
+        Target { method: None, path: None, writes: Some(true) },
+        0,
+        1,
+    );
+    assert!(
+        tokio::time::timeout(std::time::Duration::from_secs(1), scene.upload("app", json!({})))
+            .await
+            .is_err()
+    );
+    assert_eq!(scene.get(&account("workers/scripts")).await.ok(), json!([]));
+    assert_eq!(scene.get(&account("workers/scripts")).await.ok()[0]["id"], "app");
+    assert_eq!(scene.cloudflare.log().writes(), 1);
+}

@@ -1,0 +1,143 @@
+//! Calls every operation of the registered products with valid requests, for the conformance test.
+
+use std::time::Duration;
+
+use super::*;
+
+/// The operations that neither the OpenAPI document nor the extracted SDK types describe.
+pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 10] = [
+    "PATCH /accounts/{}/r2/buckets/{}",
+    "PATCH /accounts/{}/d1/database/{}",
+    "PUT /accounts/{}/d1/database/{}",
+    "PATCH /accounts/{}/queues/{}",
+    "GET /accounts/{}/workers/scripts/{}/secrets",
+    "PUT /accounts/{}/workers/scripts/{}/secrets",
+    "DELETE /accounts/{}/workers/scripts/{}/secrets/{}",
+    "GET /accounts/{}/workers/scripts/{}/subdomain",
+    "POST /accounts/{}/workers/scripts/{}/subdomain",
+    "GET /accounts/{}/workers/services/{}",
+];
+
+/// The operations that kflare may call.
+pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
+    let title = json!({ "title": "cache" });
+    life_cycle(scene, &account("storage/kv/namespaces"), "id", title.clone(), &[("PUT", title)]).await;
+    let bucket = json!({ "name": "media", "locationHint": "oc", "storageClass": "Standard" });
+    life_cycle(scene, &account("r2/buckets"), "name", bucket, &[]).await;
+    let replication = json!({ "read_replication": { "mode": "auto" } });
+    let database = json!({ "name": "App", "primary_location_hint": "weur", "jurisdiction": "eu", "read_replication": { "mode": "auto" } });
+    let updates = [("PUT", replication.clone()), ("PATCH", replication)];
+    life_cycle(scene, &account("d1/database"), "uuid", database, &updates).await;
+    let queue = json!({ "queue_name": "jobs", "jurisdiction": "eu", "settings": { "delivery_delay": 5 } });
+    life_cycle(
+        scene,
+        &account("queues"),
+        "queue_id",
+        queue.clone(),
+        &[("PUT", queue.clone()), ("PATCH", queue)],
+    )
+    .await;
+    scene.get(&account("storage/kv/namespaces?page=1&per_page=1000")).await.ok();
+    scene.get(&account("queues?page=1&per_page=100&name=jobs")).await.ok();
+    let list = json!({ "name": "office", "kind": "ip" });
+    life_cycle(scene, &account("rules/lists"), "id", list, &[("PUT", json!({ "description": "Office" }))])
+        .await;
+    items(scene).await;
+    worker(scene).await;
+}
+
+/// Creates, lists, reads, updates and deletes one object.
+async fn life_cycle(scene: &Scene, collection: &str, id: &str, body: Value, updates: &[(&str, Value)]) {
+    let created = scene.ask("POST", collection, body).await.ok();
+    let one = format!("{collection}/{}", created[id].as_str().unwrap());
+    scene.get(collection).await.ok();
+    scene.get(&one).await.ok();
+    for (method, body) in updates {
+        scene.ask(method, &one, body.clone()).await.ok();
+    }
+    scene.delete(&one).await.ok();
+    assert_eq!(scene.get(&one).await.status, 404);
+}
+
+async fn items(scene: &Scene) {
+    let path = account(&format!("rules/lists/{}/items", scene.put("list", json!({ "name": "blocked" }))));
+    for error in [Some("timed out".to_owned()), None] {
+        scene.switch(|switches| switches.list_operation_error = error);
+        let items = json!([{ "ip": "192.0.2.1" }, { "ip": "2001:db8::/48", "comment": "Lab" }]);
+        let started = scene.ask("PUT", &path, items).await.ok();
+        let operation =
+            account(&format!("rules/lists/bulk_operations/{}", started["operation_id"].as_str().unwrap()));
+        scene.get(&operation).await.ok();
+        tokio::time::sleep(Duration::from_secs(3)).await;
+        scene.get(&operation).await.ok();
+    }
+    scene.get(&format!("{path}?per_page=1")).await.ok();
+    scene.get(&path).await.ok();
+}
+
+async fn worker(scene: &Scene) {
+    scene.put("r2", json!({ "name": "eu/files" }));
+    scene.put("r2", json!({ "name": "files" }));
+    let class = ("cf-r2-storage-class", "InfrequentAccess");
+    scene.ask_with("PATCH", &account("r2/buckets/files"), class, "").await.ok();
+    let queue = scene.put("queue", json!({ "queue_name": "jobs" }));
+    let metadata = json!({
+        "bindings": [
+            { "type": "plain_text", "name": "A", "text": "a" },
+            { "type": "secret_text", "name": "B", "text": "b" },
+            { "type": "json", "name": "C", "json": { "c": 1 } },
+            { "type": "kv_namespace", "name": "D", "namespace_id": scene.put("kv", json!({ "title": "d" })) },
+            { "type": "r2_bucket", "name": "E", "bucket_name": "files", "jurisdiction": "eu" },
+            { "type": "d1", "name": "F", "id": scene.put("d1", json!({ "name": "f" })) },
+            { "type": "queue", "name": "G", "queue_name": "jobs" },
+            { "type": "service", "name": "H", "service": "tour", "entrypoint": "Admin" },
+            { "type": "ai", "name": "I" },
+        ],
+        "compatibility_date": "2025-01-01",
+        "compatibility_flags": ["nodejs_compat"],
+        "observability": { "enabled": true },
+        "placement": { "mode": "smart" },
+        "limits": { "cpu_ms": 50 },
+    });
+    scene.upload("tour?bindings_inherit=strict", metadata).await.ok();
+    scene.get(&account(&format!("queues/{queue}"))).await.ok();
+    let script = account("workers/scripts/tour");
+    let secret = json!({ "type": "secret_text", "name": "KEY", "text": "k" });
+    scene.ask("PUT", &format!("{script}/secrets"), secret).await.ok();
+    scene.ask("PUT", &format!("{script}/schedules"), json!([{ "cron": "*/5 * * * *" }])).await.ok();
+    for part in ["", "/content/v2", "/settings", "/secrets", "/schedules"] {
+        scene.get(&format!("{script}{part}")).await.ok();
+    }
+    scene.delete(&format!("{script}/secrets/KEY")).await.ok();
+    let routes = format!("/zones/{}/workers/routes", scene.zone);
+    let route = json!({ "pattern": "example.com/*", "script": "tour" });
+    life_cycle(scene, &routes, "id", json!({ "pattern": "example.com/*" }), &[("PUT", route.clone())]).await;
+    scene.ask("POST", &routes, route).await.ok();
+    scene.get(&account("workers/scripts")).await.ok();
+    scene.delete(&format!("{script}?force=true")).await.ok();
+    for part in ["", "/content/v2", "/settings", "/secrets", "/schedules"] {
+        assert_eq!(scene.get(&format!("{script}{part}")).await.refusal(), (404, 10007));
+    }
+}
+
+/// The calls of a first and a second `wrangler deploy`.
+pub(in crate::cloudflare::tests) async fn as_wrangler(scene: &Scene) {
+    let (script, service) = (account("workers/scripts/app"), account("workers/services/app"));
+    assert_eq!(scene.get(&service).await.refusal(), (404, 10090));
+    assert_eq!(scene.get(&format!("{script}/deployments")).await.refusal(), (404, 10007));
+    scene.upload("app", json!({})).await.ok();
+    scene.get(&account("workers/subdomain")).await.ok();
+    scene.ask("POST", &format!("{script}/subdomain"), json!({ "enabled": true })).await.ok();
+    assert_eq!(scene.get(&format!("{script}/subdomain")).await.ok()["enabled"], true);
+    scene.get(&service).await.ok();
+    scene.get(&format!("{script}/deployments")).await.ok();
+    let modules = [("new.js", MODULE, HELLO)];
+    let version =
+        scene.form("POST", &format!("{script}/versions"), json!({ "main_module": "new.js" }), &modules).await;
+    assert_eq!(scene.view("worker", "app")["main_module"], "main.js", "an uploaded version does not run yet");
+    let deployment = json!({ "versions": [{ "version_id": version.id(), "percentage": 100 }] });
+    scene.ask("POST", &format!("{script}/deployments"), deployment).await.ok();
+    assert_eq!(scene.view("worker", "app")["main_module"], "new.js");
+    let settings = json!({ "observability": { "enabled": false }, "tags": null });
+    scene.ask("PATCH", &format!("{script}/script-settings"), settings).await.ok();
+}
