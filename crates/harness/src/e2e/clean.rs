@@ -12,14 +12,25 @@ use super::cluster::{Cluster, LOOK, said};
 /// Namespaces of the server's own.
 const SYSTEM: &str = "kube-";
 
+/// The ConfigMap that Kubernetes keeps in every namespace.
+const ROOT_CA: &str = "kube-root-ca.crt";
+
 /// How long a namespace that is being deleted may take to be gone: its controller looks again after eight seconds.
 const GONE_MAX: Duration = Duration::from_secs(60);
 
 impl Cluster {
     /// Clears the server.
     pub(crate) async fn clear(&self) -> Result<(), String> {
-        let others =
-            ["Ingress", "IngressClass", "Deployment", "PodDisruptionBudget", "Service", "Secret", "Lease"];
+        let others = [
+            "Ingress",
+            "IngressClass",
+            "Deployment",
+            "PodDisruptionBudget",
+            "Service",
+            "Secret",
+            "ConfigMap",
+            "Lease",
+        ];
         for kind in kinds::KINDS.iter().rev().map(|kind| kind.name).chain(others) {
             for object in self.everywhere(kind)?.list(&ListParams::default()).await.map_err(said)? {
                 self.remove(kind, &object).await?;
@@ -46,8 +57,8 @@ impl Cluster {
     async fn remove(&self, kind: &str, object: &DynamicObject) -> Result<(), String> {
         let namespace = object.metadata.namespace.as_deref().unwrap_or_default();
         let name = object.metadata.name.as_deref().unwrap_or_default();
-        // The server's own Service comes back at once.
-        if namespace.starts_with(SYSTEM) || (kind, name) == ("Service", "kubernetes") {
+        // The server's own Service, and its ConfigMap in each namespace, come back at once.
+        if namespace.starts_with(SYSTEM) || name == ROOT_CA || (kind, name) == ("Service", "kubernetes") {
             return Ok(());
         }
         let api = self.within(kind, namespace)?;

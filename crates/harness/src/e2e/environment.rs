@@ -132,7 +132,7 @@ impl RealEnvironment {
         let began = Instant::now();
         while began.elapsed() < NAMESPACE_MAX {
             let mut stays = false;
-            for kind in kinds::KINDS.iter().map(|kind| kind.name).chain(["Secret"]) {
+            for kind in kinds::KINDS.iter().map(|kind| kind.name).chain(["Secret", "ConfigMap"]) {
                 stays |= self.cluster.list(kind).await?.iter().any(|object| {
                     object["metadata"]["namespace"] == name
                         && object["metadata"]["deletionTimestamp"].is_null()

@@ -12,7 +12,7 @@ use super::perform::records;
 use super::run::Runner;
 use super::script::{Expectation, ObjectName, RecordName};
 use super::transcript::ready;
-use super::tunnels;
+use super::{objects, tunnels};
 use crate::world::Side;
 
 /// Between two looks at what is not yet as expected.
@@ -61,6 +61,9 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
         }
         Expectation::Tunnel { name, count, fields } => {
             counted(&tunnels::found(world.cloudflare(), name), *count, fields)
+        }
+        Expectation::Objects { selector, count, fields } => {
+            objects::check(world.cloudflare(), selector, *count, fields)
         }
         Expectation::Rules { tunnel, rules } => {
             let found = tunnels::rules(world.cloudflare(), tunnel);

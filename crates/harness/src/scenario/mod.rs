@@ -4,11 +4,13 @@
 mod environment;
 mod error;
 mod expect;
+mod objects;
 mod pace;
 mod parse;
 mod perform;
 mod run;
 mod script;
+mod switches;
 mod transcript;
 mod tunnels;
 

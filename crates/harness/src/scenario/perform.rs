@@ -2,20 +2,16 @@
 //! injection.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
 use jiff::SignedDuration;
-use sandbox::cloudflare::{
-    BatchErrorDetail, Cloudflare, CoexistenceCode, IdenticalCode, Permission, Plan, PrivateProxied,
-    RateLimitCode, Scope, Switches, Token, TokenStatus, UnknownPermission, UnknownZone,
-};
+use sandbox::cloudflare::{Cloudflare, Permission, Plan, Scope, Token, TokenStatus, UnknownPermission};
 use sandbox::fault::{Faults, Target};
 use serde_json::{Value, json};
 
 use super::environment::{Environment, NeedsSandbox};
 use super::run::Runner;
-use super::script::{CloudflareEdit, Command, FaultSpec, IdField, RecordName, Setup};
-use super::tunnels;
+use super::script::{CloudflareEdit, Command, FaultSpec, IdField, RecordName};
+use super::{objects, switches, tunnels};
 use crate::text::file;
 use crate::world::{ACCOUNT_ID, Side, TOKEN};
 
@@ -41,6 +37,10 @@ pub(super) async fn at_once<S: Environment>(runner: &mut Runner<S>, command: &Co
         Command::Point(object, pointing, record) => {
             let patch = pointed(world.cloudflare(), pointing, record)?;
             world.patch(object, patch).await
+        }
+        Command::PointAtObject(object, pointing, product, key) => {
+            let id = objects::id_of(world.cloudflare(), product, key)?;
+            world.patch(object, id_patch(pointing, &id)).await
         }
         Command::Annotate(object, key, value) => {
             world.patch(object, json!({ "metadata": { "annotations": { key: value } } })).await
@@ -71,11 +71,15 @@ fn pointed(api: &Cloudflare, at: &IdField, record: &RecordName) -> Result<Value,
     let found = records(api, record)?;
     let (_, first) =
         found.first().ok_or_else(|| format!("record {} not found in Cloudflare", record.name))?;
+    Ok(id_patch(at, text(first, "id")))
+}
+
+fn id_patch(at: &IdField, id: &str) -> Value {
     let (place, key) = match at {
         IdField::Annotation(key) => ("annotations", key),
         IdField::Label(key) => ("labels", key),
     };
-    Ok(json!({ "metadata": { place: { key: first["id"] } } }))
+    json!({ "metadata": { place: { key: id } } })
 }
 
 fn manifests(path: &std::path::Path) -> Result<Vec<Value>, String> {
@@ -151,6 +155,8 @@ fn cloudflare(api: &Cloudflare, edit: &CloudflareEdit) -> Result<(), String> {
             Ok(())
         }
         CloudflareEdit::Tunnel(edit) => tunnels::perform(api, edit),
+        CloudflareEdit::Object(selector, edit) => objects::perform(api, selector, edit),
+        CloudflareEdit::Switch(name, value) => switches::change(api, name, value),
     }
 }
 
@@ -216,7 +222,7 @@ fn text<'v>(value: &'v Value, field: &str) -> &'v str {
     value[field].as_str().unwrap_or_default()
 }
 
-fn zone_id(api: &Cloudflare, name: &str) -> Result<String, String> {
+pub(super) fn zone_id(api: &Cloudflare, name: &str) -> Result<String, String> {
     let zones = api.zones();
     let zone = zones.iter().find(|zone| text(zone, "name") == name);
     zone.map(|zone| text(zone, "id").to_owned()).ok_or_else(|| format!("zone {name} not found in Cloudflare"))
@@ -265,52 +271,4 @@ fn each_record(
         return Err(format!("record {} not found in Cloudflare", record.name));
     }
     found.iter().try_for_each(|(zone, found)| change(zone, text(found, "id")))
-}
-
-fn seconds_of(switch: &str, text: &str) -> Result<Duration, String> {
-    let seconds = text.trim_end_matches('s').parse().map(Duration::from_secs);
-    seconds.map_err(|_| format!("cf.{switch}={text}: expected seconds, as in `cf.{switch}=2s`"))
-}
-
-/// The switches that the `world` line names.
-pub(super) fn switches(setup: &Setup) -> Result<Switches, String> {
-    let mut switches = Switches::default();
-    for (name, value) in &setup.switches {
-        let on = value == "on";
-        match (name.as_str(), value.as_str()) {
-            ("rate-limit", "on" | "off") => switches.rate_limit = on,
-            ("txt-quoted", "on" | "off") => switches.txt_quoted = on,
-            ("lower-case-targets", "on" | "off") => switches.lower_case_targets = on,
-            ("initializing", "on" | "off") => switches.zone_status_initializing = on,
-            ("culprit", "pointer") => switches.batch_names_culprit = BatchErrorDetail::Pointer,
-            ("identical", "81057") => switches.identical_code = IdenticalCode::Code81057,
-            ("coexistence", "specific") => switches.coexistence_code = CoexistenceCode::Specific,
-            ("private-proxied", "unproxied") => switches.private_proxied = PrivateProxied::StayUnproxied,
-            ("unknown-zone", "404") => switches.unknown_zone = UnknownZone::NotFound,
-            ("unknown-zone", "400") => switches.unknown_zone = UnknownZone::Invalid,
-            ("rate-limit-code", "971") => switches.rate_limit_code = RateLimitCode::Code971,
-            ("record-quota", most) => {
-                let most = most.parse().map_err(|_| format!("cf.record-quota={most}: expected a number"))?;
-                switches.record_quota = Some(most);
-            }
-            ("lag", seconds) => {
-                let lag = seconds_of(name, seconds)?;
-                switches.lag.list_after_create = lag;
-                switches.lag.read_after_create = lag;
-            }
-            ("access-lag", seconds) => switches.lag.access_after_create = seconds_of(name, seconds)?,
-            _ if tunnels::switch(&mut switches, name, value) => {}
-            _ => {
-                return Err(format!(
-                    "unknown switch cf.{name}={value}; expected one of: rate-limit, txt-quoted, lower-case-targets and \
-                     initializing (on, off), culprit=pointer, identical=81057, coexistence=specific, \
-                     private-proxied=unproxied, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
-                     lag=SECONDSs, access-lag=SECONDSs, tunnel-unconfigured=version-0|version-1, \
-                     tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
-                     tunnel-tells-connections and tunnel-connections-linger (on, off)"
-                ));
-            }
-        }
-    }
-    Ok(switches)
 }

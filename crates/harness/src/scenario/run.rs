@@ -14,7 +14,7 @@ use super::environment::{Environment, resources};
 use super::error::{Failure, ScriptError};
 use super::script::{Command, ObjectName, Script, Step};
 use super::transcript::{self, Transcript};
-use super::{expect, perform};
+use super::{expect, perform, switches};
 use crate::world::{CrashPoint, Options, Settled, World, Writes, violations};
 
 /// Renders the text of `kflare plan` for one object. It is passed in because the command lives in the `cli` crate.
@@ -105,7 +105,7 @@ pub fn run_file(path: &Path, mode: Mode) -> Result<Finished, RunError> {
 /// The world that a script wants.
 pub(crate) fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failure>> {
     let setup = &script.setup;
-    let switches = perform::switches(setup).map_err(|message| {
+    let switches = switches::initial(setup).map_err(|message| {
         let (line, text) = script.world.clone().unwrap_or_default();
         Box::new(Failure { file: script.name.clone(), line, text, message })
     })?;

@@ -157,6 +157,8 @@ pub enum Command {
     PatchStatus(ObjectName, Value),
     /// Sets an annotation or a label to the ID of a record in Cloudflare.
     Point(ObjectName, IdField, RecordName),
+    /// Sets an annotation or a label to the ID of the Cloudflare object with this product and key.
+    PointAtObject(ObjectName, IdField, &'static str, String),
     /// Sets or, without a value, removes an annotation.
     Annotate(ObjectName, String, Option<String>),
     /// Lets time pass.
@@ -200,6 +202,34 @@ pub enum CloudflareEdit {
     TokenPermissions(Vec<String>),
     /// A tunnel.
     Tunnel(TunnelEdit),
+    /// An object of any other product.
+    Object(ObjectSelector, ObjectEdit),
+    /// Sets a switch, by name and value.
+    Switch(String, String),
+}
+
+/// Selects Cloudflare objects of one product.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ObjectSelector {
+    /// The sandbox's name for the product.
+    pub product: &'static str,
+    /// The name, title or pattern. Absent: any.
+    pub key: Option<String>,
+    /// The ID of the account. Absent: any.
+    pub account: Option<String>,
+    /// The name of the zone. Absent: any.
+    pub zone: Option<String>,
+}
+
+/// A direct change to a Cloudflare object of any product.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ObjectEdit {
+    /// Creates it with these fields.
+    Create(Value),
+    /// Applies a merge patch.
+    Set(Value),
+    /// Deletes it.
+    Delete,
 }
 
 /// A direct change to the Cloudflare tunnels with a given name. Deleted tunnels are ignored.
@@ -277,6 +307,15 @@ pub enum Expectation {
         /// How many; absent: at least one.
         count: Option<usize>,
         /// What each holds; `configuration.config` is what it is configured with.
+        fields: BTreeMap<String, Value>,
+    },
+    /// Cloudflare objects of any product.
+    Objects {
+        /// Which objects.
+        selector: ObjectSelector,
+        /// How many; absent: at least one.
+        count: Option<usize>,
+        /// The values that each contains, by dotted path.
         fields: BTreeMap<String, Value>,
     },
     /// The rules of a tunnel in Cloudflare, in order.

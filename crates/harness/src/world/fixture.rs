@@ -90,6 +90,7 @@ impl Options {
         // What the operator grants to new zones and tokens is scaled, and so is what they take.
         let spread = &mut self.switches.lag.access_after_create;
         *spread = spread.mul_f64(factor);
+        self.switches.route_after_upload = self.switches.route_after_upload.mul_f64(factor);
         // That a zone's first seconds are over would be written to its status during whichever step runs then.
         self.switches.zone_status_initializing = false;
         Self { factor, ..self }

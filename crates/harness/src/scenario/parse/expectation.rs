@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use sandbox::cloudflare::PRODUCTS;
 use serde_json::Value;
 
 use super::super::error::Problem;
 use super::super::script::{Expectation, ObjectName};
 use super::cloudflare::record;
+use super::objects;
 use super::value::{fields_of, loose, number, object_of};
 use super::words::Words;
 use crate::world::Side;
@@ -69,12 +71,16 @@ fn about_object(object: ObjectName, words: &mut Words) -> Result<Expectation, Pr
     Ok(Expectation::Ready { object, status: status.to_owned(), reason, message })
 }
 
-/// What can be expected of Cloudflare.
+/// The words after `expect cf` that have their own forms.
 const EXPECTED: [&str; 4] = ["record", "zone", "tunnel", "rules"];
 
 fn cloudflare(words: &mut Words) -> Result<Expectation, Problem> {
-    let what = words.need("`record`, `zone`, `tunnel` or `rules`")?;
+    let what = words.need("`rules` or a product, such as `record`")?;
     let name = words.need("the name")?;
+    let is_generic = !EXPECTED.contains(&what.as_str()) || words.has_json() || objects::is_count(&name);
+    if let Some(product) = objects::product(&what).filter(|_| is_generic) {
+        return objects::expectation(product, name, words);
+    }
     match what.as_str() {
         "record" => {
             let (record, rest) = record(name, words.rest());
@@ -90,12 +96,12 @@ fn cloudflare(words: &mut Words) -> Result<Expectation, Problem> {
             Ok(Expectation::Tunnel { name, count, fields })
         }
         "rules" => Ok(Expectation::Rules { tunnel: name, rules: words.rest() }),
-        _ => Err(Problem::unknown("object type", &what, EXPECTED)),
+        _ => Err(Problem::unknown("object type", &what, PRODUCTS.into_iter().chain(["rules"]))),
     }
 }
 
 /// `absent`, `count=N` and fields.
-fn counted(words: Vec<String>) -> Result<(Option<usize>, BTreeMap<String, Value>), Problem> {
+pub(super) fn counted(words: Vec<String>) -> Result<(Option<usize>, BTreeMap<String, Value>), Problem> {
     let mut count = None;
     let mut rest = Vec::new();
     for word in words {

@@ -3,6 +3,7 @@
 
 mod cloudflare;
 mod expectation;
+mod objects;
 mod value;
 mod words;
 
@@ -31,7 +32,7 @@ pub(super) const USAGES: &[(&str, &str)] = &[
     ("delete", "delete KIND/NAME [-n NAMESPACE]"),
     ("patch", "patch KIND/NAME [-n NAMESPACE] [status] {JSON}"),
     ("annotate", "annotate KIND/NAME [-n NAMESPACE] KEY=VALUE|KEY-"),
-    ("point", "point KIND/NAME [-n NAMESPACE] annotation|label KEY NAME [TYPE]"),
+    ("point", "point KIND/NAME [-n NAMESPACE] annotation|label KEY NAME [TYPE] | … KEY PRODUCT KEY"),
     ("settle", "settle [writes=N]"),
     ("advance", "advance DURATION"),
     ("jump", "jump DURATION|-DURATION"),
@@ -39,7 +40,7 @@ pub(super) const USAGES: &[(&str, &str)] = &[
     ("plan", "plan KIND/NAME [-n NAMESPACE]"),
     (
         "cf",
-        "cf create|set|delete record|zone|tunnel NAME … | cf connect|disconnect tunnel NAME … | cf token …",
+        "cf create|set|delete PRODUCT NAME … | cf connect|disconnect tunnel NAME … | cf token … | cf switch …",
     ),
     ("fault", "fault [kubernetes|cf] NAME [TIMES] [METHOD] [at PATH] [after N] | fault clear"),
     ("crash", "crash [at [cf|kubernetes] write N [before|after]]"),
@@ -96,9 +97,9 @@ enum Line {
 
 fn line_of(text: &str) -> Result<Option<Line>, Problem> {
     // JSON runs to the end of the line: its quotes and `#` are its own.
-    let (head, json) = match text.find('{') {
-        Some(at) if is_json_command(text) => (&text[..at], Some(text[at..].trim())),
-        _ => (text, None),
+    let (head, json) = match json_start(text) {
+        Some(at) => (&text[..at], Some(text[at..].trim())),
+        None => (text, None),
     };
     let (mut words, end) = cut(head)?;
     // A brace behind a `#` begins no JSON.
@@ -113,7 +114,7 @@ fn line_of(text: &str) -> Result<Option<Line>, Problem> {
         .iter()
         .find(|(name, _)| *name == verb)
         .ok_or_else(|| Problem::unknown("command", &verb, known))?;
-    let mut words = Words::new(words);
+    let mut words = Words::new(words, json);
     words.set_command(verb, usage);
     if verb == "virtual" {
         let mut why = vec![words.need("the reason why the scenario needs virtual time")?];
@@ -128,24 +129,28 @@ fn line_of(text: &str) -> Result<Option<Line>, Problem> {
     if verb == "world" {
         return Ok(Some(Line::World(shown, setup(&mut words)?)));
     }
-    let command = command(verb, &mut words, json)?;
+    let command = command(verb, &mut words)?;
     words.end()?;
     Ok(Some(Line::Step(shown, command)))
 }
 
-fn is_json_command(text: &str) -> bool {
-    let verb = text.split_whitespace().next();
-    matches!(verb, Some("apply" | "patch"))
+fn json_start(text: &str) -> Option<usize> {
+    match text.split_whitespace().next()? {
+        "apply" | "patch" => text.find('{'),
+        // Their other words may contain braces, so the JSON must begin a word outside quotes.
+        "cf" | "expect" => text.match_indices(" {").map(|(at, _)| at).find(|at| cut(&text[..*at]).is_ok()),
+        _ => None,
+    }
 }
 
-fn command(verb: &str, words: &mut Words, json: Option<&str>) -> Result<Command, Problem> {
+fn command(verb: &str, words: &mut Words) -> Result<Command, Problem> {
     Ok(match verb {
-        "apply" => match json {
-            Some(json) => Command::ApplyInline(value::json(json)?),
+        "apply" => match words.take_json() {
+            Some(json) => Command::ApplyInline(value::json(&json)?),
             None => apply(words)?,
         },
         "delete" => Command::Delete(object(words)?),
-        "patch" => patch(words, json)?,
+        "patch" => patch(words)?,
         "point" => point(words)?,
         "annotate" => annotate(words)?,
         "settle" => Command::Settle { writes: settle_writes(words)? },
@@ -172,19 +177,19 @@ fn apply(words: &mut Words) -> Result<Command, Problem> {
     Ok(Command::Apply(files))
 }
 
-fn patch(words: &mut Words, json: Option<&str>) -> Result<Command, Problem> {
+fn patch(words: &mut Words) -> Result<Command, Problem> {
     let object = object(words)?;
     let of_status = match words.next() {
         None => false,
         Some(word) if word == "status" => true,
         Some(word) => return Err(words.surplus(word)),
     };
-    let json = json.ok_or(Problem::Missing {
+    let json = words.take_json().ok_or(Problem::Missing {
         command: "patch",
         what: "the patch as JSON",
         usage: "patch KIND/NAME [-n NAMESPACE] [status] {JSON}",
     })?;
-    let patch = value::json(json)?;
+    let patch = value::json(&json)?;
     Ok(if of_status { Command::PatchStatus(object, patch) } else { Command::Patch(object, patch) })
 }
 
@@ -197,7 +202,12 @@ fn point(words: &mut Words) -> Result<Command, Problem> {
         _ => IdField::Label(key),
     };
     let name = words.need("the record's name")?;
-    Ok(Command::Point(object, pointing, RecordName { name, kind: words.next() }))
+    Ok(match (objects::product(&name), words.next()) {
+        (Some(product), Some(key)) if !cloudflare::is_type(&key) => {
+            Command::PointAtObject(object, pointing, product, key)
+        }
+        (_, kind) => Command::Point(object, pointing, RecordName { name, kind }),
+    })
 }
 
 fn annotate(words: &mut Words) -> Result<Command, Problem> {

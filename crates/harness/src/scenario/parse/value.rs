@@ -99,6 +99,15 @@ pub(super) fn fields_of(words: Vec<String>) -> Result<BTreeMap<String, Value>, P
     words.into_iter().map(field).collect()
 }
 
+/// The rest of the line: `key=value …`, and then the members of a JSON object.
+pub(super) fn fields_with_json(words: &mut Words) -> Result<BTreeMap<String, Value>, Problem> {
+    let mut fields = fields_of(words.rest())?;
+    if let Some(Value::Object(members)) = words.take_json().as_deref().map(json).transpose()? {
+        fields.extend(members);
+    }
+    Ok(fields)
+}
+
 /// A path as it is.
 pub(super) fn target(word: &str) -> Result<String, Problem> {
     if word.starts_with('/') {

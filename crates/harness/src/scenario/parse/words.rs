@@ -6,13 +6,23 @@ use super::super::error::Problem;
 #[derive(Debug)]
 pub(super) struct Words {
     words: std::vec::IntoIter<String>,
+    /// The JSON that ends the line, until a command takes it.
+    json: Option<String>,
     command: &'static str,
     usage: &'static str,
 }
 
 impl Words {
-    pub(super) fn new(words: Vec<String>) -> Self {
-        Self { words: words.into_iter(), command: "", usage: "" }
+    pub(super) fn new(words: Vec<String>, json: Option<&str>) -> Self {
+        Self { words: words.into_iter(), json: json.map(str::to_owned), command: "", usage: "" }
+    }
+
+    pub(super) const fn has_json(&self) -> bool {
+        self.json.is_some()
+    }
+
+    pub(super) const fn take_json(&mut self) -> Option<String> {
+        self.json.take()
     }
 
     /// Which command is being read, for messages.
@@ -63,7 +73,7 @@ impl Words {
 
     /// The line must end here.
     pub(super) fn end(&mut self) -> Result<(), Problem> {
-        match self.next() {
+        match self.next().or_else(|| self.take_json()) {
             None => Ok(()),
             Some(word) => Err(self.surplus(word)),
         }

@@ -1,0 +1,81 @@
+//! Sets the switches that select variants of Cloudflare's behaviour, from `world cf.SWITCH=VALUE` and `cf switch`.
+
+use std::time::Duration;
+
+use sandbox::cloudflare::{
+    BatchErrorDetail, Cloudflare, CoexistenceCode, IdenticalCode, PrivateProxied, RateLimitCode, Switches,
+    UnknownZone,
+};
+
+use super::script::Setup;
+use super::tunnels;
+
+/// The switches that the `world` line names.
+pub(super) fn initial(setup: &Setup) -> Result<Switches, String> {
+    let mut switches = Switches::default();
+    for (name, value) in &setup.switches {
+        set(&mut switches, name, value)?;
+    }
+    Ok(switches)
+}
+
+/// Sets one switch while the scenario runs.
+pub(super) fn change(api: &Cloudflare, name: &str, value: &str) -> Result<(), String> {
+    let mut switches = api.switches();
+    set(&mut switches, name, value)?;
+    api.set_switches(switches);
+    Ok(())
+}
+
+fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
+    let on = value == "on";
+    match (name, value) {
+        ("rate-limit", "on" | "off") => switches.rate_limit = on,
+        ("txt-quoted", "on" | "off") => switches.txt_quoted = on,
+        ("lower-case-targets", "on" | "off") => switches.lower_case_targets = on,
+        ("initializing", "on" | "off") => switches.zone_status_initializing = on,
+        ("culprit", "pointer") => switches.batch_names_culprit = BatchErrorDetail::Pointer,
+        ("identical", "81057") => switches.identical_code = IdenticalCode::Code81057,
+        ("coexistence", "specific") => switches.coexistence_code = CoexistenceCode::Specific,
+        ("private-proxied", "unproxied") => switches.private_proxied = PrivateProxied::StayUnproxied,
+        ("unknown-zone", "404") => switches.unknown_zone = UnknownZone::NotFound,
+        ("unknown-zone", "400") => switches.unknown_zone = UnknownZone::Invalid,
+        ("rate-limit-code", "971") => switches.rate_limit_code = RateLimitCode::Code971,
+        ("record-quota", most) => switches.record_quota = Some(number_of(name, most)?),
+        ("route-lag", seconds) => switches.route_after_upload = seconds_of(name, seconds)?,
+        ("worker-size", most) => switches.worker_size_max = number_of(name, most)?,
+        ("list-quota", most) => switches.list_quota = number_of(name, most)?,
+        ("list-operation-fails", "off") => switches.list_operation_error = None,
+        ("list-operation-fails", text) => switches.list_operation_error = Some(text.to_owned()),
+        ("list-operations-exclusive", "on" | "off") => switches.list_operations_exclusive = on,
+        ("lag", seconds) => {
+            let lag = seconds_of(name, seconds)?;
+            switches.lag.list_after_create = lag;
+            switches.lag.read_after_create = lag;
+        }
+        ("access-lag", seconds) => switches.lag.access_after_create = seconds_of(name, seconds)?,
+        _ if tunnels::switch(switches, name, value) => {}
+        _ => {
+            return Err(format!(
+                "unknown switch cf.{name}={value}; expected one of: rate-limit, txt-quoted, lower-case-targets and \
+                 initializing (on, off), culprit=pointer, identical=81057, coexistence=specific, \
+                 private-proxied=unproxied, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
+                 lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, \
+                 list-operation-fails=TEXT, list-operations-exclusive=on|off, \
+                 tunnel-unconfigured=version-0|version-1, \
+                 tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
+                 tunnel-tells-connections and tunnel-connections-linger (on, off)"
+            ));
+        }
+    }
+    Ok(())
+}
+
+fn number_of(switch: &str, text: &str) -> Result<usize, String> {
+    text.parse().map_err(|_| format!("cf.{switch}={text}: expected a number"))
+}
+
+fn seconds_of(switch: &str, text: &str) -> Result<Duration, String> {
+    let seconds = text.trim_end_matches('s').parse().map(Duration::from_secs);
+    seconds.map_err(|_| format!("cf.{switch}={text}: expected seconds, as in `cf.{switch}=2s`"))
+}
