@@ -85,7 +85,7 @@ pub(super) const OPERATIONS: &[Operation] = &[
     served("POST /accounts/{}/cfd_tunnel/{}/management"),
     asked("GET /accounts/{}/cfd_tunnel/{}/configurations"),
     asked("PUT /accounts/{}/cfd_tunnel/{}/configurations"),
-    // The registered products (crates/sandbox/src/cloudflare/products), without the operations that no source describes.
+    // The registered products (crates/sandbox/src/cloudflare/products), as far as the document describes them.
     asked("GET /accounts/{}/storage/kv/namespaces"),
     asked("POST /accounts/{}/storage/kv/namespaces"),
     asked("GET /accounts/{}/storage/kv/namespaces/{}"),

@@ -146,7 +146,8 @@ fn text(json: &Value, pointer: &str) -> String {
 fn editable(name: &str) -> Result<&'static Product, String> {
     if let Some((_, noun)) = READ_ONLY.iter().find(|(product, _)| *product == name) {
         return Err(format!(
-            "a {name} cannot be edited as a generic object; use `cf create {noun}`, `cf set {noun}` or `cf delete {noun}`"
+            "a {name} cannot be edited as a generic object; use `cf create {noun}`, `cf set {noun}` or \
+             `cf delete {noun}`"
         ));
     }
     products::find(name).ok_or_else(|| format!("unknown product {name:?}; products: {}", PRODUCTS.join(", ")))

@@ -227,7 +227,13 @@ fn list_items(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome 
     let written = stamp(list.items_written);
     let row = |item: &Item| {
         let id = digest_of(&[list.id.as_bytes(), written.as_bytes(), item.ip.as_bytes()]);
-        json!({ "id": id.get(..32), "ip": item.ip, "comment": item.comment, "created_on": written, "modified_on": written })
+        json!({
+            "id": id.get(..32),
+            "ip": item.ip,
+            "comment": item.comment,
+            "created_on": written,
+            "modified_on": written,
+        })
     };
     let rows: Value = rest.by_ref().take(per_page).map(row).collect();
     let mut info = json!({ "cursors": {} });

@@ -49,7 +49,10 @@ pub(super) fn replaced<'a>(
 }
 
 pub(super) fn get(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
-    let row = |schedule: &Schedule| json!({ "cron": schedule.cron, "created_on": stamp(schedule.created), "modified_on": stamp(schedule.created) });
+    let row = |schedule: &Schedule| {
+        let created = stamp(schedule.created);
+        json!({ "cron": schedule.cron, "created_on": created, "modified_on": created })
+    };
     let schedules: Value = find(world, context, call.id(1))?.schedules.iter().map(row).collect();
     Ok(Reply::value(&json!({ "schedules": schedules })))
 }

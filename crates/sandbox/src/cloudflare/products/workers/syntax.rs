@@ -6,9 +6,12 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-/// Comments, strings, words and single characters. A quote in a regular expression can hide at most the rest of its line.
+/// Comments, strings, words and single characters. A quote in a regular expression hides at most the rest of its line.
 static TOKEN: LazyLock<Regex> = LazyLock::new(|| {
-    let pattern = r#"//[^\n]*|/\*(?s:.*?)\*/|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`(?s:[^`\\]|\\.)*`|[0-9A-Za-z_$]+|\\.|\S"#;
+    let pattern = r#"(?x)
+        //[^\n]* | /\*(?s:.*?)\*/
+        | "(?:[^"\\\n]|\\.)*" | '(?:[^'\\\n]|\\.)*' | `(?s:[^`\\]|\\.)*`
+        | [0-9A-Za-z_$]+ | \\. | \S"#;
     Regex::new(pattern).unwrap_or_else(|error| panic!("the token pattern is invalid: {error}"))
 });
 /// What can follow `export` in a statement, as opposed to a property called `export`.
@@ -76,7 +79,8 @@ mod tests {
             module,
             Outline { has_export: true, imports: vec!["./a.js", "b", "./c.js"], handlers: vec!["fetch"] }
         );
-        let plain = "// export default\n/* import 'a' */ x = `\nexport default` + 'export const'; y = { export: a.export * 2 };";
+        let plain = "// export default\n/* import 'a' */ x = `\nexport default` + 'export const'; \
+            y = { export: a.export * 2 };";
         assert_eq!(outline(plain), Outline::default());
     }
 

@@ -25,7 +25,12 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     let bucket = json!({ "name": "media", "locationHint": "oc", "storageClass": "Standard" });
     life_cycle(scene, &account("r2/buckets"), "name", bucket, &[]).await;
     let replication = json!({ "read_replication": { "mode": "auto" } });
-    let database = json!({ "name": "App", "primary_location_hint": "weur", "jurisdiction": "eu", "read_replication": { "mode": "auto" } });
+    let database = json!({
+        "name": "App",
+        "primary_location_hint": "weur",
+        "jurisdiction": "eu",
+        "read_replication": { "mode": "auto" },
+    });
     let updates = [("PUT", replication.clone()), ("PATCH", replication)];
     life_cycle(scene, &account("d1/database"), "uuid", database, &updates).await;
     let queue = json!({ "queue_name": "jobs", "jurisdiction": "eu", "settings": { "delivery_delay": 5 } });
