@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use crate::TableError;
 use crate::check;
 use crate::reasons::{self, Reason};
-use crate::table::{Manager, Table};
+use crate::table::{Manager, Reference, Sample, Table};
 
 /// Path of the table that describes the manager instead of a kind.
 pub const MANAGER: &str = "kinds/manager.toml";
@@ -73,7 +73,9 @@ impl Project {
         let kinds = parents_first(kinds)?;
         let tables = sources.iter().filter(|source| source.path != reasons::PATH);
         let hash = hash(tables.map(|source| source.text.as_str()));
-        Ok(Self { manager, kinds, reasons, hash })
+        let project = Self { manager, kinds, reasons, hash };
+        project.kinds.iter().try_for_each(|kind| check::scenarios(&project, kind))?;
+        Ok(project)
     }
 
     /// The kinds that have a reference to this one, which its deletion waits for.
@@ -81,6 +83,13 @@ impl Project {
         self.kinds.iter().filter(move |other| {
             other.table.references.iter().any(|reference| reference.kind == kind && reference.blocks_deletion)
         })
+    }
+
+    /// The sample that a reference in another sample names, and its kind.
+    pub(crate) fn sample_of(&self, reference: &Reference, from: &Sample) -> Option<(&Kind, &Sample)> {
+        let name = from.spec.get(&reference.field)?.get("name")?;
+        let kind = self.kinds.iter().find(|kind| kind.table.kind == reference.kind)?;
+        Some((kind, kind.table.samples.iter().find(|sample| *name == sample.name)?))
     }
 
     /// The kind that a kind's parent reference names.

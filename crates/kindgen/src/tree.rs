@@ -18,6 +18,7 @@ const HOMES: &[&str] = &[
     "deploy/rbac",
     "deploy/samples",
     "docs/reference",
+    "scenarios/stock",
 ];
 
 /// The files of `kinds/` in the order of their names, and the list of reasons.
@@ -51,7 +52,7 @@ pub fn stale(root: &Path, files: &[File]) -> io::Result<Vec<String>> {
     Ok(stale.into_iter().collect())
 }
 
-/// Files with our mark that nothing generates any more.
+/// Files with our mark that nothing generates any more, and the golden files of such scenarios.
 fn orphans(root: &Path, files: &[File]) -> io::Result<Vec<String>> {
     let known: BTreeSet<&str> = files.iter().map(|file| file.path.as_str()).collect();
     let mut orphans = Vec::new();
@@ -61,6 +62,8 @@ fn orphans(root: &Path, files: &[File]) -> io::Result<Vec<String>> {
             let path = format!("{home}/{}", entry.file_name().to_string_lossy());
             if entry.file_type()?.is_file() && !known.contains(path.as_str()) && is_generated(&entry.path())?
             {
+                let golden = path.strip_suffix(".txt").map(|scenario| format!("{scenario}.golden"));
+                orphans.extend(golden.filter(|golden| root.join(golden).is_file()));
                 orphans.push(path);
             }
         }

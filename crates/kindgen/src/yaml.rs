@@ -63,7 +63,8 @@ fn member(text: &mut String, name: &str, value: &Value, indent: usize) {
         text.push_str(&format!("{margin}{name}:\n"));
         block(text, value, inner);
     } else if let Some(lines) = value.as_str().filter(|text| text.contains('\n')) {
-        text.push_str(&format!("{margin}{name}: |-\n"));
+        let style = if lines.ends_with('\n') { "|" } else { "|-" };
+        text.push_str(&format!("{margin}{name}: {style}\n"));
         for line in lines.lines() {
             let line = format!("{margin}  {line}");
             text.push_str(line.trim_end());
@@ -117,7 +118,8 @@ mod tests {
     fn what_is_written_reads_back_as_it_was() {
         let value = json!({
             "empty": {}, "none": [], "text": "a: b", "word": "true", "number": "1.5", "hash": "a #b",
-            "lines": "one\n\ntwo", "list": [{ "b": 1, "a": [true, null] }, "x", { "deep": { "er": "y" } }],
+            "lines": "one\n\ntwo", "code": "if (a) {\n  b;\n}\n",
+            "list": [{ "b": 1, "a": [true, null] }, "x", { "deep": { "er": "y" } }],
             "quote": "it's \"so\" \\d", "jsonPath": ".status.x[?(@.type==\"Ready\")].status", "-1": -1,
         });
         let read: Value = serde_saphyr::from_str(&document(&value)).expect("our YAML parses");

@@ -3,11 +3,13 @@
 
 mod field;
 mod routes;
+mod scenarios;
 
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
+pub(crate) use self::scenarios::scenarios;
 use crate::TableError;
 use crate::project::{Kind, MANAGER};
 use crate::reasons::{self, Reason};

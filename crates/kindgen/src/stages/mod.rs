@@ -9,6 +9,7 @@ mod reasons;
 mod reference;
 mod rust;
 mod sample;
+mod scenarios;
 mod schema;
 
 use crate::MARK;
@@ -42,6 +43,7 @@ pub const STAGES: &[Stage] = &[
     Stage { name: "sample", run: sample::files },
     Stage { name: "reference", run: reference::files },
     Stage { name: "reasons", run: reasons::files },
+    Stage { name: "scenarios", run: scenarios::files },
 ];
 
 /// What the top of a file says of where it came from: one kind's table.

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use super::{File, origin};
+use super::{File, origin, sample};
 use crate::names::paragraphs;
 use crate::project::{Kind, Project};
 use crate::table::{Field, GrantedOn, Lifecycle, ListType, Scope, Type, Unset};
@@ -22,9 +22,7 @@ fn page(project: &Project, kind: &Kind) -> String {
     let mut text = format!("<!-- {} -->\n\n# {}\n\n", origin(kind), table.kind);
     let _ = writeln!(text, "{}\n", paragraphs(&table.purpose));
     names(&mut text, project, kind);
-    text.push_str("\n## Example\n\n```yaml\n");
-    text.push_str(&super::sample::last(project, kind));
-    text.push_str("```\n");
+    examples(&mut text, project, kind);
     text.push_str("\n## Spec\n\n| Field | Type | Default | Description |\n| --- | --- | --- | --- |\n");
     table.spec.iter().for_each(|field| spec_row(&mut text, "", field));
     rules(&mut text, kind);
@@ -46,6 +44,17 @@ fn page(project: &Project, kind: &Kind) -> String {
         let _ = write!(text, "\n## {}\n\n{}\n", note.title, paragraphs(&note.text));
     }
     text
+}
+
+/// Shows the last sample, which is the typical one, and those that come with other objects.
+fn examples(text: &mut String, project: &Project, kind: &Kind) {
+    let Some((last, others)) = kind.table.samples.split_last() else { return };
+    let typical = sample::documents(project, kind, last).pop().unwrap_or_default();
+    let _ = write!(text, "\n## Example\n\n```yaml\n{typical}```\n");
+    for other in others.iter().filter(|other| other.requires.is_some()) {
+        let documents = sample::documents(project, kind, other).join("---\n");
+        let _ = write!(text, "\nA larger example, which uses other objects:\n\n```yaml\n{documents}```\n");
+    }
 }
 
 /// The kind and its parents, the account first.
@@ -141,6 +150,9 @@ fn describe(field: &Field) -> String {
         Type::List if field.list == Some(ListType::Set) => format!("set of {}", item()),
         Type::List => format!("list of {}", item()),
     };
+    if !field.keys.is_empty() {
+        let _ = write!(text, ", unique by `{}`", field.keys.join("`, `"));
+    }
     match (field.min, field.max) {
         (Some(min), Some(max)) => _ = write!(text, " {min} to {max}"),
         (Some(min), None) => _ = write!(text, " from {min}"),
@@ -222,12 +234,11 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
     }
     let dependents: Vec<&str> =
         project.dependents(&kind.table.kind).map(|kind| kind.table.kind.as_str()).collect();
-    if !dependents.is_empty() {
-        let _ = writeln!(
-            text,
-            "Deleting this resource waits until every {} that references it is deleted (reason `InUse`).",
-            dependents.join(" and ")
-        );
+    if let Some((last, others)) = dependents.split_last() {
+        let kinds =
+            if others.is_empty() { (*last).to_owned() } else { format!("{} or {last}", others.join(", ")) };
+        let _ =
+            writeln!(text, "Deleting this resource waits until no {kinds} references it (reason `InUse`).");
     }
     if let Some(warning) = &kind.table.deletion_warning {
         let _ = writeln!(text, "Deleting the object in Cloudflare {warning}.");

@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 
 use super::{File, origin};
 use crate::project::{Kind, Project};
-use crate::table::{Field, Scope, Secret};
+use crate::table::{Field, Sample, Scope, Secret, Type};
 use crate::yaml;
 
 const ORDER: &[&str] = &["apiVersion", "kind", "metadata", "type", "stringData"];
@@ -14,42 +14,57 @@ const NAMESPACE: &str = "default";
 
 pub(super) fn files(project: &Project) -> Vec<File> {
     let file = |kind: &Kind| {
-        let text = format!("# {}\n{}", origin(kind), documents(project, kind).join("---\n"));
+        let documents = kind.table.samples.iter().flat_map(|sample| documents(project, kind, sample));
+        let text = format!("# {}\n{}", origin(kind), documents.collect::<Vec<_>>().join("---\n"));
         File { path: format!("deploy/samples/{}.yaml", kind.stem), text }
     };
     project.kinds.iter().map(file).collect()
 }
 
-fn documents(project: &Project, kind: &Kind) -> Vec<String> {
+/// A sample and, before it, the other objects that it needs.
+pub(super) fn documents(project: &Project, kind: &Kind, sample: &Sample) -> Vec<String> {
     let mut documents = Vec::new();
-    for sample in &kind.table.samples {
-        if let (true, Some(secret)) = (sample.secret, &kind.table.secret) {
-            documents.extend(token(secret, &sample.spec));
-        }
-        documents.extend(sample.requires.clone());
-        let mut metadata = json!({ "name": sample.name });
-        if kind.table.scope == Scope::Namespaced {
-            metadata["namespace"] = json!(NAMESPACE);
-        }
-        let head = json!({
-            "apiVersion": format!("{}/{}", project.manager.group, project.manager.version),
-            "kind": kind.table.kind,
-            "metadata": metadata,
-        });
-        documents.push(format!(
-            "{}spec:\n{}",
-            yaml::ordered(&head, ORDER),
-            spec(&kind.table.spec, &sample.spec)
-        ));
+    if let (true, Some(secret)) = (sample.secret, &kind.table.secret) {
+        documents.extend(token(secret, &sample.spec));
     }
+    documents.extend(sample.requires.clone());
+    let mut metadata = json!({ "name": sample.name });
+    if kind.table.scope == Scope::Namespaced {
+        metadata["namespace"] = json!(NAMESPACE);
+    }
+    let head = json!({
+        "apiVersion": format!("{}/{}", project.manager.group, project.manager.version),
+        "kind": kind.table.kind,
+        "metadata": metadata,
+    });
+    let spec = indented(&members(&kind.table.spec, &sample.spec));
+    documents.push(format!("{}spec:\n{spec}", yaml::ordered(&head, ORDER)));
     documents
 }
 
 // Fields in the order of the table, which is the order in which the reference page explains them.
-fn spec(fields: &[Field], sample: &Map<String, Value>) -> String {
-    let order: Vec<&str> = fields.iter().map(|field| field.name.as_str()).collect();
-    let text = yaml::ordered(&Value::Object(sample.clone()), &order);
-    text.lines().map(|line| format!("  {line}\n")).collect()
+fn members(fields: &[Field], given: &Map<String, Value>) -> String {
+    let mut text = String::new();
+    for (field, value) in fields.iter().filter_map(|field| Some((field, given.get(&field.name)?))) {
+        let inner = field.item.as_deref().map_or(&field.fields, |item| &item.fields);
+        let block =
+            |value: &Value| Some(indented(&members(inner, value.as_object()?))).filter(|it| !it.is_empty());
+        let nested = match value {
+            Value::Array(items) => {
+                items.iter().map(|item| Some(block(item)?.replacen(' ', "-", 1))).collect()
+            }
+            _ => block(value).filter(|_| field.type_ == Type::Object),
+        };
+        text.push_str(&match nested.filter(|nested: &String| !nested.is_empty()) {
+            Some(nested) => format!("{}:\n{nested}", field.name),
+            None => yaml::document(&json!({ &field.name: value })),
+        });
+    }
+    text
+}
+
+fn indented(text: &str) -> String {
+    text.lines().flat_map(|line| [if line.is_empty() { "" } else { "  " }, line, "\n"]).collect()
 }
 
 fn token(secret: &Secret, spec: &Map<String, Value>) -> [String; 2] {
@@ -68,9 +83,4 @@ fn token(secret: &Secret, spec: &Map<String, Value>) -> [String; 2] {
         "stringData": data,
     });
     [yaml::ordered(&namespace, ORDER), yaml::ordered(&secret, ORDER)]
-}
-
-/// The last sample of a kind, for its reference page: those before it are what it needs, or variants of it.
-pub(super) fn last(project: &Project, kind: &Kind) -> String {
-    documents(project, kind).pop().unwrap_or_default()
 }

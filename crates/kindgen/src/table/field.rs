@@ -1,7 +1,7 @@
 //! The format of the `[[spec]]` and `[[status]]` sections of a kind table.
 
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use super::{Rule, yes};
 
@@ -127,6 +127,14 @@ pub struct Field {
     pub clear: Option<String>,
     /// Written by a request of its own.
     pub own_call: Option<OwnCall>,
+}
+
+impl Field {
+    /// The value that the field has under a spec: the given one, the default, or the one that clears it.
+    pub(crate) fn value_in(&self, spec: &Map<String, Value>) -> Option<Value> {
+        let given = spec.get(&self.name).or(self.default.as_ref()).cloned();
+        given.or_else(|| serde_json::from_str(self.clear.as_ref()?).ok())
+    }
 }
 
 /// A request of its own.

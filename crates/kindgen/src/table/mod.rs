@@ -87,6 +87,8 @@ pub struct Table {
     pub notes: Vec<Note>,
     /// Manifests that work, for `deploy/samples`.
     pub samples: Vec<Sample>,
+    /// Set if the kind has stock scenarios.
+    pub scenarios: Option<Scenarios>,
 }
 
 /// Where objects of a kind live.
@@ -346,4 +348,18 @@ pub struct Sample {
     pub requires: Option<String>,
     /// The spec.
     pub spec: Map<String, Value>,
+}
+
+/// The facts for the stock scenarios that do not follow from the rest of the table.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Scenarios {
+    /// The sandbox's name for the kind's objects.
+    pub product: String,
+    /// A merge patch for the spec of the last sample.
+    pub edit: Map<String, Value>,
+    /// Fields of Cloudflare's object before the edit. By default, the sample's values of the edited fields.
+    pub before: Option<Map<String, Value>>,
+    /// The same fields after the edit. By default, the values of the edit.
+    pub after: Option<Map<String, Value>>,
 }

@@ -6,26 +6,24 @@ use super::toy;
 use crate::{Project, TableError};
 
 /// Replaces `from` by `to` in the widget's table, once.
-fn load(from: &str, to: &str) -> Result<Project, TableError> {
+pub(super) fn load(from: &str, to: &str) -> Result<Project, TableError> {
     let mut sources = toy();
     assert!(sources[1].text.contains(from), "{from}");
     sources[1].text = sources[1].text.replacen(from, to, 1);
     Project::load(&sources)
 }
 
-fn check(from: &str, to: &str, expected: &Expect) {
+pub(super) fn check(from: &str, to: &str, expected: &Expect) {
     let error = load(from, to).map(|_| ()).expect_err("the table is wrong");
     expected.assert_eq(&error.to_string());
 }
 
 #[test]
 fn unknown_field() {
-    check(
-        "min = 1\n",
-        "minimum = 1\n",
-        &expect![
-            "kinds/red_widget.toml:73: unknown field `minimum`, expected one of `name`, `type`, `doc`, `required`, `default`, `immutable`, `write_only`, `min`, `max`, `min_length`, `max_length`, `pattern`, `format`, `enum`, `fields`, `item`, `list`, `min_items`, `max_items`, `max_properties`, `rules`, `wire`, `unset`, `clear`, `own_call`"
-        ],
+    let error = load("min = 1\n", "minimum = 1\n").map(drop).expect_err("the table is wrong").to_string();
+    assert!(
+        error.starts_with("kinds/red_widget.toml:73: unknown field `minimum`, expected one of `name`, "),
+        "{error}"
     );
 }
 

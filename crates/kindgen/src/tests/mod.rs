@@ -4,6 +4,8 @@
 mod errors;
 mod fresh;
 mod golden;
+mod routes;
+mod scenarios;
 mod schema;
 
 use std::path::PathBuf;

@@ -100,17 +100,26 @@ fn schemas_are_structural() {
 // too dear.
 #[test]
 fn whatever_users_write_is_bounded() {
+    // No rule reads these values, and only Cloudflare limits their size.
+    const UNBOUNDED: [&str; 4] = [
+        "d1databases.json.spec.name",
+        "workerscripts.json.spec.script",
+        "workerscripts.json.spec.bindings[].plainText",
+        "workerscripts.json.spec.bindings[].json",
+    ];
     every_node(&mut |path, node| {
-        let Some((_, below)) = path.split_once(".spec.") else { return };
+        if !path.contains(".spec.") || UNBOUNDED.iter().any(|field| path.ends_with(field)) {
+            return;
+        }
         if !path.starts_with("crates/") || path.contains("redwidgets") || path.contains("shelves") {
             return;
         }
         let has = |word: &str| node.contains_key(word);
         match node["type"].as_str() {
-            Some("string") => assert!(has("maxLength") || has("enum"), "{below}: maxLength"),
-            Some("array") => assert!(has("maxItems"), "{below}: maxItems"),
-            Some("integer") => assert!(has("minimum") && has("maximum"), "{below}: minimum and maximum"),
-            Some("object") if !has("properties") => assert!(has("maxProperties"), "{below}: maxProperties"),
+            Some("string") => assert!(has("maxLength") || has("enum"), "{path}: maxLength"),
+            Some("array") => assert!(has("maxItems"), "{path}: maxItems"),
+            Some("integer") => assert!(has("minimum") && has("maximum"), "{path}: minimum and maximum"),
+            Some("object") if !has("properties") => assert!(has("maxProperties"), "{path}: maxProperties"),
             _ => {}
         }
     });
@@ -138,7 +147,7 @@ fn every_rule_names_its_field_in_a_message_that_fits() {
         for rule in node.get("x-kubernetes-validations").and_then(Value::as_array).into_iter().flatten() {
             let message = rule["message"].as_str().expect("a message");
             let named = message.split([':', ' ', ',']).next().unwrap_or_default();
-            let here = path.rsplit(['.', ']']).next().unwrap_or_default();
+            let here = path.trim_end_matches("[]").rsplit('.').next().unwrap_or_default();
             let inside = node.get("properties").and_then(Value::as_object);
             let names_it = named == here || inside.is_some_and(|inside| inside.contains_key(named));
             assert!(names_it, "{path}: {message:?} begins with no field of it");
@@ -183,7 +192,7 @@ fn names_labels_and_columns() {
         let columns = spec["versions"][0]["additionalPrinterColumns"].as_array().expect("columns");
         let heads: Vec<_> = columns.iter().filter_map(|column| column["name"].as_str()).collect();
         assert_eq!(heads[heads.len() - 4..], ["Ready", "Reason", "Age", "Message"], "{path}");
-        assert_eq!(spec["names"]["categories"], json!(["cloudflare"]), "{path}");
+        assert_eq!(spec["names"]["categories"], json!(["cloudflare", "kflare"]), "{path}");
         assert_eq!(spec["versions"][0]["subresources"], json!({ "status": {} }), "{path}");
     }
 }

@@ -1,9 +1,9 @@
-# Generated from kinds/red_widget.toml (sha256 22d7266782f2e0b68dedcdc45cb101c418a56ebe29a988d838ff62b2887db3b5) by kindgen, do not edit.
+# Generated from kinds/red_widget.toml (sha256 cdb783e0175714368c8fc2a10fbe11267c003513f54941f768328f0316647007) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    toys.example/generated-from: Generated from kinds/red_widget.toml (sha256 22d7266782f2e0b68dedcdc45cb101c418a56ebe29a988d838ff62b2887db3b5) by kindgen, do not edit.
+    toys.example/generated-from: Generated from kinds/red_widget.toml (sha256 cdb783e0175714368c8fc2a10fbe11267c003513f54941f768328f0316647007) by kindgen, do not edit.
   name: redwidgets.toys.example
 spec:
   group: toys.example
