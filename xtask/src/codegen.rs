@@ -4,13 +4,35 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, bail};
+use kindgen::project::Kind;
 use kindgen::{File, Project, tree};
+
+/// The manual's table of contents.
+const SUMMARY: &str = "docs/SUMMARY.md";
 
 /// Everything that is generated.
 pub(crate) fn files(root: &Path) -> Result<Vec<File>> {
     let sources = tree::sources(root).context("could not read kinds/*.toml")?;
     let project = Project::load(&sources)?;
-    Ok(kindgen::generate(&project))
+    let mut files = kindgen::generate(&project);
+    let summary =
+        fs::read_to_string(root.join(SUMMARY)).with_context(|| format!("could not read {SUMMARY}"))?;
+    files.push(File { path: SUMMARY.to_owned(), text: with_kind_pages(&summary, &project)? });
+    Ok(files)
+}
+
+/// Lists the kinds' pages in alphabetical order at the start of the reference. The other lines are hand-written.
+fn with_kind_pages(summary: &str, project: &Project) -> Result<String> {
+    const HEADING: &str = "# Reference\n\n";
+    let (head, rest) =
+        summary.split_once(HEADING).with_context(|| format!("{SUMMARY} has no heading Reference"))?;
+    let entry =
+        |kind: &Kind| format!("- [{}](reference/{}.md)\n", kind.table.kind, kind.stem.replace('_', "-"));
+    let mut entries: Vec<String> = project.kinds.iter().map(entry).collect();
+    entries.sort_by_key(|entry| entry.replace(']', " ").to_lowercase());
+    let others: String =
+        rest.split_inclusive('\n').filter(|line| !entries.iter().any(|entry| entry == line)).collect();
+    Ok(format!("{head}{HEADING}{}{others}", entries.concat()))
 }
 
 /// Writes what differs and removes what no table makes any more.
@@ -75,6 +97,16 @@ mod tests {
             (reason.name().to_owned(), format!("{:?}", reason.retry()), reason.doc().trim().to_owned())
         });
         assert_eq!(read, list.collect::<Vec<_>>());
+    }
+
+    #[test]
+    fn the_summary_gets_each_kind_once_and_keeps_its_other_lines() {
+        let summary = "# Guides\n\n# Reference\n\n- [Flags](flags.md)\n- [Zone](reference/zone.md)\n";
+        let once = with_kind_pages(summary, &project()).expect("it has the heading");
+        assert!(once.starts_with("# Guides\n\n# Reference\n\n- ["), "{once}");
+        assert!(once.ends_with("- [Zone](reference/zone.md)\n- [Flags](flags.md)\n"), "{once}");
+        assert!(once.contains("- [KVNamespace](reference/kv-namespace.md)\n"), "{once}");
+        assert_eq!(with_kind_pages(&once, &project()).expect("it has the heading"), once);
     }
 
     #[test]

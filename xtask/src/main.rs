@@ -7,6 +7,7 @@ mod codegen;
 mod differential;
 mod e2e;
 mod fuzz;
+mod kind;
 mod kubectl;
 mod product;
 mod schemas;
@@ -43,12 +44,15 @@ impl Arguments {
 
 #[derive(Subcommand)]
 enum Chore {
-    /// Generate code, CRDs, RBAC, samples and reference pages from kinds/*.toml
+    /// Generate code, CRDs, RBAC, samples, reference pages and stock scenarios from kinds/*.toml
     Codegen {
         /// Do not write; list the out-of-date files and fail if there are any
         #[arg(long)]
         check: bool,
     },
+    /// Scaffold a kind table from an OpenAPI document, or compare tables with one
+    #[command(subcommand)]
+    Kind(kind::Command),
     /// Check repository conventions: module docs, file lengths, forbidden words, generated files
     Tidy,
     /// Run the benchmarks against the sandbox and a real API server, and check their targets; needs Go
@@ -85,6 +89,7 @@ fn main() -> ExitCode {
     let done = match arguments.chore {
         Chore::Codegen { check: false } => codegen::write(&root),
         Chore::Codegen { check: true } => codegen::check(&root),
+        Chore::Kind(command) => kind::run(&root, &command),
         Chore::Tidy => tidy::check(&root),
         Chore::Bench(options) => bench::run(&root, build, &options),
         Chore::Clients(options) => clients::run(&root, build, &options),
