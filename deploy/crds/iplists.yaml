@@ -1,9 +1,9 @@
-# Generated from kinds/ip_list.toml (sha256 17cf9f9c737174eeeae5204ffccb6e0b336f6174aa3c0b7e068e021840721296) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 f56a09882c2d50034e8e1cee18f37458d36d66eb390601c3158c705fe4fc25dc) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 17cf9f9c737174eeeae5204ffccb6e0b336f6174aa3c0b7e068e021840721296) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 f56a09882c2d50034e8e1cee18f37458d36d66eb390601c3158c705fe4fc25dc) by kindgen, do not edit.
   name: iplists.kflare.dev
 spec:
   group: kflare.dev

@@ -1,9 +1,9 @@
-# Generated from kinds/queue.toml (sha256 f31de19f8dcc45c75699d7b15d53762b33277b6432dd1fb50819a58978b5032a) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 f8a151c3b38ea59876b3f5554669942b71a1a441a22085399ba5d2eb4607b550) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 f31de19f8dcc45c75699d7b15d53762b33277b6432dd1fb50819a58978b5032a) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 f8a151c3b38ea59876b3f5554669942b71a1a441a22085399ba5d2eb4607b550) by kindgen, do not edit.
   name: queues.kflare.dev
 spec:
   group: kflare.dev

@@ -1,9 +1,9 @@
-# Generated from kinds/worker_script.toml (sha256 eabe4ad0cf180bb44ec822ccc9574d44c41eef625f5f3d73c13ad9d61cf778f8) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 5a0f82870c65fbcf0016470c08c113ba63a5c0c52f7f2fe94dde076ee2135ba0) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 eabe4ad0cf180bb44ec822ccc9574d44c41eef625f5f3d73c13ad9d61cf778f8) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 5a0f82870c65fbcf0016470c08c113ba63a5c0c52f7f2fe94dde076ee2135ba0) by kindgen, do not edit.
   name: workerscripts.kflare.dev
 spec:
   group: kflare.dev

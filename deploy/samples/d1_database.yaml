@@ -1,4 +1,4 @@
-# Generated from kinds/d1_database.toml (sha256 87e592552fbd931f702a6dbf64ccf6f22caad5ba9cc4b85dd86c15cd74f3956d) by kindgen, do not edit.
+# Generated from kinds/d1_database.toml (sha256 de123a21e6a314c99c256e146fe1c95fe35b4df6009979878bef7d2ccd2e0000) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: D1Database
 metadata:

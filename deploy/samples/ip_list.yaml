@@ -1,4 +1,4 @@
-# Generated from kinds/ip_list.toml (sha256 17cf9f9c737174eeeae5204ffccb6e0b336f6174aa3c0b7e068e021840721296) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 f56a09882c2d50034e8e1cee18f37458d36d66eb390601c3158c705fe4fc25dc) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: IPList
 metadata:
@@ -10,6 +10,6 @@ spec:
   name: office
   description: Office networks
   items:
-  - comment: Berlin
-    ip: "192.0.2.0/24"
+  - ip: "192.0.2.0/24"
+    comment: Berlin
   - ip: "2001:db8::/48"

@@ -1,4 +1,4 @@
-# Generated from kinds/kv_namespace.toml (sha256 f2affff5ffae4a32b68dcb44dba5460b1944fc4f3572c39fc5c48b9b0a4b6576) by kindgen, do not edit.
+# Generated from kinds/kv_namespace.toml (sha256 752c3bbc0cd25c0d02d07077227bd3cbc55f83198abea91206f80252d161b161) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: KVNamespace
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/r2_bucket.toml (sha256 1e966814e93843968f3ce63b4e4cbc12069b7dbf2635da6161445552fd683d3d) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 ae1abc5f44b886b229ccba5ba9976beeabda1a2db003e56fcc8b5d970991dd94) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: R2Bucket
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_route.toml (sha256 d27cd3342294ed820b9950f904488dc1440c7ac10d2e3ce7f59d935108e45f90) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 be4e813c33e59f454a4b1b6170007882fd22b14d13be6ffe265aea214d59835a) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerRoute
 metadata:

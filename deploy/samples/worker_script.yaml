@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 eabe4ad0cf180bb44ec822ccc9574d44c41eef625f5f3d73c13ad9d61cf778f8) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 5a0f82870c65fbcf0016470c08c113ba63a5c0c52f7f2fe94dde076ee2135ba0) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -38,25 +38,25 @@ spec:
     name: main
   name: counter
   scriptConfigMapRef:
-    key: index.js
     name: counter
+    key: index.js
   modules:
   - key: banner.txt
   compatibilityDate: "2025-09-01"
   bindings:
   - name: API_KEY
     secretKeyRef:
-      key: api-key
       name: counter
-  - kvNamespaceRef:
+      key: api-key
+  - name: SESSIONS
+    kvNamespaceRef:
       name: sessions
-    name: SESSIONS
   - name: MEDIA
     r2BucketRef:
       name: media
-  - d1DatabaseRef:
+  - name: ORDERS
+    d1DatabaseRef:
       name: orders
-    name: ORDERS
   - name: JOBS
     queueRef:
       name: jobs

@@ -110,6 +110,10 @@ pub const RAY_MAX: usize = 64;
 /// least 40 bytes, and a short one could match an ordinary word in any response.
 pub const ERASED_MIN: usize = 20;
 
+/// The minimum length in bytes for a Worker's secret to be removed from an error message. A shorter one would match
+/// parts of ordinary words, and the gaps would reveal it.
+pub const FORM_SECRET_ERASED_MIN: usize = 4;
+
 /// The maximum length of a token in bytes, so that a file pasted by mistake is not sent as a header. Current tokens
 /// have 40 to 53.
 pub const TOKEN_MAX: usize = 1_024;

@@ -46,6 +46,10 @@ pub const MAX_CONCURRENT_SECRET_READS: usize = 8;
 /// Page size of Kubernetes lists, the same as in client-go. It bounds how much is decoded at once.
 pub const KUBERNETES_PAGE: u32 = 500;
 
+/// The page size when listing ConfigMaps. Even their metadata can be large, because `kubectl apply` copies up to 256 KiB
+/// of data into an annotation.
+pub const CONFIG_MAP_PAGE: u32 = 25;
+
 /// Maximum size of a Cloudflare response in bytes. 5,000 records take less than 4 MB; the rest is headroom for long
 /// comments and tags.
 pub const BODY_MAX: usize = 32 * 1024 * 1024;

@@ -154,25 +154,7 @@ impl Operator {
             config.leader.clone().map(|leader| campaign(&kube, leader, &config, &shared, &mut others));
         let lease = leadership.clone().map_or(Lease::unneeded(), Lease::of);
         let old_lease = hold_predecessor_lease(&kube, &config, &shared, &lease, &mut others);
-        for kind in config.kinds {
-            others.spawn(informer::watch_kind(
-                kube.clone(),
-                kind,
-                Arc::clone(&shared),
-                timings.clone(),
-                seed,
-            ));
-        }
-        watch_ingress_side(&kube, &config, &shared, &mut others);
-        if !config.kinds.is_empty() {
-            others.spawn(informer::watch_secrets(kube.clone(), Arc::clone(&shared), timings.clone(), seed));
-            others.spawn(informer::watch_namespaces(
-                kube.clone(),
-                Arc::clone(&shared),
-                timings.clone(),
-                seed,
-            ));
-        }
+        watch_all(&kube, &config, &shared, &mut others);
         let (stop, stopping) = watch::channel(false);
         let (mut dispatcher, mut events) = (JoinSet::new(), JoinSet::new());
         let publisher = publisher(&kube, &config, &shared, &mut events);
@@ -263,6 +245,20 @@ fn initial_metrics(config: &Config) -> Arc<Metrics> {
         metrics.expect_drift(plan::model::act::Target::Ingress.name());
     }
     Arc::new(metrics)
+}
+
+/// Starts the watches of kflare's kinds and of the objects that they depend on.
+fn watch_all(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut JoinSet<()>) {
+    let (timings, seed) = (&config.timings, config.seed);
+    for kind in config.kinds {
+        tasks.spawn(informer::watch_kind(kube.clone(), kind, Arc::clone(shared), timings.clone(), seed));
+    }
+    watch_ingress_side(kube, config, shared, tasks);
+    if !config.kinds.is_empty() {
+        tasks.spawn(informer::watch_secrets(kube.clone(), Arc::clone(shared), timings.clone(), seed));
+        tasks.spawn(informer::watch_namespaces(kube.clone(), Arc::clone(shared), timings.clone(), seed));
+        tasks.spawn(informer::watch_config_maps(kube.clone(), Arc::clone(shared), timings.clone(), seed));
+    }
 }
 
 /// Starts the watches of the Ingress controller, including those for cloudflared's objects if kflare manages

@@ -41,7 +41,7 @@
 //! | [`observe`] | Chooses reads, and applies read and write responses to the snapshot |
 //! | [`decide`](mod@decide) | Chooses the writes for custom resources. Start here to follow a DNSRecord edit |
 //! | [`ownership`] | Determines which Cloudflare objects and Secrets belong to a resource |
-//! | [`shape`] | Handles Cloudflare state that is written as one document, such as a tunnel's configuration |
+//! | [`shape`] | Handles state that is not a plain object: documents, uploads and lists with their own endpoint |
 //! | [`report`](mod@report) | Computes each resource's status, Event and next reconcile time |
 //! | [`audit`] | Describes each change in Cloudflare and its cause, for the change log |
 //! | [`predict`](mod@predict) | Predicts API responses for `kflare plan` |

@@ -55,9 +55,15 @@ pub const QUOTA_RECHECK: Duration = Duration::from_secs(600);
 /// and kflare is not notified when it is removed.
 pub const REJECTED_DELETE_RECHECK: Duration = Duration::from_secs(600);
 
-/// The minimum back-off for a delete that Cloudflare rejected because of active connections. Cloudflare still counts a
-/// connection for about 30 seconds after it closes.
-pub const BUSY_DELETE_RECHECK: Duration = Duration::from_secs(10);
+/// The polling interval for an asynchronous write, such as replacing the items of a list. Most finish within seconds.
+pub const OPERATION_POLL_INTERVAL: Duration = Duration::from_secs(2);
+
+/// The retry interval for an asynchronous write that failed. Its error has no code, so it may be transient or permanent.
+pub const FAILED_OPERATION_RECHECK: Duration = Duration::from_secs(600);
+
+/// The maximum number of objects that one reconcile creates if the API has no batches. The rate limit allows these in
+/// 20 seconds, well within [`CREATE_SENT_WITHIN`], and their statuses are written before the next ones start.
+pub const UNBATCHED_CREATES_MAX: usize = 50;
 
 /// The maximum number of individual lookups in one reconcile. If more are needed, the full list is read regardless of
 /// its size, because the lookup responses would outweigh the pages of the list.

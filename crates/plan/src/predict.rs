@@ -7,11 +7,12 @@ use std::borrow::Cow;
 
 use cf_api::request::Request as Call;
 use json_patch::merge;
+use kinds::hooks::put;
 use kinds::resource::Meta;
+use kinds::table::IdFormat;
 use kinds::{Key, Resource};
 use serde_json::{Map, Value};
 
-use crate::decide::difference::put;
 use crate::model::act::{Act, FieldDiff, Outcome, Patch, Reply, Request, Target, Verb, Write};
 use crate::model::request::{STAND_IN, reading_context};
 use crate::model::snapshot::{Member, Observed, Snapshot};
@@ -149,15 +150,16 @@ fn answer(member: &Member, id: &MemberId, write: &Write, why: &[FieldDiff], call
             let context = reading_context(member);
             with_id(made(member, body), context.map_or("", |context| context.parent))
         }
+        Write::Create(body) if member.kind.identity.format == IdFormat::Name => made(member, body),
         Write::Create(body) => with_id(made(member, body), &placeholder_id(id)),
         Write::Update(external, body) => {
             let mut object = before(member, external);
-            if !has_own_call(member, why) {
+            if !has_own_call(member, why) && member.kind.routes.upload.is_none() {
                 replace(&mut object, body);
             }
             // Apply the desired field values directly, because the request body may have a different shape.
             for diff in why {
-                if let Some(field) = member.kind.fields.iter().find(|field| field.name == diff.field) {
+                if let Some(field) = member.kind.field(diff.field) {
                     put(&mut object, field.wire, diff.to.clone());
                 }
             }

@@ -4,17 +4,19 @@
 //! Every resource gets a report, however the reconcile ended. An unchanged status is left out of the report so that it
 //! is not written again.
 
+use std::borrow::Cow;
 use std::time::Duration;
 
 use cf_api::budget::Class;
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
+use kinds::hooks::put;
 use kinds::table::{Lifecycle, Shape};
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
 use crate::audit::resources::{SYNCED_HASH, synced_hash};
-use crate::decide::difference::{put, set_fields};
+use crate::decide::difference::{remove, set_fields};
 use crate::decide::lifecycle::step;
 use crate::limits;
 use crate::model::hold::Hold;
@@ -25,6 +27,7 @@ use crate::model::step::Step;
 use crate::model::unit::MemberId;
 use crate::observe::read::is_readable;
 use crate::ownership::{issued_secret, protection};
+use crate::shape::{sub_resource, upload};
 
 /// The result of a reconcile for one member.
 #[derive(Clone, Debug, PartialEq)]
@@ -138,9 +141,15 @@ fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     // The message can include untrusted names and text, so remove terminal control characters.
     let message = shortened(&one_line(&message, limits::MESSAGE_BYTES_MAX), limits::MESSAGE_BYTES_MAX);
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
-    if hold.is_none() {
+    // An upload or an operation must be recorded even if a later step failed, or it would be repeated.
+    if hold.is_none() || member.progress.uploaded || member.progress.operation.is_some() {
         mirror_object(member, &mut status);
     }
+    if hold.is_none() {
+        record_applied_fields(member, &mut status);
+    }
+    upload::record_receipt(member, &mut status);
+    sub_resource::record_operation(member, &mut status);
     // Record the protected Secret even if the member has a hold, so that the protection can be removed later.
     if let (Some(secret), Some(protected)) = (member.kind.secret, protection::protected(member)) {
         put(&mut status, secret.protected_status, json!(protected.to_string()));
@@ -201,7 +210,8 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
     };
     match (hold.reason.retry(), hold.retry_after) {
         (Retry::None, _) => NextCheck::Resync,
-        (Retry::Wait, _) => NextCheck::Wait,
+        (Retry::Wait, Some(after)) => NextCheck::After(after, Class::Retry),
+        (Retry::Wait, None) => NextCheck::Wait,
         (Retry::Look, _) => NextCheck::After(next_poll_delay(member, now), Class::Drift),
         (Retry::Rejected, Some(after)) => NextCheck::After(after, Class::Drift),
         (Retry::Rejected, None) => NextCheck::Resync,
@@ -216,30 +226,39 @@ fn next_poll_delay(member: &Member, now: Timestamp) -> Duration {
     Duration::try_from(waited).unwrap_or_default().clamp(limits::POLL_INTERVAL_MIN, limits::POLL_INTERVAL_MAX)
 }
 
-/// Writes the status fields that mirror the Cloudflare object, and records which optional fields the spec sets.
+/// Writes the status fields that mirror the Cloudflare object.
 fn mirror_object(member: &Member, status: &mut Value) {
     let Some(live) = member.live.seen() else { return };
+    let live = sub_resource::merged(member, live).ok().flatten().unwrap_or(Cow::Borrowed(live));
     let identity = &member.kind.identity;
     if let (Some(external), true) = (live.pointer(identity.wire), identity.spec.is_none()) {
         put(status, identity.status, external.clone());
     }
     let parent = reading_context(member).map(|context| context.parent.to_owned()).unwrap_or_default();
-    for field in member.kind.status {
+    // The status of an uploaded object describes kflare's last upload. A list may still show an earlier one.
+    let is_current = member.kind.routes.upload.is_none() || member.progress.uploaded;
+    for field in member.kind.status.iter().filter(|_| is_current) {
         let shown = match field.wire {
             "{parent}" => Some(Value::String(parent.clone())),
             pointer => live.pointer(pointer).and_then(|value| fit(field.shape, value)),
         };
         match shown {
             Some(value) => put(status, field.status, value),
-            None => remove(status, field.status),
+            None => drop(remove(status, field.status)),
         }
     }
     if member.kind.lifecycle == Lifecycle::Managed {
         let external = live.pointer(identity.wire).and_then(Value::as_str);
-        match external.filter(|external| policy::adopted_object(&member.object, external)) {
+        match external.filter(|external| policy::is_still_adopted(member, external)) {
             Some(external) => put(status, policy::ADOPTED_ID, json!(external)),
-            None => remove(status, policy::ADOPTED_ID),
+            None => drop(remove(status, policy::ADOPTED_ID)),
         }
+    }
+}
+
+/// Records which optional fields the spec sets.
+fn record_applied_fields(member: &Member, status: &mut Value) {
+    if member.kind.lifecycle == Lifecycle::Managed && member.live.seen().is_some() {
         let set = set_fields(member.kind, &member.object);
         if let Some(members) = status.as_object_mut() {
             if set.is_empty() {
@@ -262,13 +281,6 @@ fn fit(shape: Shape, value: &Value) -> Option<Value> {
         }
         Shape::Flag => value.as_bool().map(Value::from),
         Shape::Number => value.as_i64().map(Value::from),
-    }
-}
-
-fn remove(status: &mut Value, pointer: &str) {
-    let Some((place, name)) = pointer.rsplit_once('/') else { return };
-    if let Some(members) = status.pointer_mut(place).and_then(Value::as_object_mut) {
-        members.remove(name);
     }
 }
 

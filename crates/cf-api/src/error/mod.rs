@@ -168,23 +168,18 @@ const FULL: &[i64] = &[81045];
 const UNKNOWN_ZONE: &[i64] = &[9109, 1001];
 
 /// Codes that mean "already exists", each with the statuses for which it has that meaning. An empty list matches any
-/// status, because no other product uses the code. 10021 (duplicate list name) is omitted: with the same status it also
-/// means that a Worker failed validation.
+/// status, because no other product uses the code. Other products reuse each other's codes, so theirs are in the kind
+/// tables.
 const EXISTS: &[(i64, &[u16])] = &[
     (1013, &[409]),
     (1014, &[400, 409]),
     (1061, &[400, 409]),
-    (7502, &[400, 409]),
-    (10004, &[409]),
-    (10014, &[400, 409]),
-    (10020, &[409]),
     (81053, &[]),
     (81054, &[]),
     (81055, &[]),
     (81056, &[]),
     (81057, &[]),
     (81058, &[]),
-    (100116, &[409]),
 ];
 
 /// Statuses that mean an invalid request even if a proxy returned them rather than Cloudflare.

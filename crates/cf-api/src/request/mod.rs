@@ -1,8 +1,11 @@
 //! A Cloudflare API request as plain data. The `plan` crate builds, prints and compares requests, and the `operator`
 //! crate sends them.
 //!
-//! A request has no host, credentials or headers. Those are added when it is sent.
+//! A request has no host or credentials. Those are added when it is sent.
 
+mod form;
+
+pub use self::form::{File, Form};
 use crate::limits::PATH_ARG_MAX;
 use crate::sanitize;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -38,8 +41,14 @@ pub struct Request {
     pub path: String,
     /// Query parameters in the order they are sent, not encoded.
     pub query: Vec<(String, String)>,
+    /// Headers that are specific to the request, such as a bucket's jurisdiction.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub headers: Vec<(&'static str, String)>,
     /// The JSON body.
     pub body: Option<Value>,
+    /// Set for a multipart request, in which the JSON body is the first part.
+    #[serde(skip)]
+    pub form: Option<Form>,
     /// A JSON pointer to a body field that is set to a random secret when the request is sent. The secret is never
     /// stored.
     pub generated: Option<&'static str>,
@@ -176,7 +185,9 @@ impl Request {
             route: template,
             path: path(template, args)?,
             query: Vec::new(),
+            headers: Vec::new(),
             body: None,
+            form: None,
             generated: None,
         })
     }
@@ -196,6 +207,20 @@ impl Request {
             Some(pair) => pair.1 = value,
             None => self.query.push((name.to_owned(), value)),
         }
+        self
+    }
+
+    /// Appends a header.
+    #[must_use]
+    pub fn header(mut self, name: &'static str, value: impl Into<String>) -> Self {
+        self.headers.push((name, value.into()));
+        self
+    }
+
+    /// Turns the request into a multipart request.
+    #[must_use]
+    pub fn form(mut self, form: Form) -> Self {
+        self.form = Some(form);
         self
     }
 
@@ -236,6 +261,12 @@ impl Request {
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.method, self.uri())?;
+        for (name, value) in &self.headers {
+            write!(f, " [{name}: {}]", value.escape_default())?;
+        }
+        for file in self.form.iter().flat_map(|form| &form.files) {
+            write!(f, " [{file}]")?;
+        }
         let Some(body) = &self.body else { return Ok(()) };
         f.write_char(' ')?;
         let mut units = [0; 2];

@@ -26,8 +26,9 @@ pub(super) fn concerned(overlay: &Overlay, wanted: &BTreeSet<MemberId>) -> BTree
     let mut open: Vec<MemberId> = reached.iter().cloned().collect();
     while let Some(member) = open.pop() {
         let Some((kind, resource)) = objects.get(&member) else { continue };
-        for reference in kind.references {
-            let Some(key) = object::referenced(reference, resource) else { continue };
+        let targets =
+            kind.references.iter().flat_map(|it| it.targets(resource).map(move |(_, key)| (it, key)));
+        for (reference, key) in targets {
             let above = MemberId { kind: reference.kind, key };
             if reached.insert(above.clone()) {
                 open.push(above);

@@ -1,4 +1,4 @@
-// Generated from kinds/ip_list.toml (sha256 17cf9f9c737174eeeae5204ffccb6e0b336f6174aa3c0b7e068e021840721296) by kindgen, do not edit.
+// Generated from kinds/ip_list.toml (sha256 f56a09882c2d50034e8e1cee18f37458d36d66eb390601c3158c705fe4fc25dc) by kindgen, do not edit.
 //! The metadata of IPList.
 
 use crate::Reason;
@@ -74,14 +74,6 @@ pub(crate) static KIND: Kind = Kind {
             reason: Reason::TerminalError,
             advice: Some("the account's plan allows no more lists, so delete one or upgrade the plan"),
             recheck: Some(std::time::Duration::from_secs(600)),
-        },
-        ErrorRule {
-            on: &[Call::Update],
-            status: Some(409),
-            code: None,
-            reason: Reason::APIError,
-            advice: Some("another list of the account may be being updated, so kflare will retry"),
-            recheck: None,
         },
         ErrorRule {
             on: &[Call::Delete],

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 ebb0fefba39f6dafe08fe98986ea6e6ba7a60625a4ff07cf8d00edf63c40d01f) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 eee6040870d147dcfb31fa0f9afec24fac31f67594de3c56b573a909b6dd536e) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod cloudflare_account;

@@ -1,4 +1,4 @@
-// Generated from kinds/queue.toml (sha256 f31de19f8dcc45c75699d7b15d53762b33277b6432dd1fb50819a58978b5032a) by kindgen, do not edit.
+// Generated from kinds/queue.toml (sha256 f8a151c3b38ea59876b3f5554669942b71a1a441a22085399ba5d2eb4607b550) by kindgen, do not edit.
 //! The metadata of Queue.
 
 use crate::Reason;
@@ -58,14 +58,24 @@ pub(crate) static KIND: Kind = Kind {
         conflict: Reason::NameConflict,
         fixed_key: false,
     },
-    errors: &[ErrorRule {
-        on: &[Call::Create, Call::Update],
-        status: None,
-        code: Some(11009),
-        reason: Reason::AlreadyExists,
-        advice: None,
-        recheck: None,
-    }],
+    errors: &[
+        ErrorRule {
+            on: &[Call::Create, Call::Update],
+            status: None,
+            code: Some(11009),
+            reason: Reason::AlreadyExists,
+            advice: None,
+            recheck: None,
+        },
+        ErrorRule {
+            on: &[Call::Delete],
+            status: None,
+            code: Some(11005),
+            reason: Reason::InUse,
+            advice: Some("remove the Workers' bindings to the queue"),
+            recheck: None,
+        },
+    ],
     deletion_warning: Some("destroys its data: every message that has not been consumed"),
     permissions: Permissions {
         read: Permission { name: "Queues: Edit", on: GrantedOn::Account },

@@ -182,6 +182,12 @@ impl Kind {
         self.references.iter().find(|reference| reference.parent)
     }
 
+    /// Looks up a field by its name in the spec.
+    #[must_use]
+    pub fn field(&self, name: &str) -> Option<&'static Field> {
+        self.fields.iter().find(|field| field.name == name)
+    }
+
     /// Returns the [`Routes::headers`] with a resource's values.
     pub fn headers<'r>(&self, resource: &'r Resource) -> impl Iterator<Item = (&'static str, &'r str)> {
         let headers = self.routes.headers.iter();
@@ -223,6 +229,12 @@ impl Kind {
     #[must_use]
     pub const fn is_seen_first(&self) -> bool {
         self.identity.fixed_key || self.routes.whole.is_some()
+    }
+
+    /// Whether objects are found by listing them. Otherwise the spec determines the only possible ID, which is read.
+    #[must_use]
+    pub const fn is_listed(&self) -> bool {
+        self.routes.list.is_some() && self.routes.whole.is_none()
     }
 
     /// Whether several resources may refer to the same Cloudflare object, because the ID label is not an exclusive

@@ -2,9 +2,9 @@
 //! Updates return a [`Change`], which [`crate::queue::routing`] maps to the members that must be reconciled.
 
 pub mod census;
+mod inputs;
 pub mod object;
 mod row;
-mod secrets;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,9 +14,9 @@ use plan::MemberId;
 use plan::model::create_intent::CreateIntent;
 use plan::model::snapshot::{Claim, Lookup};
 
+use self::inputs::InUse;
 use self::row::Row;
 pub use self::row::is_newer;
-use self::secrets::Secrets;
 
 /// The origin of an object version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,7 +71,7 @@ struct Store {
     list_began: u64,
 }
 
-/// The cached objects of all kflare kinds, and the metadata of Secrets and Namespaces.
+/// The cached objects of all kflare kinds, and the metadata of Secrets, ConfigMaps and Namespaces.
 #[derive(Debug, Default)]
 pub struct Cache {
     stores: BTreeMap<&'static str, Store>,
@@ -80,7 +80,8 @@ pub struct Cache {
     unready: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,
     /// Members that have a creating annotation but no external ID label yet.
     unanswered: BTreeSet<MemberId>,
-    secrets: Secrets,
+    secrets: InUse,
+    config_maps: InUse,
     namespaces: BTreeMap<String, BTreeMap<String, String>>,
     namespaces_synced: bool,
     objects: usize,
@@ -137,11 +138,14 @@ impl Cache {
         row.learned = self.changes;
         let member = MemberId { kind: kind.name, key };
         let after = Some(row.seen.clone());
-        let secrets = row.secrets.clone();
+        let (secrets, config_maps) = (row.secrets.clone(), row.config_maps.clone());
         let before = self.remove_row(&member);
         self.insert_row(&member, row);
         let left = before.iter().flat_map(|before| &before.secrets).filter(|key| !secrets.contains(*key));
         left.for_each(|secret| self.secrets.unused(secret, &member));
+        let left =
+            before.iter().flat_map(|before| &before.config_maps).filter(|key| !config_maps.contains(*key));
+        left.for_each(|key| self.config_maps.unused(key, &member));
         Some(Change { member, foreign, before: before.map(|row| row.seen), after })
     }
 
@@ -163,6 +167,7 @@ impl Cache {
         let member = MemberId { kind: kind.name, key: key.clone() };
         let before = self.remove_row(&member)?;
         before.secrets.iter().for_each(|secret| self.secrets.unused(secret, &member));
+        before.config_maps.iter().for_each(|key| self.config_maps.unused(key, &member));
         Some(Change { member, foreign: true, before: Some(before.seen), after: None })
     }
 
@@ -272,11 +277,6 @@ impl Cache {
         self.unready.get(&(kind, key.clone())).into_iter().flatten()
     }
 
-    /// Returns the objects that use this Secret or protect it with a finalizer.
-    pub fn users_of_secret(&self, secret: &Key) -> impl Iterator<Item = &MemberId> {
-        self.secrets.users(secret)
-    }
-
     /// All objects of a kind.
     pub fn all<'c>(&'c self, kind: &'static str) -> impl Iterator<Item = MemberId> + use<'c> {
         let rows = self.stores.get(kind).into_iter().flat_map(|store| store.rows.keys());
@@ -333,21 +333,6 @@ impl Cache {
         })
     }
 
-    /// Records whether a Secret has the token protection finalizer.
-    pub fn protects(&mut self, key: &Key, protected: bool) {
-        self.secrets.protects(key, protected);
-    }
-
-    /// Returns the Secrets that have the token protection finalizer although no account references them.
-    pub fn leftover_protections(&self) -> impl Iterator<Item = &Key> {
-        self.secrets.leftover_protections()
-    }
-
-    /// Records a Secret's resourceVersion, or `None` if it was deleted. Returns true if it is in use and changed.
-    pub fn secret(&mut self, key: &Key, version: Option<&str>) -> bool {
-        self.secrets.seen(key, version)
-    }
-
     /// Records a namespace's labels, or `None` if it was deleted. Returns true if they changed.
     pub fn namespace(&mut self, name: &str, labels: Option<BTreeMap<String, String>>) -> bool {
         match labels {
@@ -370,11 +355,6 @@ impl Cache {
             self.namespaces.remove(name);
         }
         gone
-    }
-
-    /// Completes a list of Secrets. Returns the Secrets in use that the list newly shows to be missing.
-    pub fn secrets_listed(&mut self, held: &BTreeSet<Key>) -> Vec<Key> {
-        self.secrets.listed(held)
     }
 
     /// The labels of a namespace.
@@ -433,6 +413,9 @@ impl Cache {
         for secret in &row.secrets {
             self.secrets.used(secret, member);
         }
+        for key in &row.config_maps {
+            self.config_maps.used(key, member);
+        }
         if let Some(store) = self.stores.get_mut(member.kind) {
             for claim in row.claims() {
                 store.claims.insert((claim.into(), member.key.clone()));
@@ -449,7 +432,7 @@ impl Cache {
         }
     }
 
-    /// Removes a row from all indexes except that of Secrets, whose state must survive an update of the row.
+    /// Removes a row from all indexes except those of Secrets and ConfigMaps, whose state must survive an update of the row.
     fn remove_row(&mut self, member: &MemberId) -> Option<Row> {
         let store = self.stores.get_mut(member.kind)?;
         let row = store.rows.remove(&member.key)?;

@@ -10,7 +10,7 @@ use std::io;
 use json_patch::merge;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kinds::resource::Meta;
-use kinds::table::{Reference, Scope, SecretReference};
+use kinds::table::{Scope, SecretReference};
 use kinds::{Key, Kind, Reason, Resource, names};
 use kube::core::{ApiResource, DynamicResourceScope};
 use kube::{Api, Client};
@@ -116,19 +116,6 @@ pub fn api(client: &Client, kind: &Kind, key: &Key) -> Api<Object> {
     }
 }
 
-/// Returns the key of the object that a reference field names, or `None` if the spec omits the field.
-#[must_use]
-pub fn referenced(reference: &Reference, resource: &Resource) -> Option<Key> {
-    let name = resource.spec_str(&format!("/{}/name", reference.field)).filter(|name| !name.is_empty())?;
-    match kinds::kind(reference.kind)?.scope {
-        Scope::Cluster => Some(Key::new("", name)),
-        Scope::Namespaced => {
-            let namespace = resource.spec_str(&format!("/{}/namespace", reference.field));
-            Some(Key::new(namespace.unwrap_or(&resource.metadata.namespace), name))
-        }
-    }
-}
-
 /// Returns the token Secret that the spec references, and the data key within it.
 #[must_use]
 pub fn token_place(reference: &SecretReference, resource: &Resource) -> Option<(Key, String)> {
@@ -164,7 +151,10 @@ pub fn visible(kind: &Kind, resource: &Resource) -> u64 {
     let below =
         kinds::KINDS.iter().filter(|below| below.parent().is_some_and(|parent| parent.kind == kind.name));
     let bounds: Vec<_> = below.filter_map(|below| resource.status_str(below.routes.batch?.plan)).collect();
-    digest(&(uid, generation, resource.is_deleting(), resource.ready(), kind.shown_id(resource), bounds))
+    // Where the name is the ID, only the creation time shows that the object was recreated, without its children.
+    let created = kind.status.iter().find(|field| field.wire == kind.identity.created);
+    let object = (kind.shown_id(resource), created.and_then(|field| resource.status_str(field.status)));
+    digest(&(uid, generation, resource.is_deleting(), resource.ready(), object, bounds))
 }
 
 /// Hashes the immutable spec fields of a resource: its name, and its type if it has one.

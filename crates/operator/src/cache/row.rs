@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 use kinds::resource::Meta;
-use kinds::{Key, Kind, Resource};
+use kinds::{Key, Kind, Resource, table};
 use plan::model::create_intent::CreateIntent;
 
 use super::census::Readiness;
@@ -26,6 +26,7 @@ pub(super) struct Row {
     pub(super) recorded: Option<Box<str>>,
     pub(super) created: Option<Timestamp>,
     pub(super) secrets: Box<[Key]>,
+    pub(super) config_maps: Box<[Key]>,
     pub(super) external: Option<Box<str>>,
     pub(super) ready: bool,
     pub(super) readiness: Readiness,
@@ -47,7 +48,7 @@ impl Row {
 
     pub(super) fn of(kind: &'static Kind, resource: &Resource) -> Option<Self> {
         let references = kind.references.iter();
-        let references = references.filter_map(|r| Some((r.kind, object::referenced(r, resource)?)));
+        let references = references.flat_map(|it| it.targets(resource).map(|(_, key)| (it.kind, key)));
         let secrets = kind.secret.iter().flat_map(|secret| {
             let token = object::token_place(secret, resource).map(|(key, _)| key);
             token.into_iter().chain(object::protected_secret(secret, resource))
@@ -55,7 +56,11 @@ impl Row {
         let issued = kind.issued.iter().flat_map(|issued| {
             [Some(issued.wanted(resource)), issued.recorded(resource)].into_iter().flatten()
         });
-        let secrets = secrets.chain(issued);
+        let inputs = |source| {
+            let inputs = kind.inputs.iter().filter(move |input| input.source == source);
+            inputs.flat_map(|input| input.targets(resource).map(|(_, key)| key))
+        };
+        let secrets = secrets.chain(issued).chain(inputs(table::Source::Secret));
         let ready = resource.ready() == Some("True");
         let external = kind.shown_id(resource).map(Box::from);
         let claim = kind.external_id(resource).filter(|_| kind.identity.spec.is_none()).map(Box::from);
@@ -77,6 +82,7 @@ impl Row {
             recorded: resource.status_str(kind.identity.status).map(Box::from),
             created: resource.metadata.creation_timestamp,
             secrets: secrets.collect::<BTreeSet<_>>().into_iter().collect(),
+            config_maps: inputs(table::Source::ConfigMap).collect(),
             external,
             ready,
             readiness: Readiness::of(resource),

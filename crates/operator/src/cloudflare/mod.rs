@@ -165,8 +165,8 @@ impl Cloudflare {
         let read = |body: &[u8]| parse(status, response.headers(), body, (self.clock)());
         let parsed = match read(response.body()) {
             // Error messages are shown to users, and a proxy may echo the Authorization header in them. Parse the error
-            // again with the token removed, and drop the body if that fails.
-            Err(error) => Err(match secret.erased_from(response.body()) {
+            // again with all secrets removed, and drop the body if that fails.
+            Err(error) => Err(match without_secrets(secret, request, response.body()) {
                 Some(body) => read(&body).err().or_else(|| read(&[]).err()).unwrap_or(error),
                 None => error,
             }),
@@ -185,8 +185,16 @@ impl Cloudflare {
             .header(AUTHORIZATION, secret.header_value())
             .header(ACCEPT, HeaderValue::from_static("application/json"))
             .header(USER_AGENT, HeaderValue::from_static(AGENT));
-        let body = match &request.body {
-            Some(body) => {
+        for (name, value) in &request.headers {
+            message = message.header(*name, value);
+        }
+        let body = match (&request.body, &request.form) {
+            (Some(body), Some(form)) => {
+                let (content_type, encoded) = form.encode(body)?;
+                message = message.header(CONTENT_TYPE, content_type);
+                encoded.into()
+            }
+            (Some(body), None) => {
                 let mut body = Cow::Borrowed(body);
                 if let Some(pointer) = request.generated {
                     *body.to_mut().pointer_mut(pointer)? = self.entropy.secret()?;
@@ -194,7 +202,7 @@ impl Cloudflare {
                 message = message.header(CONTENT_TYPE, HeaderValue::from_static("application/json"));
                 serde_json::to_vec(body.as_ref()).ok()?.into()
             }
-            None => Bytes::new(),
+            (None, _) => Bytes::new(),
         };
         message.body(body).ok()
     }
@@ -306,6 +314,15 @@ impl Cloudflare {
             drop(budget);
             self.metrics.rate_limit.rate_limited(cred);
         }
+    }
+}
+
+/// Returns an error response without the token and the request's secret values, or `None` if it has none of them.
+fn without_secrets(token: &Secret, request: &Request, body: &[u8]) -> Option<Vec<u8>> {
+    let erased = token.erased_from(body);
+    match &request.form {
+        Some(form) => Some(form.erased_from(erased.as_deref().unwrap_or(body))),
+        None => erased,
     }
 }
 

@@ -1,7 +1,7 @@
 //! Read-only Cloudflare and Kubernetes clients for dry runs. Both reject any request other than GET.
 //!
-//! The Kubernetes client also serves Secrets from the manifest files and from simulated writes, without contacting the
-//! cluster.
+//! The Kubernetes client also serves Secrets and ConfigMaps from the manifest files and from simulated writes, without
+//! contacting the cluster.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -27,27 +27,35 @@ use crate::reconcile::overlay::Overlay;
 #[error("a dry run is read-only and cannot send a {0} request")]
 pub(crate) struct NotARead(Method);
 
-/// Secrets in the JSON form of the Kubernetes API, by namespace and name.
+/// Secrets and ConfigMaps in the JSON form of the Kubernetes API, by namespace and name.
 #[derive(Clone, Default)]
-pub struct Secrets(BTreeMap<Key, Value>);
+pub struct Secrets {
+    secrets: BTreeMap<Key, Value>,
+    config_maps: BTreeMap<Key, Value>,
+}
 
 impl fmt::Debug for Secrets {
     /// Prints only the names, never the data.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_set().entries(self.0.keys()).finish()
+        f.debug_set().entries(self.secrets.keys()).finish()
     }
 }
 
 impl Secrets {
     /// Adds a Secret, replacing any with the same namespace and name.
     pub fn insert(&mut self, key: Key, secret: Value) {
-        self.0.insert(key, secret);
+        self.secrets.insert(key, secret);
+    }
+
+    /// Adds a ConfigMap, replacing any with the same namespace and name.
+    pub fn insert_config_map(&mut self, key: Key, config_map: Value) {
+        self.config_maps.insert(key, config_map);
     }
 
     /// Returns true if there is a Secret with this namespace and name.
     #[must_use]
     pub fn contains(&self, key: &Key) -> bool {
-        self.0.contains_key(key)
+        self.secrets.contains_key(key)
     }
 }
 
@@ -104,23 +112,26 @@ pub(crate) fn client(cluster: Option<Client>, secrets: Secrets, overlay: Overlay
     Client::new(service, namespace)
 }
 
-/// Answers a Secret request from the manifest files or the simulated writes. Returns JSON null for a deleted Secret,
+/// Answers a Secret or ConfigMap request from the manifest files or the simulated writes. Returns JSON null for a deleted Secret,
 /// and `None` if the request has to go to the cluster.
 fn known(request: &Request<Body>, secrets: &Secrets, overlay: &Overlay) -> Option<Value> {
-    let key = secret_of(request.uri().path())?;
+    if let Some(key) = key_of(request.uri().path(), "/configmaps/") {
+        return secrets.config_maps.get(&key).cloned();
+    }
+    let key = key_of(request.uri().path(), "/secrets/")?;
     let accepted = request.headers().get(ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or_default();
     if !accepted.contains("PartialObjectMetadata") {
-        return overlay.kept(&key).or_else(|| secrets.0.get(&key).cloned());
+        return overlay.kept(&key).or_else(|| secrets.secrets.get(&key).cloned());
     }
     let metadata = match overlay.secret(&key) {
         Some(patched) => serde_json::to_value(patched.metadata).ok()?,
-        None => secrets.0.get(&key)?["metadata"].clone(),
+        None => secrets.secrets.get(&key)?["metadata"].clone(),
     };
     Some(json!({ "apiVersion": "meta.k8s.io/v1", "kind": "PartialObjectMetadata", "metadata": metadata }))
 }
 
-fn secret_of(path: &str) -> Option<Key> {
-    let (namespace, name) = path.strip_prefix("/api/v1/namespaces/")?.split_once("/secrets/")?;
+fn key_of(path: &str, resource: &str) -> Option<Key> {
+    let (namespace, name) = path.strip_prefix("/api/v1/namespaces/")?.split_once(resource)?;
     Some(Key::new(namespace, name))
 }
 

@@ -110,7 +110,7 @@ async fn a_sender_behind_the_ways_of_a_preview_can_only_read() {
 
     let request = Call::new(Method::Get, "/zones", &[]).unwrap();
     let (members, what, class) = (vec![member()], ReadTarget::Item, Class::User);
-    let read = Read { cred: cred(), members, what, request, per_page: None, class };
+    let read = Read { cred: cred(), members, what, request, paging: None, class };
     let answer = context.sender.read(&read, "", &tokens, &time).await;
     assert_eq!(answer, ReadResponse::One(json!({"id": "a"})));
     assert_eq!(*called.lock().unwrap(), ["GET /zones"]);
@@ -160,7 +160,7 @@ fn what_was_made_changed_and_deleted_is_in_the_next_list() {
         let filter = kinds::kind(member().kind).unwrap().routes.filter.iter();
         let request = Call::new(Method::Get, path, &[]).unwrap();
         let request = filter.fold(request, |request, (name, value)| request.query(*name, *value));
-        Read { cred: cred(), members: vec![member()], what, request, per_page: None, class: Class::User }
+        Read { cred: cred(), members: vec![member()], what, request, paging: None, class: Class::User }
     };
     let items = vec![json!({"id": "changed", "ttl": 1}), json!({"id": "deleted"}), json!({"id": "other"})];
     let list = ReadResponse::Many { items: items.into_iter().collect(), one_page: true };

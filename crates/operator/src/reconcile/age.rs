@@ -26,9 +26,8 @@ pub fn note(
     };
     let seen: BTreeMap<&CredId, Timestamp> = tokens.iter().filter_map(seen).collect();
     for (id, member) in &mut snapshot.members {
-        let named = member.kind.references.iter().filter_map(|reference| {
-            let named = member.references.get(reference.field)?.found()?;
-            Some(MemberId { kind: reference.kind, key: named.key() })
+        let named = member.kind.references.iter().flat_map(|reference| {
+            reference.targets(&member.object).map(|(_, key)| MemberId { kind: reference.kind, key })
         });
         let founded =
             std::iter::once(id.clone()).chain(named).filter_map(|id| state.parent_created_at(&id, now));

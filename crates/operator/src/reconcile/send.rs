@@ -14,6 +14,7 @@ use cf_api::token::Secret;
 use k8s_openapi::ByteString;
 use k8s_openapi::api::core::v1;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use kinds::table::Paging;
 use kinds::{Resource, names};
 use kube::api::{DeleteParams, GetParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
 use kube::{Api, Client};
@@ -86,11 +87,8 @@ impl Sender {
         let terms = CallOptions { class: read.class, time, send_by: None, controller, cred: &read.cred };
         let no_answer = |cause| ReadResponse::Failed(ReadFault::Cause(cause));
         let Some(secret) = tokens.get(&read.cred) else { return no_answer(TransportFailure::NoCredentials) };
-        let answer = match read.per_page {
-            Some(per_page) => {
-                let pages = Pages::new(read.request.clone(), per_page);
-                self.list(secret, pages, terms).await
-            }
+        let answer = match read.paging {
+            Some(paging) => self.list(secret, pages(read.request.clone(), paging), terms).await,
             None => match request_of(read, secret, account) {
                 Some(request) => {
                     let answer = self.cloudflare.call(secret, &request, terms).await;
@@ -270,6 +268,15 @@ impl Sender {
             Ok(Err(error)) => Err(write_error(&error)),
             Err(_) => Err(WriteError::Unknown(TransportFailure::Timeout)),
         }
+    }
+}
+
+fn pages(request: Call, paging: Paging) -> Pages {
+    match paging {
+        Paging::Pages(size) => Pages::new(request, size),
+        Paging::Cursor(size) => Pages::cursor(request.query("per_page", size.to_string())),
+        // A response without a cursor is the last page.
+        Paging::Single => Pages::cursor(request),
     }
 }
 

@@ -138,7 +138,7 @@ mod tests {
             members: vec![id("a"), id("b")],
             what: ReadTarget::List,
             request: Call::new(Method::Get, "/zones/{id}/dns_records", &["zone"]).unwrap(),
-            per_page: None,
+            paging: None,
             class: CallClass::User,
         };
         let answer = ReadResponse::Many { items: Items::default(), one_page: true };

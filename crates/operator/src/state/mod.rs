@@ -53,6 +53,8 @@ pub struct State {
 pub struct Shared {
     state: Mutex<State>,
     changed: Notify,
+    /// Notified when a resource uses a ConfigMap, to start the watch of ConfigMaps.
+    pub(crate) config_map_used: Notify,
     alive: AtomicBool,
     /// The operator's metrics.
     pub metrics: Arc<Metrics>,
@@ -74,7 +76,13 @@ impl Shared {
             rejected_tokens: RejectedTokens::default(),
             metrics: Arc::clone(&metrics),
         };
-        Self { state: Mutex::new(state), changed: Notify::new(), alive: AtomicBool::new(true), metrics }
+        Self {
+            state: Mutex::new(state),
+            changed: Notify::new(),
+            config_map_used: Notify::new(),
+            alive: AtomicBool::new(true),
+            metrics,
+        }
     }
 
     /// Locks the state, ignoring poisoning. The reconcile that panicked reports the bug, and the maps remain usable.
@@ -170,8 +178,12 @@ impl State {
 
     /// Enqueues a resource whose Cloudflare object was found to have changed.
     pub fn wake(&mut self, kind: &'static str, key: &Key) {
-        let member = BTreeSet::from([MemberId { kind, key: key.clone() }]);
-        let woken = routing::wake(&self.cache, &mut self.queue, member, Instant::now());
+        self.wake_all(BTreeSet::from([MemberId { kind, key: key.clone() }]));
+    }
+
+    /// Enqueues resources with the priority of a user's change.
+    pub fn wake_all(&mut self, members: BTreeSet<MemberId>) {
+        let woken = routing::wake(&self.cache, &mut self.queue, members, Instant::now());
         self.count(woken);
     }
 

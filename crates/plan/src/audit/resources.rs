@@ -1,6 +1,8 @@
 //! Describes the changes made for custom resources. Only the fields in a kind's table are shown, so a secret in a
 //! request or response, such as a tunnel's, never reaches the log.
 
+use std::collections::BTreeSet;
+
 use kinds::table::Parents;
 use serde_json::{Value, json};
 
@@ -45,6 +47,7 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
         let all_fields = || all_fields(member, before.as_ref(), after.as_ref());
         let (action, fields) = match &part.write {
             Write::Update(..) => (Action::Update, Fields::of_diffs(&part.why)),
+            Write::Create(_) if !part.why.is_empty() => (Action::Create, Fields::of_diffs(&part.why)),
             Write::BeforeDelete(_, doing) => {
                 (Action::Update, Fields { names: Vec::new(), text: (*doing).to_owned() })
             }
@@ -68,17 +71,22 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
     act.parts.iter().enumerate().filter_map(record).collect()
 }
 
-/// Hashes everything that the desired state depends on: the spec, through its generation, and the Cloudflare IDs of the
-/// referenced resources. While the hash equals the one in the status, any difference in Cloudflare is drift.
+/// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
+/// referenced resources, and the content of an upload.
+/// While the hash equals the one in the status, any difference in Cloudflare is drift.
 pub(crate) fn synced_hash(member: &Member) -> String {
     hash_at(member, member.object.metadata.generation)
 }
 
 fn hash_at(member: &Member, generation: i64) -> String {
-    let id = |reference: &kinds::table::Reference| {
-        kinds::kind(reference.kind)?.shown_id(member.references.get(reference.field)?.found()?)
-    };
-    let ids: Vec<&str> = member.kind.references.iter().filter_map(id).collect();
+    let mut ids: Vec<&str> = Vec::new();
+    for reference in member.kind.references {
+        let id = |(place, _)| kinds::kind(reference.kind)?.shown_id(member.references.get(&place)?.found()?);
+        ids.extend(reference.targets(&member.object).filter_map(id));
+    }
+    let receipt = member.upload().into_iter().flat_map(|upload| upload.receipt.values());
+    let receipt: BTreeSet<&str> = receipt.filter_map(Value::as_str).collect();
+    ids.extend(receipt);
     digest(&json!([generation, ids]))
 }
 
@@ -111,7 +119,11 @@ fn was_in_sync(member: &Member) -> bool {
 
 /// Returns every referenced resource that exists, whether or not it is Ready.
 fn parents(member: &Member) -> Parents<'_> {
-    member.references.iter().filter_map(|(field, found)| Some((*field, found.found()?.as_ref()))).collect()
+    member
+        .references
+        .iter()
+        .filter_map(|(field, found)| Some((field.as_ref(), found.found()?.as_ref())))
+        .collect()
 }
 
 /// Returns the object with this ID as it was read. A delete usually needs no read, so the spec takes its place if it
@@ -153,7 +165,9 @@ fn describe(member: &Member, canonical: Option<&Value>, parents: &Parents<'_>) -
         .unwrap_or_default();
     let part = |name: &str| key.get(name).map(String::as_str).filter(|part| !part.is_empty());
     let parent = || parents.get(kind.parent()?.field)?.spec_str("/name");
-    let name = part("name").or_else(|| object.status_str("/name")).or_else(|| object.spec_str("/name"));
+    let only_part = || key.keys().next().filter(|_| key.len() == 1).and_then(|name| part(name));
+    let name = part("name").or_else(only_part);
+    let name = name.or_else(|| object.status_str("/name")).or_else(|| object.spec_str("/name"));
     (
         bounded(part("type").unwrap_or(kind.name)),
         bounded(name.or_else(parent).unwrap_or(&object.metadata.name)),

@@ -4,6 +4,7 @@
 //! adoption policy is parsed in `policy`. After adoption, the resource follows the normal lifecycle.
 
 use cf_api::error::Class as ErrorClass;
+use kinds::table::IdFormat;
 use kinds::{Reason, names};
 use serde_json::Value;
 
@@ -13,15 +14,21 @@ use crate::decide::patches::adopt;
 use crate::model::context::{Context, Desired};
 use crate::model::hold::Hold;
 use crate::model::policy::{self, Adoption};
-use crate::model::request::{can_be_id, full_key, is_below, loose_key};
+use crate::model::request::{full_key, is_below, is_id_of, loose_key};
 use crate::model::snapshot::{IntentOrigin, Member, Observed, ReadFault, Snapshot, holder};
 use crate::model::step::Step;
 use crate::model::unit::MemberId;
 use crate::observe::lag;
 use crate::shape::singleton;
 
-/// A sample Cloudflare ID for error messages.
-const ID_EXAMPLE: &str = "023e105f4ecef8ad9ca31a8372d0c353";
+/// Returns a sample Cloudflare ID for error messages.
+const fn id_example(format: IdFormat) -> &'static str {
+    match format {
+        IdFormat::Opaque => "023e105f4ecef8ad9ca31a8372d0c353",
+        IdFormat::Uuid => "f70ff985-a4ef-4643-bbbc-4a0ed4fc8415",
+        IdFormat::Name => "the name in the spec",
+    }
+}
 
 /// Returns the ID recorded in the status, if that object is among `candidates` and no other resource claims it. This
 /// recovers the object after a user changed the ID label to an ID that does not exist.
@@ -60,6 +67,9 @@ pub(crate) fn take_over(
     if let Some(other) = snapshot.memory.made.get(&desired.key).filter(|other| *other != id) {
         return Err(conflict(snapshot, id, other));
     }
+    if let Some(why) = candidates.iter().chain(member.live.seen()).find_map(member.kind.hooks.incompatible) {
+        return Err(Hold::new(member.kind.identity.conflict, why));
+    }
     let adoption = policy::adoption(&member.object)?;
     let adopt_id = member.object.annotation(names::ADOPT_ID);
     if let Some(external) = adopt_id.filter(|external| !singleton::is_of(member, context, external)) {
@@ -90,6 +100,26 @@ pub(crate) fn take_over(
         ));
     }
     Ok(step)
+}
+
+/// Explains an update that Cloudflare rejected because another object already has the new key.
+pub(crate) fn rejected_rename(
+    snapshot: &Snapshot,
+    id: &MemberId,
+    member: &Member,
+    desired: &Desired,
+    error: &str,
+) -> Result<Step, Hold> {
+    if member.found == Observed::Unread {
+        return Ok(Step::Reading);
+    }
+    for object in member.found.seen().into_iter().flatten() {
+        let external = object.pointer(member.kind.identity.wire).and_then(Value::as_str).unwrap_or_default();
+        ensure_no_conflict(snapshot, id, external)?;
+    }
+    let message =
+        format!("another object already has {}; delete it, or change the spec: {error}", desired.key);
+    Err(Hold { may_clear: true, ..Hold::new(Reason::AlreadyExists, message) })
 }
 
 /// Rewrites an `AlreadyExists` message to name the resource that manages the object, for kinds whose resources may
@@ -169,11 +199,12 @@ fn adopt_named(
             Reason::NotFound,
             format!("annotation {} refers to {external}, which does not exist", names::ADOPT_ID),
         )),
-        Observed::Unread if !can_be_id(external) => Err(Hold::new(
+        Observed::Unread if !is_id_of(member.kind, external) => Err(Hold::new(
             Reason::InvalidSpec,
             format!(
-                "annotation {} is {external:?}, which is not a valid Cloudflare ID; use an ID such as {ID_EXAMPLE}",
-                names::ADOPT_ID
+                "annotation {} is {external:?}, which is not a valid Cloudflare ID; use an ID such as {}",
+                names::ADOPT_ID,
+                id_example(member.kind.identity.format)
             ),
         )),
         Observed::Unread => Ok(Some(Step::Reading)),

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 
 use cf_api::error::{ApiError, Class};
 use kinds::Reason;
-use kinds::table::Permission;
+use kinds::table::{Call, ErrorRule, Permission};
 
 use crate::limits;
 use crate::model::act::{Part, Write};
@@ -15,6 +15,8 @@ use crate::model::snapshot::{Credential, Member, ReadFault};
 
 /// Describes a failed request for an error message.
 struct FailedCall<'w> {
+    /// The type of request, if the kind's error rules apply to it.
+    call: Option<Call>,
     /// The attempted action, worded to follow "cannot".
     doing: &'w str,
     /// The token permission that the request requires.
@@ -29,12 +31,16 @@ pub(crate) fn hold_from_fault(member: &Member, fault: &ReadFault, doing: &str) -
     let is_doubted = matches!(fault, ReadFault::Api(error) if error.doubts_identifier());
     let suggested_fix = suggested_fix();
     let advice = (member.object.is_deleting() && is_doubted).then_some(suggested_fix.as_str());
-    from_fault(member, fault, &FailedCall { doing, needs, advice })
+    from_fault(member, fault, &FailedCall { call: Some(Call::Read), doing, needs, advice })
 }
 
 /// Builds the hold for a failed token verification, which requires no permission.
 pub(crate) fn hold_from_verifying(member: &Member, fault: &ReadFault) -> Hold {
-    from_fault(member, fault, &FailedCall { doing: "verify the token", needs: None, advice: None })
+    from_fault(
+        member,
+        fault,
+        &FailedCall { call: None, doing: "verify the token", needs: None, advice: None },
+    )
 }
 
 /// Builds the hold for a failed read of an object's token, such as a tunnel token. That token lets its holder act as
@@ -44,7 +50,7 @@ pub(crate) fn hold_from_token_read(member: &Member, fault: &ReadFault) -> Hold {
     from_fault(
         member,
         fault,
-        &FailedCall { doing: "read the object's token from Cloudflare", needs, advice: None },
+        &FailedCall { call: None, doing: "read the object's token from Cloudflare", needs, advice: None },
     )
 }
 
@@ -55,8 +61,32 @@ pub(crate) fn hold_from_rejected_write(
     error: &ApiError,
     advice: Option<&str>,
 ) -> Hold {
-    let doing = part.write.doing();
-    from_error(member, error, &FailedCall { doing: &doing, needs: needed(member, part), advice })
+    let (call, doing) = (call_of(&part.write), part.write.doing());
+    from_error(member, error, &FailedCall { call, doing: &doing, needs: needed(member, part), advice })
+}
+
+/// Returns the type of a write in the kinds' error rules.
+pub(crate) const fn call_of(write: &Write) -> Option<Call> {
+    match write {
+        Write::Create(_) => Some(Call::Create),
+        Write::Update(..) => Some(Call::Update),
+        Write::Delete(_) => Some(Call::Delete),
+        _ => None,
+    }
+}
+
+/// Returns the kind's rule for an error. None applies to a server error, or to a response that is not Cloudflare's.
+pub(crate) fn error_rule(
+    member: &Member,
+    call: Option<Call>,
+    error: &ApiError,
+) -> Option<&'static ErrorRule> {
+    let call = call.filter(|_| !matches!(error.class(), Class::Transient | Class::RateLimited))?;
+    member.kind.errors.iter().find(|rule| {
+        rule.on.contains(&call)
+            && rule.status.is_none_or(|status| status == error.status)
+            && rule.code.is_none_or(|code| error.has_code(code))
+    })
 }
 
 /// Returns the advice for an object that is either deleted or not visible to the token. Only the user can tell which.
@@ -91,10 +121,7 @@ pub(crate) fn credentials(member: &Member) -> String {
 /// Returns the token permission that a write requires.
 fn needed(member: &Member, part: &Part) -> Option<Permission> {
     let permissions = &member.kind.permissions;
-    let own_call = || {
-        let field = part.why.first()?.field;
-        member.kind.fields.iter().find(|known| known.name == field)?.own_call
-    };
+    let own_call = || member.kind.field(part.why.first()?.field)?.own_call;
     match part.write {
         Write::Create(_) => permissions.create,
         Write::Update(..) => own_call().map(|call| call.permission).or(permissions.change),
@@ -118,6 +145,11 @@ fn from_fault(member: &Member, fault: &ReadFault, tried: &FailedCall<'_>) -> Hol
 }
 
 fn from_error(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> Hold {
+    if let Some(rule) = error_rule(member, tried.call, error) {
+        let advice = rule.advice.map_or_else(String::new, |advice| format!("; {advice}"));
+        let message = format!("cannot {}{advice}: {}", tried.doing, error.text());
+        return Hold { retry_after: rule.recheck, ..Hold::new(rule.reason, message) };
+    }
     let class = error.class();
     let message = message(member, error, tried);
     let hold = Hold::new(Reason::TerminalError, message);

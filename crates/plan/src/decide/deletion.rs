@@ -18,7 +18,7 @@ use crate::model::context::{self, Context, Teardown};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::policy;
-use crate::model::request::can_be_id;
+use crate::model::request::is_id_of;
 use crate::model::snapshot::{Member, Observed, ReadFault, Snapshot, holder};
 use crate::model::step::Step;
 use crate::model::unit::MemberId;
@@ -162,7 +162,7 @@ fn by_status(
 fn may_delete(member: &Member, look: &Observed<serde_json::Value>, external: &str) -> Result<bool, Hold> {
     match look {
         // An invalid ID refers to no object. The delete step reports the error.
-        _ if !can_be_id(external) => Ok(true),
+        _ if !is_id_of(member.kind, external) => Ok(true),
         Observed::Unread => Ok(false),
         Observed::Seen(live, _) if claim::matches_spec(member, live) => Ok(true),
         Observed::Seen(live, _) => Err(claim::status_mismatch(member, live, external)),
@@ -184,7 +184,10 @@ fn may_delete(member: &Member, look: &Observed<serde_json::Value>, external: &st
 /// Returns the ID recorded in the status, if the deletion is waiting for a read of the object.
 pub(crate) fn status_id_to_read(member: &Member) -> Option<&str> {
     let waits = matches!(named(member), Ok(IdSource::Unread));
-    member.object.status_str(member.kind.identity.status).filter(|external| waits && can_be_id(external))
+    member
+        .object
+        .status_str(member.kind.identity.status)
+        .filter(|external| waits && is_id_of(member.kind, external))
 }
 
 /// Returns whether the completed delete also removed the object that the creating annotation describes.

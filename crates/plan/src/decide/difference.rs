@@ -3,7 +3,10 @@
 //! Both sides are normalized to a canonical form first. An unmanaged field that the spec leaves unset is ignored,
 //! unless kflare set it earlier (`status.appliedFields`), in which case it is cleared.
 
-use kinds::table::{Parents, WhenUnset};
+use std::collections::BTreeSet;
+
+use kinds::hooks::put;
+use kinds::table::{Field, Parents, Sent, WhenUnset};
 use kinds::{Kind, Resource};
 use serde_json::{Map, Value};
 
@@ -22,7 +25,7 @@ pub fn differences(
     let live = (kind.hooks.canonical)(live, parents);
     let applied = resource.applied_fields();
     let mut diffs = Vec::new();
-    for field in kind.fields {
+    for field in kind.fields.iter().filter(|field| !field.write_only) {
         let has = live.pointer(field.wire).cloned().unwrap_or_default();
         let is_set = is_set(resource, field.name);
         let wants = match field.unset {
@@ -31,40 +34,107 @@ pub fn differences(
             WhenUnset::Unmanaged { clear } if !is_set => cleared(kind, field.wire, clear, parents),
             _ => desired.canonical.pointer(field.wire).cloned().unwrap_or_default(),
         };
-        if wants != has {
-            diffs.push(FieldDiff { field: field.name, from: has, to: wants });
+        if wants == has {
+            continue;
         }
+        let (from, to) =
+            if field.is_separate_set() { (only(&has, &wants), only(&wants, &has)) } else { (has, wants) };
+        diffs.push(FieldDiff { field: field.name, from, to });
     }
     diffs
 }
 
-/// Builds a request body that changes exactly the fields in `diffs`.
+/// Returns the entries of one list that the other lacks.
+fn only(these: &Value, others: &Value) -> Value {
+    let others: BTreeSet<String> = others.as_array().into_iter().flatten().map(Value::to_string).collect();
+    these
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter(|entry| !others.contains(&entry.to_string()))
+        .cloned()
+        .collect()
+}
+
+/// Builds a PATCH body that changes exactly the fields in `diffs`. Cloudflare may replace a nested object as a whole, so
+/// the current values next to a nested field are repeated.
 #[must_use]
-pub fn update_body(kind: &Kind, resource: &Resource, desired: &Desired, diffs: &[FieldDiff]) -> Value {
+pub fn update_body(
+    kind: &Kind,
+    resource: &Resource,
+    desired: &Desired,
+    live: &Value,
+    diffs: &[FieldDiff],
+) -> Value {
     let mut body = Value::Object(Map::new());
-    for diff in diffs {
-        let Some(field) = kind.fields.iter().find(|field| field.name == diff.field) else { continue };
-        let value = match field.unset {
-            WhenUnset::Unmanaged { clear } if !is_set(resource, field.name) => {
-                serde_json::from_str(clear).unwrap_or_default()
-            }
-            _ => desired
-                .body
-                .pointer(field.wire)
-                .or_else(|| desired.canonical.pointer(field.wire))
-                .cloned()
-                .unwrap_or_default(),
-        };
-        put(&mut body, field.wire, value);
+    let fields = || diffs.iter().filter_map(|diff| kind.field(diff.field));
+    for (outer, _) in fields().filter_map(|field| field.wire.rsplit_once('/')) {
+        if let Some(current) = live.pointer(outer).filter(|_| !outer.is_empty()) {
+            put(&mut body, outer, current.clone());
+        }
+    }
+    for field in fields() {
+        put(&mut body, field.wire, wanted(resource, desired, field));
     }
     body
 }
 
-/// Returns `body` without the fields that have their own API endpoint, which the create endpoint does not accept.
-#[must_use]
-pub(crate) fn without_own_calls(kind: &Kind, body: &Value) -> Value {
+/// Builds a PUT body with every field that an update can set. A field that the spec does not manage keeps its value.
+pub(crate) fn replacement_body(
+    kind: &Kind,
+    resource: &Resource,
+    desired: &Desired,
+    live: &Value,
+    diffs: &[FieldDiff],
+) -> Value {
+    let mut body = Value::Object(Map::new());
+    for field in kind.fields.iter().filter(|field| field.own_call.is_none() && field.sent != Sent::Create) {
+        let is_changed = diffs.iter().any(|diff| diff.field == field.name);
+        let value = match desired.body.pointer(field.wire) {
+            _ if is_changed => wanted(resource, desired, field),
+            given => given.or_else(|| live.pointer(field.wire)).cloned().unwrap_or_default(),
+        };
+        if !value.is_null() {
+            put(&mut body, field.wire, value);
+        }
+    }
+    body
+}
+
+/// Returns the value to send for a field that differs.
+fn wanted(resource: &Resource, desired: &Desired, field: &Field) -> Value {
+    match field.unset {
+        WhenUnset::Unmanaged { clear } if !is_set(resource, field.name) => {
+            serde_json::from_str(clear).unwrap_or_default()
+        }
+        _ => {
+            let value = desired.body.pointer(field.wire).or_else(|| desired.canonical.pointer(field.wire));
+            value.cloned().unwrap_or_default()
+        }
+    }
+}
+
+/// Moves the fields that requests and responses name differently to their place in a request.
+pub(crate) fn request_body(kind: &Kind, mut body: Value) -> Value {
+    for field in kind.fields {
+        if let Some((pointer, value)) =
+            field.wire_in.and_then(|it| Some((it, remove(&mut body, field.wire)?)))
+        {
+            put(&mut body, pointer, value);
+        }
+    }
+    body
+}
+
+/// Returns true for a field that the create request cannot set.
+pub(crate) fn is_set_later(field: &Field) -> bool {
+    field.own_call.is_some() || field.sent == Sent::Update
+}
+
+/// Returns `body` without the top-level members that hold the selected fields.
+pub(crate) fn without(kind: &Kind, body: &Value, is_selected: impl Fn(&Field) -> bool) -> Value {
     let mut body = body.clone();
-    for field in kind.fields.iter().filter(|field| field.own_call.is_some()) {
+    for field in kind.fields.iter().filter(|field| is_selected(field)) {
         let first = field.wire.split('/').nth(1).unwrap_or_default();
         if let Some(members) = body.as_object_mut() {
             members.remove(first);
@@ -76,7 +146,7 @@ pub(crate) fn without_own_calls(kind: &Kind, body: &Value) -> Value {
 /// Builds the request body that creates an object under `parent`.
 #[must_use]
 pub(crate) fn create_body(kind: &Kind, body: &Value, parent: &str) -> Value {
-    let mut body = without_own_calls(kind, body);
+    let mut body = without(kind, body, is_set_later);
     if let Some(pointer) = kind.routes.parent_in_body {
         put(&mut body, pointer, Value::String(parent.to_owned()));
     }
@@ -89,7 +159,7 @@ pub(crate) fn create_body(kind: &Kind, body: &Value, parent: &str) -> Value {
 /// Returns the names of the unmanaged optional fields that the spec currently sets, for `status.appliedFields`.
 #[must_use]
 pub fn set_fields(kind: &Kind, resource: &Resource) -> Vec<&'static str> {
-    let unmanaged = |field: &&kinds::table::Field| matches!(field.unset, WhenUnset::Unmanaged { .. });
+    let unmanaged = |field: &&Field| matches!(field.unset, WhenUnset::Unmanaged { .. });
     kind.fields
         .iter()
         .filter(unmanaged)
@@ -98,7 +168,8 @@ pub fn set_fields(kind: &Kind, resource: &Resource) -> Vec<&'static str> {
         .collect()
 }
 
-fn is_set(resource: &Resource, field: &str) -> bool {
+/// Returns true if the spec has a value for this field.
+pub(crate) fn is_set(resource: &Resource, field: &str) -> bool {
     resource.spec.get(field).is_some_and(|value| !value.is_null())
 }
 
@@ -109,15 +180,8 @@ fn cleared(kind: &Kind, wire: &str, clear: &str, parents: &Parents<'_>) -> Value
     (kind.hooks.canonical)(&object, parents).pointer(wire).cloned().unwrap_or_default()
 }
 
-/// Sets `value` at a JSON pointer, creating intermediate objects as needed.
-pub(crate) fn put(target: &mut Value, pointer: &str, value: Value) {
-    let mut place = target;
-    for name in pointer.split('/').skip(1) {
-        if !place.is_object() {
-            *place = Value::Object(Map::new());
-        }
-        let Value::Object(members) = place else { return };
-        place = members.entry(name).or_insert(Value::Null);
-    }
-    *place = value;
+/// Removes and returns the object member at a JSON pointer.
+pub(crate) fn remove(target: &mut Value, pointer: &str) -> Option<Value> {
+    let (place, name) = pointer.rsplit_once('/')?;
+    target.pointer_mut(place)?.as_object_mut()?.remove(name)
 }

@@ -5,16 +5,17 @@
 
 use cf_api::request::Method;
 use jiff::Timestamp;
-use kinds::table::{Lifecycle, Update};
+use kinds::table::Lifecycle;
 use kinds::{Reason, names};
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use crate::decide::adoption::{recorded, take_over};
+use crate::decide::adoption::{recorded, rejected_rename, take_over};
 use crate::decide::api_error::hold_from_fault;
-use crate::decide::difference::{create_body, differences, put, update_body};
+use crate::decide::difference::{create_body, differences, request_body};
 use crate::decide::patches::{claim, clear_create_intent, prepare, renew_create_intent};
+use crate::decide::update::Target;
 use crate::decide::{deletion, quota};
-use crate::model::act::{FieldDiff, Proof, Write};
+use crate::model::act::{Proof, Write};
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
@@ -28,7 +29,7 @@ use crate::observe::read::{guarded, is_named};
 use crate::ownership::claim::{ensure_owned, is_recorded, named, proof_of};
 use crate::ownership::fingerprint::{fingerprint, fingerprint_of_create};
 use crate::ownership::{claim, issued_secret, protection, sharing};
-use crate::shape::{document, singleton};
+use crate::shape::{document, singleton, sub_resource, upload};
 
 /// Returns the next step for a member.
 #[must_use]
@@ -84,6 +85,9 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     let desired = context::desired(member, &context)?;
     if let Some(document) = member.kind.routes.document {
         return document::entry_step(snapshot, id, member, &context, &document, Some(&desired.body));
+    }
+    if let Some(step) = sub_resource::await_operation(member)? {
+        return Ok(step);
     }
     let made = member.progress.marked.and_then(|_| {
         member.live.seen().and_then(|live| live.pointer(member.kind.identity.wire)).and_then(Value::as_str)
@@ -175,6 +179,17 @@ fn owned(
     if let Some(why) = (member.kind.hooks.unusable)(live) {
         return Err(Hold::new(Reason::TerminalError, why));
     }
+    if let Some(why) = (member.kind.hooks.incompatible)(live) {
+        return Err(Hold::new(member.kind.identity.conflict, why));
+    }
+    if let Some(error) = &member.progress.rename_rejected {
+        return rejected_rename(snapshot, id, member, desired, error);
+    }
+    let proof = &proof_of(member, external);
+    if let Some(step) = upload::replace(member, context, desired, live, external, proof)? {
+        return Ok(step);
+    }
+    let Some(live) = &sub_resource::merged(member, live)? else { return Ok(Step::Reading) };
     let diffs = differences(member.kind, &member.object, desired, live, &context.parents);
     if diffs.is_empty() {
         return Ok(issued_secret::step(member)?.unwrap_or(Step::Done));
@@ -189,14 +204,8 @@ fn owned(
             ),
         ));
     }
-    let proof = proof_of(member, external);
-    let writes = updates(member, desired, context, external, diffs, &proof);
-    if writes.is_empty() {
-        return Err(Hold::new(
-            Reason::TerminalError,
-            "the fields that differ from the spec cannot be updated through the Cloudflare API",
-        ));
-    }
+    sub_resource::ensure_applied(member, &diffs)?;
+    let writes = Target { member, context, desired, live, external, proof }.updates(diffs)?;
     Ok(Step::Cloudflare(context.cred.clone(), writes))
 }
 
@@ -296,7 +305,7 @@ pub(crate) fn delete(member: &Member, context: &Context<'_>, external: &str, pro
     )
 }
 
-fn unusable_id(external: &str) -> Hold {
+pub(crate) fn unusable_id(external: &str) -> Hold {
     Hold::new(Reason::TerminalError, format!("{external:?} is not a valid Cloudflare ID"))
 }
 
@@ -358,25 +367,7 @@ fn create(
     now: Timestamp,
 ) -> Result<Step, Hold> {
     if member.progress.marked.is_some() {
-        let routes = &member.kind.routes;
-        let (method, path, body) = match routes.whole {
-            Some(_) => (Method::Put, routes.item, singleton::body(member, desired)),
-            None => {
-                (Method::Post, routes.collection, create_body(member.kind, &desired.body, context.parent))
-            }
-        };
-        let call = request(method, path, context, context.parent)
-            .ok_or_else(|| unusable_id(context.parent))?
-            .body(body.clone())
-            .generated(routes.generated);
-        let planned = Planned {
-            write: Write::Create(body),
-            call,
-            batchable: routes.whole.is_none(),
-            why: Vec::new(),
-            proof: Proof::NotNeeded,
-        };
-        return Ok(Step::Cloudflare(context.cred.clone(), vec![planned]));
+        return send_create(member, context, desired);
     }
     let expected = fingerprint_of_create(member, context, desired);
     // Do not overwrite the annotation of an earlier create that produced, or may still produce, a different object. It
@@ -397,6 +388,24 @@ fn create(
         annotations.push((names::ADOPTED, Value::Null));
     }
     Ok(prepare(member, annotations, member.kind.identity.label.map(|label| (label, Value::Null))))
+}
+
+fn send_create(member: &Member, context: &Context<'_>, desired: &Desired) -> Result<Step, Hold> {
+    let routes = &member.kind.routes;
+    let (method, path, body) = match &routes.whole {
+        Some(shape) => (Method::Put, routes.item, singleton::body(member, shape, desired)),
+        None => (Method::Post, routes.collection, create_body(member.kind, &desired.body, context.parent)),
+    };
+    if let Some(content) = &desired.upload {
+        return upload::create(member, context, content, body);
+    }
+    let call = request(method, path, context, context.parent)
+        .ok_or_else(|| unusable_id(context.parent))?
+        .body(request_body(member.kind, body.clone()))
+        .generated(routes.generated);
+    let (write, batchable) = (Write::Create(body), routes.whole.is_none());
+    let planned = Planned { write, call, batchable, why: Vec::new(), proof: Proof::NotNeeded };
+    Ok(Step::Cloudflare(context.cred.clone(), vec![planned]))
 }
 
 /// Returns a renewed annotation if `mark` expires later than one written now would, which means that the clock was set
@@ -422,60 +431,4 @@ pub(crate) fn await_create(member: &Member, mark: &CreateIntent, now: Timestamp)
         token_rejected: false,
         may_clear: false,
     })
-}
-
-/// Plans the update requests for `diffs`, split or combined as the kind's API requires.
-fn updates(
-    member: &Member,
-    desired: &Desired,
-    context: &Context<'_>,
-    external: &str,
-    diffs: Vec<FieldDiff>,
-    proof: &Proof,
-) -> Vec<Planned> {
-    let own_call =
-        |diff: &FieldDiff| member.kind.fields.iter().find(|field| field.name == diff.field)?.own_call;
-    let (own, body): (Vec<_>, Vec<_>) = diffs.into_iter().partition(|diff| own_call(diff).is_some());
-    let mut planned = Vec::new();
-    for diff in own {
-        let Some(route) = own_call(&diff) else { continue };
-        let mut body = json!({});
-        put(&mut body, route.body, diff.to.clone());
-        if let Some(call) = request(Method::Put, route.path, context, external) {
-            let write = Write::Update(external.to_owned(), body.clone());
-            planned.push(Planned {
-                write,
-                call: call.body(body),
-                batchable: false,
-                why: vec![diff],
-                proof: proof.clone(),
-            });
-        }
-    }
-    let groups: Vec<Vec<FieldDiff>> = match member.kind.routes.update {
-        Update::Never => Vec::new(),
-        Update::PatchEach => body.into_iter().map(|diff| vec![diff]).collect(),
-        Update::Patch | Update::Put if body.is_empty() => Vec::new(),
-        Update::Patch | Update::Put => vec![body],
-    };
-    let is_whole = member.kind.routes.update == Update::Put;
-    for why in groups {
-        let body = if is_whole {
-            singleton::body(member, desired)
-        } else {
-            update_body(member.kind, &member.object, desired, &why)
-        };
-        let method = if is_whole { Method::Put } else { Method::Patch };
-        if let Some(call) = request(method, member.kind.routes.item, context, external) {
-            let write = Write::Update(external.to_owned(), body.clone());
-            planned.push(Planned {
-                write,
-                call: call.body(body),
-                batchable: !is_whole,
-                why,
-                proof: proof.clone(),
-            });
-        }
-    }
-    planned
 }

@@ -11,3 +11,4 @@ pub mod lifecycle;
 pub mod patches;
 pub mod quota;
 pub mod stage;
+pub(crate) mod update;

@@ -57,8 +57,7 @@ pub(crate) fn claim(member: &Member, desired: &Desired, external: &str) -> Step 
         body["metadata"]["annotations"][names::CREATING] = Value::Null;
     }
     // The status records an adoption, but the annotation was lost, for example when the manifest was replaced.
-    if policy::adopted_object(&member.object, external) && member.object.annotation(names::ADOPTED).is_none()
-    {
+    if policy::is_still_adopted(member, external) && member.object.annotation(names::ADOPTED).is_none() {
         body["metadata"]["annotations"][names::ADOPTED] = json!("true");
     }
     if let Some(label) = member.kind.identity.label {

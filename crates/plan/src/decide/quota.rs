@@ -45,7 +45,7 @@ pub(crate) fn read(snapshot: &Snapshot) -> Option<Read> {
         members: vec![id.clone()],
         what: ReadTarget::Usage,
         request: request(Method::Get, usage.path, &context, "")?,
-        per_page: None,
+        paging: None,
         class: snapshot.members.values().map(|member| member.class).min().unwrap_or(Class::Drift),
     })
 }

@@ -13,6 +13,7 @@ use kinds::table::Batch;
 use serde_json::{Map, Value, json};
 
 use crate::decide::lifecycle::step;
+use crate::limits::UNBATCHED_CREATES_MAX;
 use crate::model::act::{Act, CredId, Decision, Part, Patch, Proof, Request, Write};
 use crate::model::create_intent::CreateIntent;
 use crate::model::request::{reading_context, request};
@@ -114,12 +115,8 @@ fn reserve_key(taken: &mut BTreeSet<String>, member: &Member) -> bool {
 /// Limits the `Prepare` patches so that one reconcile starts at most one batch of creates. All other patches finish
 /// work that has already started and are always kept.
 fn slice(snapshot: &Snapshot, patches: Vec<Act>) -> Vec<Act> {
-    let limit = snapshot
-        .members
-        .values()
-        .next()
-        .and_then(|member| Some((batch_of(member.kind)?.limit)(plan_of(member))));
-    let Some(limit) = limit else { return patches };
+    let Some(member) = snapshot.members.values().next() else { return patches };
+    let limit = batch_of(member.kind).map_or(UNBATCHED_CREATES_MAX, |batch| (batch.limit)(plan_of(member)));
     let begun = snapshot.members.values().filter(|member| member.progress.marked.is_some()).count();
     let mut room = limit.saturating_sub(begun);
     let is_prepare = |act: &Act| act.parts.iter().any(|part| part.write == Write::Prepare);

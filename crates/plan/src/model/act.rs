@@ -11,6 +11,7 @@ use cf_api::error::{ApiError, TransportFailure};
 use cf_api::request::Request as Call;
 use cf_api::token::Secret;
 use jiff::Timestamp;
+pub use kinds::upload::HIDDEN;
 use kinds::{Key, Resource};
 use serde::Serialize;
 use serde_json::Value;
@@ -74,7 +75,7 @@ pub struct Part {
     pub member: MemberId,
     /// The operation performed for the member.
     pub write: Write,
-    /// The field differences that caused the write. Empty for creates and deletes.
+    /// The field differences that caused the write. Empty for deletes, and for creates other than uploads.
     pub why: Vec<FieldDiff>,
     /// The proof of ownership that allows the write.
     pub proof: Proof,
@@ -142,8 +143,6 @@ impl Verb {
     }
 }
 
-/// Placeholder in a request body for a secret value that is filled in when the request is sent.
-pub const HIDDEN: &str = "(hidden)";
 /// Placeholder in a request body for a secret value that is generated when the request is sent.
 pub const GENERATED: &str = "(generated)";
 
@@ -230,7 +229,8 @@ pub enum Proof {
     ManagedTunnel(String),
 }
 
-/// A field whose observed value differs from the spec, as shown in plans and logs.
+/// A field whose observed value differs from the spec, as shown in plans and logs. For a set, the two values hold only
+/// the entries that the other lacks.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct FieldDiff {
     /// The spec field.

@@ -4,11 +4,13 @@
 //! Uses only data that is already in the snapshot. A missing prerequisite, such as a Zone that is not Ready, is
 //! returned as a [`Hold`].
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
-use kinds::table::{Parents, Reference, Scope};
+use kinds::table::{Parents, Reference};
+use kinds::upload::Upload;
 use kinds::{Key, Kind, Reason, Resource};
 use serde_json::Value;
 
@@ -16,6 +18,7 @@ use crate::limits;
 use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
+use crate::model::inputs;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot};
 
 /// The values that every Cloudflare request for a member needs.
@@ -29,6 +32,15 @@ pub struct Context<'m> {
     pub parent: &'m str,
     /// The referenced resources, which are passed to the kind's hooks.
     pub parents: Parents<'m>,
+    /// The headers that every request for the member needs.
+    pub headers: Vec<(&'static str, &'m str)>,
+}
+
+impl<'m> Context<'m> {
+    fn new(member: &'m Member, cred: &'m CredId, account: &'m Resource, parents: Parents<'m>) -> Self {
+        let (account, parent) = (account_id(account).unwrap_or_default(), parent_id(member.kind, &parents));
+        Self { cred, account, parent, parents, headers: member.kind.headers(&member.object).collect() }
+    }
 }
 
 /// The desired state of a Cloudflare object, derived from the resource's spec.
@@ -46,6 +58,8 @@ pub struct Desired {
     pub loose_key: String,
     /// Whether Cloudflare rejects a second object with this key.
     pub rejects_duplicates: bool,
+    /// The content, for a kind that is uploaded. Deleting the object does not need it.
+    pub upload: Option<Box<Upload>>,
 }
 
 /// Returns the member's Cloudflare account ID, provided that its namespace is allowed to use the account.
@@ -72,8 +86,9 @@ pub enum Teardown<'m> {
 /// Resolves the context for a create or update, or returns the reason why the member must wait.
 pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     let mut parents = Parents::new();
-    for reference in member.kind.references.iter().filter(|reference| is_given(member, reference)) {
-        let resource = named(member, reference)?;
+    let given = given(member);
+    for (reference, place, key) in &given {
+        let (place, resource) = named(member, reference, place, key)?;
         let ready = resource.ready() == Some("True") && external_id(reference, resource).is_some();
         if !ready {
             let state = if resource.is_deleting() {
@@ -84,16 +99,14 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
             let message = format!("{} {} {state}", reference.kind, resource.key());
             return Err(Hold::new(reference.not_ready, message));
         }
-        parents.insert(reference.field, resource);
+        parents.insert(place, resource);
     }
     let account = account(member)?;
-    for reference in member.kind.references.iter().filter(|reference| reference.same_account) {
-        leads_to(member, reference, account)?;
+    for (reference, place, _) in given.iter().filter(|(reference, ..)| reference.same_account) {
+        leads_to(member, reference, place, account)?;
     }
     allowed(member, account)?;
-    let cred = credential(member)?;
-    let account = account_id(account).unwrap_or_default();
-    Ok(Context { cred, account, parent: parent_id(member.kind, &parents), parents })
+    Ok(Context::new(member, credential(member)?, account, parents))
 }
 
 /// Resolves the context for a deletion. The parent does not have to be Ready, because it may itself be waiting for this
@@ -136,10 +149,7 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
         }
     }
     match credential(member) {
-        Ok(cred) => {
-            let account = account_id(account).unwrap_or_default();
-            Teardown::Able(Context { cred, account, parent: parent_id(member.kind, &parents), parents })
-        }
+        Ok(cred) => Teardown::Able(Context::new(member, cred, account, parents)),
         Err(hold) => Teardown::Held(hold),
     }
 }
@@ -166,7 +176,13 @@ pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desi
                 return Err(invalid(refused));
             }
             let key_parts = (hooks.key)(&canonical);
+            let mut upload = None;
+            if member.kind.routes.upload.is_some() && !member.object.is_deleting() {
+                let built = (hooks.upload)(&member.object.spec, &context.parents, &inputs::resolve(member)?);
+                upload = Some(Box::new(built.map_err(invalid)?));
+            }
             Ok(Desired {
+                upload,
                 key: render_key(&key_parts),
                 loose_key: render_key(&(hooks.loose_key)(&canonical)),
                 rejects_duplicates: (hooks.rejects_duplicates)(&canonical),
@@ -179,24 +195,28 @@ pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desi
         .map_err(Hold::clone)
 }
 
-/// Returns false for an optional reference that the spec omits.
-fn is_given(member: &Member, reference: &Reference) -> bool {
-    !reference.optional || member.object.spec_str(&format!("/{}/name", reference.field)).is_some()
+/// Returns each reference that the spec sets, with its path and its target. A required one is included even if unset.
+fn given(member: &Member) -> Vec<(&'static Reference, Cow<'static, str>, Key)> {
+    let mut given = Vec::new();
+    for reference in member.kind.references {
+        let before = given.len();
+        given.extend(reference.targets(&member.object).map(|(place, key)| (reference, place, key)));
+        if given.len() == before && !reference.optional {
+            given.push((reference, reference.field.into(), Key::default()));
+        }
+    }
+    given
 }
 
 /// Checks that the referenced resource is in the same Cloudflare account, possibly through another CloudflareAccount.
-fn leads_to(member: &Member, reference: &Reference, account: &Resource) -> Result<(), Hold> {
-    if !is_given(member, reference) {
-        return Ok(());
-    }
-    match member.accounts.get(reference.field) {
+fn leads_to(member: &Member, reference: &Reference, place: &str, account: &Resource) -> Result<(), Hold> {
+    match member.accounts.get(place) {
         Some(Lookup::Found(other)) if account_id(other) == account_id(account) => Ok(()),
         Some(Lookup::Found(other)) => Err(Hold::new(
             Reason::AccountMismatch,
             format!(
-                "spec.{} references a {} in CloudflareAccount {}, but this resource belongs to {}: \
+                "spec.{place} references a {} in CloudflareAccount {}, but this resource belongs to {}: \
                  reference one in the same account",
-                reference.field,
                 reference.kind,
                 other.key(),
                 account.key()
@@ -204,29 +224,26 @@ fn leads_to(member: &Member, reference: &Reference, account: &Resource) -> Resul
         )),
         Some(Lookup::Missing) => Err(Hold::new(
             reference.not_ready,
-            format!("the {} referenced by spec.{} has no CloudflareAccount", reference.kind, reference.field),
+            format!("the {} referenced by spec.{place} has no CloudflareAccount", reference.kind),
         )),
         other => Err(unread(reference, other)),
     }
 }
 
-fn named<'m>(member: &'m Member, reference: &Reference) -> Result<&'m Resource, Hold> {
-    match member.references.get(reference.field) {
-        Some(Lookup::Found(resource)) => Ok(resource),
-        Some(Lookup::Missing) => {
-            let name = member.object.spec_str(&format!("/{}/name", reference.field)).unwrap_or_default();
-            let is_cluster_wide =
-                kinds::kind(reference.kind).is_some_and(|kind| kind.scope == Scope::Cluster);
-            let namespace = if is_cluster_wide { "" } else { member.object.metadata.namespace.as_str() };
-            let message = format!(
-                "{} {} does not exist: create it, or correct spec.{}",
-                reference.kind,
-                Key::new(namespace, name),
-                reference.field
-            );
+fn named<'m>(
+    member: &'m Member,
+    reference: &Reference,
+    place: &str,
+    key: &Key,
+) -> Result<(&'m str, &'m Resource), Hold> {
+    match member.references.get_key_value(place) {
+        Some((place, Lookup::Found(resource))) => Ok((place, resource)),
+        Some((_, Lookup::Missing)) => {
+            let message =
+                format!("{} {key} does not exist: create it, or correct spec.{place}", reference.kind);
             Err(Hold::new(reference.not_found, message))
         }
-        other => Err(unread(reference, other)),
+        other => Err(unread(reference, other.map(|(_, lookup)| lookup))),
     }
 }
 

@@ -6,6 +6,7 @@ pub mod context;
 pub mod create_intent;
 pub mod hold;
 pub mod host_proof;
+pub(crate) mod inputs;
 pub mod policy;
 pub mod read;
 pub mod request;

@@ -4,6 +4,7 @@
 use kinds::{Kind, Reason, Resource, names};
 
 use crate::model::hold::Hold;
+use crate::model::snapshot::Member;
 
 /// JSON pointer to the status field that records the ID of an adopted object.
 pub(crate) const ADOPTED_ID: &str = "/adoptedID";
@@ -80,4 +81,10 @@ pub fn is_adopted(kind: &Kind, resource: &Resource) -> bool {
 /// replacing a manifest removes annotations, while restoring a backup restores annotations but not the status.
 pub(crate) fn adopted_object(resource: &Resource, external: &str) -> bool {
     resource.status_str(ADOPTED_ID) == Some(external) || resource.annotation(names::ADOPTED) == Some("true")
+}
+
+/// Like [`adopted_object`], but false if this reconcile has replaced the adopted object with a new one of the same ID,
+/// as happens where the name is the ID.
+pub(crate) fn is_still_adopted(member: &Member, external: &str) -> bool {
+    !member.progress.created && adopted_object(&member.object, external)
 }

@@ -3,6 +3,7 @@
 use cf_api::budget::Class;
 use cf_api::items::Items;
 use cf_api::request::Request;
+use kinds::table::Paging;
 use serde_json::Value;
 
 use super::act::CredId;
@@ -20,8 +21,8 @@ pub struct Read {
     pub what: ReadTarget,
     /// The request. For a list, this is the request for the first page, without pagination parameters.
     pub request: Request,
-    /// The page size, if the request is a list whose pages must all be read.
-    pub per_page: Option<u32>,
+    /// The paging, if the request is a list whose pages must all be read.
+    pub paging: Option<Paging>,
     /// The class of the API call budget that the read is charged to.
     pub class: Class,
 }
@@ -45,6 +46,9 @@ pub enum ReadTarget {
     Usage,
     /// The secret that Cloudflare issues for the object, such as a tunnel token.
     Issued,
+    /// More data about the object from the endpoint with this path template: a separate list, the settings of an
+    /// upload, or the state of an asynchronous write.
+    Detail(&'static str),
 }
 
 /// The result of a [`Read`].

@@ -2,7 +2,8 @@
 //! Cloudflare object.
 
 use cf_api::request::{Method, Request};
-use kinds::table::Parents;
+use kinds::Kind;
+use kinds::table::{IdFormat, Parents};
 use serde_json::Value;
 
 use super::context::{self, Context, Teardown};
@@ -24,8 +25,24 @@ pub fn is_placeholder_id(id: &str) -> bool {
 /// one digit. A plain word could address another route (`/dns_records/export`), and dots could change the path.
 #[must_use]
 pub fn can_be_id(text: &str) -> bool {
-    let is_fit = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
-    is_placeholder_id(text) || text.bytes().all(is_fit) && text.bytes().any(|byte| byte.is_ascii_digit())
+    is_placeholder_id(text) || text.bytes().all(is_id_byte) && text.bytes().any(|byte| byte.is_ascii_digit())
+}
+
+/// Returns true if `text` can be the ID of an object of this kind.
+pub(crate) fn is_id_of(kind: &Kind, text: &str) -> bool {
+    match kind.identity.format {
+        IdFormat::Opaque => can_be_id(text),
+        IdFormat::Uuid => {
+            let is_hex = |group: &str| group.bytes().all(|byte| byte.is_ascii_hexdigit());
+            let groups = text.split('-');
+            is_placeholder_id(text) || groups.clone().all(is_hex) && groups.map(str::len).eq([8, 4, 4, 4, 12])
+        }
+        IdFormat::Name => !text.is_empty() && text.bytes().all(is_id_byte),
+    }
+}
+
+const fn is_id_byte(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_'
 }
 
 /// Builds a request from a route template by filling in `{account}`, `{parent}` and `{id}`.
@@ -42,7 +59,8 @@ pub(crate) fn request(
         _ => id,
     };
     let args: Vec<&str> = names.map(named).collect();
-    Request::new(method, template, &args).ok()
+    let request = Request::new(method, template, &args).ok()?;
+    Some(context.headers.iter().fold(request, |request, (name, value)| request.header(name, *value)))
 }
 
 /// Returns true unless a list item names a different parent. For example, a list of zones can include a zone with the

@@ -4,6 +4,7 @@
 //! distinguishes an object that is known to be absent from one that could not be read, so that a failed read is never
 //! mistaken for a deletion.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
@@ -11,6 +12,8 @@ use cf_api::budget::Class;
 use cf_api::error::{ApiError, TransportFailure};
 use cf_api::token::Secret;
 use jiff::Timestamp;
+use kinds::table::Source;
+use kinds::upload::{Data, Upload};
 use kinds::{Key, Kind, Resource};
 use serde_json::Value;
 
@@ -165,10 +168,12 @@ pub struct Member {
     pub object: Resource,
     /// The class of the API call budget that its calls are charged to. It depends on what triggered the reconcile.
     pub class: Class,
-    /// The referenced resources, by spec field.
-    pub references: BTreeMap<&'static str, Lookup<Arc<Resource>>>,
-    /// The CloudflareAccount of each referenced resource that must be in the member's own account, by spec field.
-    pub accounts: BTreeMap<&'static str, Lookup<Arc<Resource>>>,
+    /// The referenced resources, by the path of the reference in the spec.
+    pub references: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
+    /// The CloudflareAccount of each referenced resource that must be in the member's own account, by the same path.
+    pub accounts: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
+    /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
+    pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
     /// The CloudflareAccount at the end of the chain of parents. For a CloudflareAccount, the resource itself.
     pub account: Lookup<Arc<Resource>>,
     /// The labels of the resource's namespace.
@@ -199,6 +204,8 @@ pub struct Member {
     pub recorded: Observed<Value>,
     /// The Cloudflare objects that match the resource's key.
     pub found: Observed<Vec<Value>>,
+    /// Data about the object from other endpoints, by path template.
+    pub details: BTreeMap<&'static str, Observed<Value>>,
     /// The result of verifying the token, for a kind that holds credentials.
     pub verified: Observed<Value>,
     /// The secret that Cloudflare issues for the object, for a kind that stores it in a Secret.
@@ -221,6 +228,7 @@ impl Member {
             class,
             references: BTreeMap::new(),
             accounts: BTreeMap::new(),
+            inputs: BTreeMap::new(),
             account: Lookup::Unread,
             namespace: Lookup::Unread,
             credential: Credential::Unread,
@@ -234,12 +242,28 @@ impl Member {
             live: Observed::Unread,
             recorded: Observed::Unread,
             found: Observed::Unread,
+            details: BTreeMap::new(),
             verified: Observed::Unread,
             issued: Observed::Unread,
             kept: BTreeMap::new(),
             progress: Progress::default(),
             desired: OnceLock::new(),
         }
+    }
+
+    /// Returns the data from the endpoint with this path template.
+    pub(crate) fn detail(&self, path: &str) -> &Observed<Value> {
+        self.details.get(path).unwrap_or(&Observed::Unread)
+    }
+
+    /// Returns the upload that the spec describes, once the desired state has been derived.
+    pub(crate) fn upload(&self) -> Option<&Upload> {
+        self.desired.get()?.as_ref().ok()?.upload.as_deref()
+    }
+
+    /// Returns true if the spec sets a field that lists do not show, so that a listed object cannot be compared.
+    pub(crate) fn needs_own_read(&self) -> bool {
+        self.kind.fields.iter().any(|field| !field.listed && self.object.spec.get(field.name).is_some())
     }
 }
 
@@ -293,6 +317,16 @@ pub struct Progress {
     pub founded: Option<Timestamp>,
     /// The fields that this reconcile has updated. If one of them still differs, Cloudflare did not apply the update.
     pub updated: BTreeSet<&'static str>,
+    /// This reconcile created the member's object.
+    pub created: bool,
+    /// This reconcile uploaded the member's object.
+    pub uploaded: bool,
+    /// The ID of the asynchronous write that this reconcile started.
+    pub operation: Option<String>,
+    /// Cloudflare did not find the object for an update, although it had been read.
+    pub update_missed: bool,
+    /// Cloudflare's error message and code, if it rejected an update because another object has the new key.
+    pub rename_rejected: Option<String>,
     /// The member's write is postponed to the unit's next reconcile.
     pub deferred: bool,
 }

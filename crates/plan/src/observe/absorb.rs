@@ -3,24 +3,21 @@
 //! This module only records state. The next call to [`decide`](crate::decide()) determines any further writes.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
-use cf_api::error::{ApiError, Class as ErrorClass};
 use jiff::Timestamp;
 use kinds::table::Update;
 use kinds::{Kind, Reason, Resource};
 use serde_json::Value;
 
-use crate::decide::api_error::{hold_from_rejected_write, suggested_fix};
-use crate::limits;
 use crate::model::act::{Act, Outcome, Part, Reply, Request, Target, Write};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Claim, ExistingSecret, IntentOrigin, Lookup, Member, Observed, Snapshot};
 use crate::model::unit::MemberId;
 use crate::observe::lag;
+use crate::observe::rejection::refused;
 use crate::ownership::issued_secret;
-use crate::shape::document;
+use crate::shape::{document, sub_resource};
 
 /// Updates the snapshot with the outcome of an act.
 pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
@@ -182,6 +179,7 @@ fn taken(member: &mut Member) {
         Observed::Seen(found, began) => found.iter().find(is_it).map(|object| (object, *began)),
         _ => None,
     };
+    let found = found.filter(|_| !member.needs_own_read());
     member.live = found.map_or(Observed::Unread, |(object, began)| Observed::Seen(object.clone(), began));
 }
 
@@ -206,10 +204,16 @@ fn done(snapshot: &mut Snapshot, part: &Part, result: Value, now: Timestamp) {
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     member.progress.rejected_batch_size = None;
     lag::record_written_key(&mut snapshot.memory.made, member, part);
+    let field = part.why.first().and_then(|diff| member.kind.field(diff.field));
+    let own_list = field.filter(|field| field.is_separate_set()).and_then(|field| field.own_call);
+    let is_upload = member.kind.routes.upload.is_some() && own_list.is_none();
     match &part.write {
         Write::Create(_) => match result.pointer(member.kind.identity.wire) {
             Some(_) => {
                 found(member, now);
+                member.progress.created = true;
+                member.progress.uploaded = is_upload;
+                sub_resource::created(member, now);
                 member.issued = Observed::Unread;
                 member.live = Observed::Seen(result, now);
             }
@@ -220,6 +224,10 @@ fn done(snapshot: &mut Snapshot, part: &Part, result: Value, now: Timestamp) {
         },
         Write::Update(..) => {
             member.progress.updated.extend(part.why.iter().map(|diff| diff.field));
+            member.progress.uploaded |= is_upload;
+            if let Some(call) = own_list {
+                return sub_resource::written(member, &call, &result);
+            }
             // The response from a separate route, such as a zone's subscription, lacks the object, so it is read again.
             let shows = result.pointer(member.kind.identity.wire).and_then(Value::as_str)
                 == member.kind.external_id(&member.object);
@@ -273,7 +281,7 @@ fn found(member: &mut Member, now: Timestamp) {
 }
 
 /// Records the deletion of an object, which is either the member's own or a duplicate from a delayed create.
-fn deleted(member: &mut Member, external: &str, now: Timestamp) {
+pub(super) fn deleted(member: &mut Member, external: &str, now: Timestamp) {
     if let Observed::Seen(found, _) = &mut member.found {
         found.retain(|object| {
             object.pointer(member.kind.identity.wire).and_then(Value::as_str) != Some(external)
@@ -286,95 +294,6 @@ fn deleted(member: &mut Member, external: &str, now: Timestamp) {
     if member.object.is_deleting() {
         member.progress.deleted = true;
     }
-}
-
-fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, parts: usize) {
-    let class = error.class();
-    let retriable = matches!(class, ErrorClass::RateLimited | ErrorClass::Transient);
-    // An error about the token or the parent applies to the whole request, not to one part of a batch.
-    let concerns_all =
-        matches!(class, ErrorClass::Unauthorized | ErrorClass::Forbidden) || error.doubts_identifier();
-    if parts > 1 && part.write != Write::Entry && !retriable && !concerns_all {
-        // Cloudflare does not document how to identify the rejected part, so retry with smaller batches.
-        if let Some(member) = snapshot.members.get_mut(&part.member) {
-            member.progress.rejected_batch_size = Some(parts);
-        }
-        return;
-    }
-    let Some(member) = snapshot.members.get_mut(&part.member) else { return };
-    member.progress.create_rejected = matches!(part.write, Write::Create(_)) && !error.may_have_happened();
-    member.progress.delete_rejected = matches!(part.write, Write::Delete(_)) && !error.may_have_happened();
-    if error.may_have_happened() {
-        lag::record_unknown_create(&mut snapshot.unanswered, member, part);
-    }
-    match (&part.write, class) {
-        (Write::Delete(external), ErrorClass::NotFound) => deleted(member, external, Timestamp::UNIX_EPOCH),
-        (Write::Delete(_), _)
-            if error.doubts_identifier()
-                && member.progress.hidden.is_none()
-                && member.kind.routes.absent_is_forbidden =>
-        {
-            member.progress.hidden =
-                Some(hold_from_rejected_write(member, part, error, Some(&suggested_fix())));
-            member.found = Observed::Unread;
-        }
-        // Either the object or its blocker no longer exists. The delete that follows shows which.
-        (Write::BeforeDelete(..), ErrorClass::NotFound) => member.progress.cleared = true,
-        (Write::Delete(_), _) if is_busy(member, error) => {
-            let advice = member.kind.routes.before_delete.map(|before| before.advice);
-            let hold = hold_from_rejected_write(member, part, error, advice);
-            let retry_after = Some(limits::BUSY_DELETE_RECHECK);
-            member.progress.hold = Some(Hold { reason: Reason::APIError, retry_after, ..hold });
-        }
-        (Write::Update(..), ErrorClass::NotFound) => member.live = Observed::Unread,
-        (Write::Create(_), ErrorClass::AlreadyExists) if member.progress.exists.is_none() => {
-            member.progress.exists = Some(error.text());
-            member.found = Observed::Unread;
-        }
-        _ => {
-            let awaited = awaited(member, &part.write).filter(|_| class == ErrorClass::Invalid);
-            let advice = match awaited {
-                Some(needed) => Some(format!("it may need {needed}, so kflare will retry")),
-                None if matches!(part.write, Write::Delete(_)) && error.doubts_identifier() => {
-                    Some(suggested_fix())
-                }
-                None => None,
-            };
-            let mut hold = hold_from_rejected_write(member, part, error, advice.as_deref());
-            if awaited.is_some() {
-                hold.reason = Reason::APIError;
-            }
-            hold.retry_after = poll_interval_for(part, error).or(hold.retry_after);
-            snapshot.memory.full |= error.exceeds_quota();
-            member.progress.hold = Some(hold);
-            let generation = member.object.metadata.generation;
-            if !retriable && !concerns_all {
-                snapshot.memory.quarantine.insert(part.member.clone(), generation);
-            }
-        }
-    }
-}
-
-/// Returns the retry delay for errors that are fixed in Cloudflare, where no watch event signals the fix.
-fn poll_interval_for(part: &Part, error: &ApiError) -> Option<Duration> {
-    match part.write {
-        _ if error.exceeds_quota() => Some(limits::QUOTA_RECHECK),
-        Write::Delete(_) if error.class() == ErrorClass::Invalid => Some(limits::REJECTED_DELETE_RECHECK),
-        _ => None,
-    }
-}
-
-/// Returns true if Cloudflare rejected a delete because of a blocker, such as a tunnel connection, that was only just
-/// removed or has reappeared.
-fn is_busy(member: &Member, error: &ApiError) -> bool {
-    let busy = member.kind.routes.before_delete.map(|before| before.busy);
-    busy.is_some_and(|busy| error.has_code(busy))
-}
-
-/// Describes the prerequisite that a rejected create may be missing, such as the NS record for a DS record.
-fn awaited(member: &Member, write: &Write) -> Option<&'static str> {
-    let desired = member.desired.get()?.as_ref().ok().filter(|_| matches!(write, Write::Create(_)))?;
-    (member.kind.hooks.awaits)(&desired.canonical)
 }
 
 fn unanswered(snapshot: &mut Snapshot, part: &Part, outcome: &Outcome, now: Timestamp) {

@@ -3,6 +3,7 @@
 
 use cf_api::error::{ApiError, Class as ErrorClass};
 use jiff::Timestamp;
+use kinds::names;
 use serde_json::Value;
 
 use crate::decide::api_error::hold_from_fault;
@@ -29,11 +30,21 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: T
             ReadResponse::Failed(fault) => shared_read_failed(snapshot, read, &fault),
         },
         ReadTarget::Item => {
-            each(snapshot, read, |member| member.live = item_seen(member, answer.clone(), began));
+            each(snapshot, read, |member| {
+                let asked =
+                    member.kind.external_id(&member.object).or(member.object.annotation(names::ADOPT_ID));
+                member.live = item_seen(member, asked, &answer, began);
+            });
             lag::reserve_unlisted_keys(snapshot, &read.members);
         }
         ReadTarget::Recorded => {
-            each(snapshot, read, |member| member.recorded = item_seen(member, answer.clone(), began));
+            each(snapshot, read, |member| {
+                let asked = member.object.status_str(member.kind.identity.status);
+                member.recorded = item_seen(member, asked, &answer, began);
+            });
+        }
+        ReadTarget::Detail(path) => {
+            each(snapshot, read, |member| drop(member.details.insert(path, detail_seen(&answer, began))));
         }
         ReadTarget::Verify => each(snapshot, read, |member| {
             member.verified = match answer.clone() {
@@ -46,7 +57,7 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: T
             each(snapshot, read, |member| member.issued = issued_secret::seen(answer.clone(), began))
         }
         ReadTarget::Lookup => {
-            each(snapshot, read, |member| member.found = lookup_seen(member, answer.clone(), began))
+            each(snapshot, read, |member| member.found = lookup_seen(member, &answer, began))
         }
     }
 }
@@ -64,23 +75,59 @@ pub(crate) fn unexpected_response() -> ReadFault {
     ReadFault::Api(ApiError::new(200, Vec::new()))
 }
 
-fn item_seen(member: &Member, answer: ReadResponse, began: Timestamp) -> Observed<Value> {
+fn detail_seen(answer: &ReadResponse, began: Timestamp) -> Observed<Value> {
     match answer {
+        ReadResponse::One(value) => Observed::Seen(value.clone(), began),
+        ReadResponse::Many { items, .. } => Observed::Seen(items.iter().collect(), began),
+        ReadResponse::Failed(ReadFault::Api(error)) if error.class() == ErrorClass::NotFound => {
+            Observed::Absent(began)
+        }
+        ReadResponse::Failed(fault) => Observed::Failed(fault.clone()),
+    }
+}
+
+/// Interprets the read of the object with the ID `asked`.
+fn item_seen(
+    member: &Member,
+    asked: Option<&str>,
+    answer: &ReadResponse,
+    began: Timestamp,
+) -> Observed<Value> {
+    let is_list = member.kind.routes.read_by_list;
+    match answer {
+        ReadResponse::Many { items, one_page } if is_list => {
+            let is_it =
+                |item: &Value| item.pointer(member.kind.identity.wire).and_then(Value::as_str) == asked;
+            match items.iter().find(is_it) {
+                Some(item) => Observed::Seen(item, began),
+                None if *one_page => Observed::Absent(began),
+                None => Observed::Failed(unexpected_response()),
+            }
+        }
+        ReadResponse::Failed(fault) if is_list => Observed::Failed(fault.clone()),
         ReadResponse::One(value) if value.pointer(member.kind.identity.wire).is_some() => {
-            if exists(member.kind, &value) { Observed::Seen(value, began) } else { Observed::Absent(began) }
+            if exists(member.kind, value) {
+                Observed::Seen(value.clone(), began)
+            } else {
+                Observed::Absent(began)
+            }
         }
         ReadResponse::One(_) | ReadResponse::Many { .. } => Observed::Failed(unexpected_response()),
         ReadResponse::Failed(ReadFault::Api(error)) if error.class() == ErrorClass::NotFound => {
             Observed::Absent(began)
         }
-        ReadResponse::Failed(fault) => Observed::Failed(fault),
+        ReadResponse::Failed(fault) => Observed::Failed(fault.clone()),
     }
 }
 
 /// Interprets the response to a lookup. Keeps only the items that match the key, since Cloudflare's filter may return
 /// others.
-fn lookup_seen(member: &Member, answer: ReadResponse, began: Timestamp) -> Observed<Vec<Value>> {
+fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Observed<Vec<Value>> {
     match answer {
+        // An upload overwrites an existing object, so only a complete list proves that the name is free.
+        ReadResponse::Many { one_page: false, .. } if member.kind.routes.upload.is_some() => {
+            Observed::Failed(unexpected_response())
+        }
         ReadResponse::Many { items, .. } => {
             let Ok(context) = reading_context(member) else { return Observed::Unread };
             let desired = context::desired(member, &context).ok();
@@ -97,8 +144,8 @@ fn lookup_seen(member: &Member, answer: ReadResponse, began: Timestamp) -> Obser
                 .collect();
             if matching.is_empty() { Observed::Absent(began) } else { Observed::Seen(matching, began) }
         }
-        ReadResponse::One(_) | ReadResponse::Failed(_) if member.kind.routes.whole.is_some() => {
-            match item_seen(member, answer, began) {
+        ReadResponse::One(_) | ReadResponse::Failed(_) if !member.kind.is_listed() => {
+            match item_seen(member, None, answer, began) {
                 Observed::Seen(whole, began) => Observed::Seen(vec![whole], began),
                 Observed::Absent(began) => Observed::Absent(began),
                 Observed::Failed(fault) => Observed::Failed(fault),
@@ -106,7 +153,7 @@ fn lookup_seen(member: &Member, answer: ReadResponse, began: Timestamp) -> Obser
             }
         }
         ReadResponse::One(_) => Observed::Failed(unexpected_response()),
-        ReadResponse::Failed(fault) => Observed::Failed(fault),
+        ReadResponse::Failed(fault) => Observed::Failed(fault.clone()),
     }
 }
 

@@ -89,10 +89,14 @@ impl List {
         let (one_page, began) = (self.shown.one_page, self.began);
         let external = member.kind.external_id(&member.object);
         if let Some(item) = external.and_then(|id| self.by_id.get(id)).and_then(|at| self.items.get(*at)) {
-            member.live = Observed::Seen(item, began);
+            if !member.needs_own_read() {
+                member.live = Observed::Seen(item, began);
+            }
             if CreateIntent::of(&member.object).is_none() {
                 return;
             }
+        } else if external.is_some() && one_page && member.kind.routes.read_by_list {
+            member.live = Observed::Absent(began);
         }
         let Ok(context) = reading_context(member) else { return };
         let Ok(desired) = context::desired(member, &context) else { return };

@@ -5,20 +5,22 @@
 
 use cf_api::budget::Class;
 use cf_api::request::{Method, Request};
-use kinds::table::Lifecycle;
+use kinds::table::{Lifecycle, Paging};
+use serde_json::Value;
 
+use crate::decide::lifecycle::ensure_no_conflict;
 use crate::decide::{deletion, quota};
 use crate::limits;
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
 use crate::model::policy::{self, Adoption};
 use crate::model::read::{Read, ReadTarget};
-use crate::model::request::{can_be_id, reading_context, request};
+use crate::model::request::{is_id_of, reading_context, request};
 use crate::model::snapshot::{IntentOrigin, Member, Observed, Snapshot};
-use crate::model::unit::UnitKey;
+use crate::model::unit::{MemberId, UnitKey};
 use crate::observe::listing::filtered;
 use crate::ownership::{claim, issued_secret};
-use crate::shape::singleton;
+use crate::shape::{singleton, sub_resource, upload};
 
 /// The next read that a member needs.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,6 +31,8 @@ pub(crate) enum Need {
     Lookup,
     Verify,
     Issued(String),
+    /// The path template, the value of its `{id}`, and the paging if it is a list.
+    Detail(&'static str, String, Option<Paging>),
 }
 
 /// Returns the reads that the next decision needs, which are independent of each other. Returns an empty list if the
@@ -41,22 +45,35 @@ pub fn reads(snapshot: &Snapshot) -> Vec<Read> {
     let mut single = Vec::new();
     for (id, member) in &snapshot.members {
         let Ok(context) = reading_context(member) else { continue };
-        let Some((what, request, per_page)) = single_request(snapshot, member, &context) else { continue };
+        let Some((what, request, paging)) = single_request(snapshot, member, &context) else { continue };
         let members = vec![id.clone()];
-        single.push(Read {
-            cred: context.cred.clone(),
-            members,
-            what,
-            request,
-            per_page,
-            class: member.class,
-        });
+        single.push(Read { cred: context.cred.clone(), members, what, request, paging, class: member.class });
     }
     match shared_list(snapshot, &single) {
         Some(list) => vec![list],
         None if single.is_empty() => quota::read(snapshot).into_iter().collect(),
-        None => single,
+        None => share_lookups(single),
     }
+}
+
+/// Merges identical lookups. Where the API cannot filter by key, each would read the whole list.
+fn share_lookups(single: Vec<Read>) -> Vec<Read> {
+    let mut merged: Vec<Read> = Vec::with_capacity(single.len());
+    for read in single {
+        let is_whole =
+            read.what == ReadTarget::Lookup && read.paging.is_some() && read.request.query.is_empty();
+        let is_same = |other: &&mut Read| {
+            (other.what, &other.cred, &other.request) == (read.what, &read.cred, &read.request)
+        };
+        match is_whole.then(|| merged.iter_mut().find(is_same)).flatten() {
+            Some(other) => {
+                other.class = other.class.min(read.class);
+                other.members.extend(read.members);
+            }
+            None => merged.push(read),
+        }
+    }
+    merged
 }
 
 /// Builds the read that a member needs if no shared list is used.
@@ -64,18 +81,31 @@ fn single_request(
     snapshot: &Snapshot,
     member: &Member,
     context: &Context<'_>,
-) -> Option<(ReadTarget, Request, Option<u32>)> {
+) -> Option<(ReadTarget, Request, Option<Paging>)> {
     let routes = &member.kind.routes;
+    let item = |what, external: &str| match routes.list.filter(|_| routes.read_by_list) {
+        Some(paging) => Some((what, request(Method::Get, routes.collection, context, "")?, Some(paging))),
+        None => Some((what, request(Method::Get, routes.item, context, external)?, None)),
+    };
     Some(match need(snapshot, member, context) {
         Need::Nothing => return None,
-        Need::Item(external) => (ReadTarget::Item, item_request(member, context, &external)?, None),
-        Need::Recorded(external) => (ReadTarget::Recorded, item_request(member, context, &external)?, None),
+        Need::Item(external) => item(ReadTarget::Item, &external)?,
+        Need::Recorded(external) => item(ReadTarget::Recorded, &external)?,
         // A singleton has one object per parent, so it is read directly instead of listed.
-        Need::Lookup if routes.whole.is_some() => {
-            (ReadTarget::Lookup, item_request(member, context, context.parent)?, None)
-        }
-        Need::Lookup => {
-            (ReadTarget::Lookup, lookup_request(member, context)?, Some(routes.page_size.min(LOOKUP_PAGE)))
+        Need::Lookup if routes.whole.is_some() => item(ReadTarget::Lookup, context.parent)?,
+        Need::Lookup => match routes.list {
+            None => {
+                item(ReadTarget::Lookup, context::desired(member, context).ok()?.key_parts.values().next()?)?
+            }
+            Some(Paging::Pages(size)) if !routes.lookup.is_empty() => (
+                ReadTarget::Lookup,
+                lookup_request(member, context)?,
+                Some(Paging::Pages(size.min(LOOKUP_PAGE))),
+            ),
+            paging => (ReadTarget::Lookup, lookup_request(member, context)?, paging),
+        },
+        Need::Detail(path, id, paging) => {
+            (ReadTarget::Detail(path), request(Method::Get, path, context, &id)?, paging)
         }
         Need::Issued(external) => {
             let path = member.kind.issued?.path;
@@ -100,7 +130,7 @@ fn document_read(snapshot: &Snapshot) -> Option<Read> {
     let cred = context.cred.clone();
     let request = request(Method::Get, member.kind.routes.collection, &context, "")?;
     let class = snapshot.members.values().map(|member| member.class).min().unwrap_or(Class::Drift);
-    Some(Read { cred, members, what: ReadTarget::Document, request, per_page: None, class })
+    Some(Read { cred, members, what: ReadTarget::Document, request, paging: None, class })
 }
 
 pub(crate) fn uses_document(snapshot: &Snapshot, member: &Member) -> bool {
@@ -130,14 +160,13 @@ const LOOKUP_PAGE: u32 = 50;
 /// Returns one list request that replaces the individual reads, if the unit can be listed and listing is cheaper.
 fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {
     let UnitKey::Children { .. } = snapshot.unit else { return None };
+    let single: Vec<&Read> = single.iter().filter(|read| is_served_by_list(snapshot, read)).collect();
     if !matches!(snapshot.listing, Observed::Unread) || single.is_empty() {
         return None;
     }
     let kind = snapshot.members.values().next()?.kind;
-    if kind.routes.whole.is_some() {
-        return None;
-    }
-    let pages = snapshot.memory.listed.unwrap_or(0).div_ceil(kind.routes.page_size.max(1) as usize).max(1);
+    let paging = kind.routes.list.filter(|_| kind.is_listed())?;
+    let pages = paging.requests(snapshot.memory.listed.unwrap_or(0));
     let cheaper_one_by_one = single.len() < pages && single.len() <= limits::LOOKUPS_MAX;
     if cheaper_one_by_one {
         return None;
@@ -151,9 +180,19 @@ fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {
         members: snapshot.members.keys().cloned().collect(),
         what: ReadTarget::List,
         request,
-        per_page: Some(kind.routes.page_size),
+        paging: Some(paging),
         class: single.iter().map(|read| read.class).min().unwrap_or(Class::Drift),
     })
+}
+
+/// Returns true if the shared list can make a read unnecessary.
+fn is_served_by_list(snapshot: &Snapshot, read: &Read) -> bool {
+    let mut members = read.members.iter().filter_map(|id| snapshot.members.get(id));
+    match read.what {
+        ReadTarget::Detail(_) => false,
+        ReadTarget::Item => !members.any(Member::needs_own_read),
+        _ => true,
+    }
 }
 
 pub(crate) fn is_settled(member: &Member) -> bool {
@@ -175,11 +214,18 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     if member.kind.secret.is_some() && matches!(member.verified, Observed::Unread) {
         return Need::Verify;
     }
+    // Nothing can be uploaded without the content, so reading the object would be wasted.
+    if !member.kind.inputs.is_empty() && context::desired(member, context).is_err() {
+        return Need::Nothing;
+    }
+    if let Some(need) = sub_resource::operation_need(member) {
+        return need;
+    }
     if let Some(external) = singleton::named_id(member, context) {
         if claim::ensure_valid_id(member, external).is_err() {
             return Need::Nothing;
         }
-        match member.live {
+        match &member.live {
             Observed::Unread => return Need::Item(external.to_owned()),
             Observed::Seen(..)
                 if matches!(member.found, Observed::Unread) && watches_for_duplicate(member, context) =>
@@ -189,7 +235,13 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
             Observed::Seen(..) if issued_secret::should_fetch(snapshot, member, external) => {
                 return Need::Issued(external.to_owned());
             }
-            Observed::Seen(..) | Observed::Failed(_) => return Need::Nothing,
+            Observed::Seen(..) if member.progress.rename_rejected.is_some() => {
+                return lookup_if_unread(member);
+            }
+            Observed::Seen(live, _) => {
+                return detail_need(snapshot, member, context, live, external).unwrap_or(Need::Nothing);
+            }
+            Observed::Failed(_) => return Need::Nothing,
             Observed::Absent(_) if member.kind.lifecycle == Lifecycle::Observed => return Need::Nothing,
             Observed::Absent(_) => {}
         }
@@ -199,12 +251,32 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
         return Need::Nothing;
     }
     let Ok(desired) = context::desired(member, context) else { return Need::Nothing };
-    let adopted = member.object.annotation(kinds::names::ADOPT_ID).filter(|external| can_be_id(external));
+    let adopted =
+        member.object.annotation(kinds::names::ADOPT_ID).filter(|external| is_id_of(member.kind, external));
     let adopted = adopted.filter(|_| member.kind.routes.whole.is_none());
     if let (Some(external), Observed::Unread) = (adopted, &member.live) {
         return Need::Item(external.to_owned());
     }
     if guarded(member, desired) || is_named(member) { Need::Nothing } else { lookup_if_unread(member) }
+}
+
+/// Returns the next read from another endpoint of the object, once the member is known to own it.
+fn detail_need(
+    snapshot: &Snapshot,
+    member: &Member,
+    context: &Context<'_>,
+    live: &Value,
+    external: &str,
+) -> Option<Need> {
+    let desired = context::desired(member, context).ok()?;
+    let need =
+        upload::need(member, desired, live, external).or_else(|| sub_resource::need(member, external))?;
+    let identity = &member.kind.identity;
+    let is_owned = live.pointer(identity.wire).and_then(Value::as_str) == Some(external)
+        && identity.label.is_none_or(|label| member.object.label(label) == Some(external))
+        && ensure_no_conflict(snapshot, &MemberId::new(member.kind, member.object.key()), external).is_ok()
+        && claim::ensure_owned(member, context, desired, live, external).is_ok();
+    is_owned.then_some(need)
 }
 
 /// Returns true if a create needs no lookup beyond the shared list. Even if the list missed the object, Cloudflare
@@ -213,6 +285,7 @@ pub(crate) fn guarded(member: &Member, desired: &Desired) -> bool {
     member.progress.listed
         && member.progress.exists.is_none()
         && desired.rejects_duplicates
+        && desired.upload.is_none()
         && policy::adoption(&member.object) == Ok(Adoption::Never)
         && (CreateIntent::of(&member.object).is_none() || member.progress.marked == Some(IntentOrigin::First))
 }
@@ -247,7 +320,7 @@ fn deletion_need(member: &Member) -> Need {
         return Need::Nothing;
     }
     if let (Some(external), Observed::Unread) = (claim::id_to_verify(member), &member.live)
-        && can_be_id(external)
+        && is_id_of(member.kind, external)
     {
         return Need::Item(external.to_owned());
     }
@@ -256,10 +329,6 @@ fn deletion_need(member: &Member) -> Need {
     }
     let searches = CreateIntent::of(&member.object).is_some() || member.progress.hidden.is_some();
     if searches { lookup_if_unread(member) } else { Need::Nothing }
-}
-
-fn item_request(member: &Member, context: &Context<'_>, external: &str) -> Option<Request> {
-    request(Method::Get, member.kind.routes.item, context, external)
 }
 
 fn lookup_request(member: &Member, context: &Context<'_>) -> Option<Request> {

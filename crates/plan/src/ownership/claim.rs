@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::model::act::Proof;
 use crate::model::context::{self, Context, Desired};
 use crate::model::hold::Hold;
-use crate::model::request::{can_be_id, is_below, loose_key, reading_context};
+use crate::model::request::{is_below, is_id_of, loose_key, reading_context};
 use crate::model::snapshot::Member;
 
 /// Checks that the object `external` belongs to the member.
@@ -63,7 +63,7 @@ fn needs_verification(member: &Member, external: &str) -> bool {
 /// Rejects a label value that is not a valid Cloudflare ID. In a request path, such a value could address a different
 /// endpoint.
 pub(crate) fn ensure_valid_id(member: &Member, external: &str) -> Result<(), Hold> {
-    if can_be_id(external) || !member.kind.only_labelled(&member.object, external) {
+    if is_id_of(member.kind, external) || !member.kind.only_labelled(&member.object, external) {
         return Ok(());
     }
     let label = member.kind.identity.label.unwrap_or_default();

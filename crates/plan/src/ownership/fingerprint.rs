@@ -7,7 +7,7 @@ use kinds::Kind;
 use kinds::table::Parents;
 use serde_json::Value;
 
-use crate::decide::difference::{create_body, without_own_calls};
+use crate::decide::difference::{create_body, is_set_later, without};
 use crate::model::context::{Context, Desired};
 use crate::model::create_intent::FINGERPRINT_DIGITS;
 use crate::model::snapshot::Member;
@@ -18,11 +18,11 @@ use crate::model::snapshot::Member;
 const OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 const PRIME: u64 = 0x0100_0000_01b3;
 
-/// Returns the fingerprint of an object or a request body. Fields with their own API endpoint are excluded, because a
-/// create does not set them.
+/// Returns the fingerprint of an object or a request body. Fields that a create cannot set, or that a list
+/// does not show, are excluded.
 pub(crate) fn fingerprint(kind: &Kind, wire: &Value, parents: &Parents<'_>) -> String {
     let canonical = (kind.hooks.canonical)(wire, parents);
-    digest(&without_own_calls(kind, &canonical))
+    digest(&without(kind, &canonical, |field| is_set_later(field) || !field.listed))
 }
 
 /// Returns a hash of a JSON value that is the same in every version of kflare.

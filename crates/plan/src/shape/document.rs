@@ -5,11 +5,11 @@
 
 use cf_api::request::Method;
 use kinds::Reason;
+use kinds::hooks::put;
 use kinds::table::Document;
 use serde_json::Value;
 
 use crate::decide::api_error::hold_from_fault;
-use crate::decide::difference::put;
 use crate::decide::patches::prepare;
 use crate::model::act::{Act, CredId, Part, Proof, Request, Write};
 use crate::model::context::Context;

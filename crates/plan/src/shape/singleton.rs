@@ -8,10 +8,10 @@ use std::borrow::Cow;
 
 use cf_api::request::Method;
 use kinds::Reason;
+use kinds::hooks::put;
 use kinds::table::Singleton;
 use serde_json::{Map, Value};
 
-use crate::decide::difference::put;
 use crate::decide::lifecycle::{conflict, ensure_no_conflict};
 use crate::model::act::{Proof, Write};
 use crate::model::context::{self, Context, Desired};
@@ -102,16 +102,10 @@ fn empty(shape: &Singleton) -> Value {
     serde_json::from_str(shape.empty).unwrap_or_default()
 }
 
-/// Builds the body of a full replacement. For a singleton, this is the desired list plus the existing fields next to
-/// it.
-pub(crate) fn body(member: &Member, desired: &Desired) -> Value {
-    match &member.kind.routes.whole {
-        Some(shape) => {
-            let entries = desired.body.pointer(shape.entries).cloned().unwrap_or_default();
-            with_entries(shape, seen(member), entries)
-        }
-        None => desired.body.clone(),
-    }
+/// Builds the document to write: the desired list plus the existing fields next to it.
+pub(crate) fn body(member: &Member, shape: &Singleton, desired: &Desired) -> Value {
+    let entries = desired.body.pointer(shape.entries).cloned().unwrap_or_default();
+    with_entries(shape, seen(member), entries)
 }
 
 /// Returns the document as it was read in this reconcile.

@@ -1,7 +1,5 @@
 //! Tests shared documents, using a toy kind whose resources each add one entry to a single list in Cloudflare.
 
-use std::collections::BTreeMap;
-
 use expect_test::expect;
 use kinds::table::{
     Document, GrantedOn, Grouping, Hooks, Identity, Lifecycle, Permission, Permissions, Reference, Routes,
@@ -28,9 +26,13 @@ pub(super) static TOY: Kind = Kind {
         parent: true,
         optional: false,
         same_account: false,
+        blocks_deletion: true,
         not_found: Reason::ZoneNotFound,
         not_ready: Reason::ZoneNotReady,
     }],
+    inputs: &[],
+    errors: &[],
+    deletion_warning: None,
     secret: None,
     issued: None,
     routes: Routes {
@@ -38,7 +40,10 @@ pub(super) static TOY: Kind = Kind {
         item: "/zones/{parent}/toys",
         update: Update::Put,
         batch: None,
-        page_size: 50,
+        list: Some(kinds::table::Paging::Single),
+        read_by_list: false,
+        headers: &[],
+        upload: None,
         lookup: &[],
         parent_in_body: None,
         absent_is_forbidden: false,
@@ -51,6 +56,9 @@ pub(super) static TOY: Kind = Kind {
     },
     identity: Identity {
         wire: "/id",
+        format: kinds::table::IdFormat::Opaque,
+        key: &[],
+        renames: false,
         created: "/created_on",
         status: "/toyID",
         spec: None,
@@ -66,15 +74,7 @@ pub(super) static TOY: Kind = Kind {
     hooks: Hooks {
         body: |spec, _| Ok(json!({"color": spec["color"]})),
         canonical: |wire, _| json!({"color": wire["color"]}),
-        key: |_| BTreeMap::new(),
-        loose_key: |_| BTreeMap::new(),
-        rejects_duplicates: |_| true,
-        unusable: |_| None,
-        described: |_| None,
-        recheck: |_| None,
-        awaits: |_| None,
-        refused: |_, _| None,
-        remark: |_| None,
+        ..Hooks::NONE
     },
 };
 

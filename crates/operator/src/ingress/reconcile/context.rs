@@ -311,7 +311,14 @@ impl<'c> ReconcileContext<'c> {
         per_page: Option<u32>,
     ) -> ReadResponse {
         let (cred, members) = (self.cred(), vec![self.member.clone()]);
-        let read = Read { cred, members, what, request, per_page, class: self.class };
+        let read = Read {
+            cred,
+            members,
+            what,
+            request,
+            paging: per_page.map(kinds::table::Paging::Pages),
+            class: self.class,
+        };
         let place = self.place(of);
         let answer = self.context.read_at(&place, &read, self.account(), &self.tokens, &self.time).await;
         let is_empty = matches!(&answer, ReadResponse::Failed(ReadFault::Api(error)) if error.has_code(NO_CONFIGURATION));

@@ -91,6 +91,12 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
             woken.extend(cache.is_going(&parent).then_some(parent));
         }
     }
+    if let (Some(before), Some(after)) = (&change.before, &change.after) {
+        // A deletion may have been waiting for a reference that the spec no longer has.
+        let dropped = before.references.iter().filter(|reference| !after.references.contains(reference));
+        let dropped = dropped.map(|(kind, key)| MemberId { kind, key: key.clone() });
+        woken.extend(dropped.filter(|target| cache.is_going(target)));
+    }
     if let (Some(before), Some(after)) = (&change.before, &change.after)
         && after.claim.is_some()
         && (&before.claim, before.ready_generation) != (&after.claim, after.ready_generation)

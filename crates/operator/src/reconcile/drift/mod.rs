@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cf_api::budget::sustainable_drift;
-use kinds::table::Grouping;
+use kinds::table::{Field, Grouping, Paging};
 use kinds::{Key, Kind, Reason, Resource};
 use plan::model::snapshot::Lookup;
 use plan::{CredId, Event, MemberId, UnitKey};
@@ -150,6 +150,7 @@ fn costs(state: &State) -> BTreeMap<CredId, Cost> {
             let cost = costs.entry(cred.clone()).or_default();
             cost.accounts.insert(account);
             cost.objects += 1;
+            cost.calls += own_reads(cache, kind, &member);
             match routing::unit_of(cache, &member) {
                 // A second request verifies an account's token, or reads the token issued for the object.
                 UnitKey::Object(_) => {
@@ -165,6 +166,20 @@ fn costs(state: &State) -> BTreeMap<CredId, Cost> {
     costs
 }
 
+/// Returns the number of requests that a member needs for the fields that a list does not show.
+fn own_reads(cache: &Cache, kind: &Kind, member: &MemberId) -> u64 {
+    let unlisted = || kind.fields.iter().filter(|field| !field.listed || field.is_separate_set());
+    let Some(Lookup::Found(resource)) = unlisted().next().map(|_| cache.get(kind.name, &member.key)) else {
+        return 0;
+    };
+    let requests = |field: &Field| {
+        let entries = resource.spec.get(field.name)?.as_array().map_or(0, Vec::len);
+        let page_size = field.own_call.and_then(|call| call.read?.page_size);
+        Some(page_size.map_or(1, |size| Paging::Cursor(size).requests(entries)) as u64)
+    };
+    unlisted().filter_map(requests).sum()
+}
+
 /// Returns the number of requests needed to read every member of a unit once.
 fn calls_of(unit: &UnitKey, members: usize, listed: Option<usize>) -> u64 {
     let kind = match unit {
@@ -172,7 +187,7 @@ fn calls_of(unit: &UnitKey, members: usize, listed: Option<usize>) -> u64 {
         UnitKey::Children { kind, .. } => kinds::kind(kind),
     };
     let Some(kind) = kind.filter(|kind| kind.grouping != Grouping::ParentDocument) else { return 1 };
-    let pages = listed.unwrap_or(members).div_ceil(kind.routes.page_size.max(1) as usize).max(1);
+    let pages = kind.routes.list.map_or(members, |paging| paging.requests(listed.unwrap_or(members)));
     let one_by_one = members < pages && members <= plan::limits::LOOKUPS_MAX;
     (if one_by_one { members } else { pages }) as u64
 }

@@ -77,7 +77,10 @@ async fn an_account_whose_checks_cannot_be_paid_for_hears_of_it_once() {
 #[test]
 fn a_long_list_costs_its_pages_unless_few_of_it_are_ours() {
     let unit = UnitKey::Children { kind: "DNSRecord", parent: "z".to_owned() };
-    let page = kinds::kind("DNSRecord").unwrap().routes.page_size as usize;
+    let Some(Paging::Pages(page)) = kinds::kind("DNSRecord").unwrap().routes.list else {
+        panic!("DNS records are listed in pages");
+    };
+    let page = page as usize;
     assert_eq!(calls_of(&unit, 100, Some(3 * page)), 3);
     assert_eq!(calls_of(&unit, 2, Some(3 * page)), 2);
     assert_eq!(calls_of(&unit, 2 * page, None), 2);

@@ -5,6 +5,7 @@
 //! duplicate create.
 
 mod access;
+mod inputs;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -13,6 +14,7 @@ use cf_api::token::Secret;
 use futures::StreamExt;
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1;
+use kinds::table::IdFormat;
 use kinds::{Key, Kind, Resource, names};
 use kube::{Api, Client};
 use plan::model::context::{self, Teardown};
@@ -25,6 +27,7 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 pub use self::access::{Access, AccessSource, access, place};
+pub use self::inputs::inputs;
 use crate::cache::{Cache, object};
 use crate::credentials::{Credentials, SecretRead, Tokens, credential, kept as kept_as};
 use crate::limits::{CHAIN_MAX, MAX_CONCURRENT_SECRET_READS};
@@ -100,16 +103,33 @@ pub fn from_caches<'d>(
     snapshot.members = members.collect();
     if let Some(kind) = claiming {
         let claims = cache.claims(kind, snapshot.members.values().flat_map(named_ids));
-        add_claims(snapshot, claims);
+        add_claims(cache, snapshot, claims);
     }
     unknown
 }
 
 /// Adds claims to the snapshot. Existing entries are kept, because they reflect this reconcile's own patches.
-fn add_claims(snapshot: &mut Snapshot, claims: BTreeMap<String, Vec<Claim>>) {
-    for (id, claims) in claims {
+fn add_claims(cache: &Cache, snapshot: &mut Snapshot, claims: BTreeMap<String, Vec<Claim>>) {
+    // The members of a unit share their parent, so any of them gives the scope.
+    let named =
+        snapshot.members.values().next().filter(|member| member.kind.identity.format == IdFormat::Name);
+    let scope = named.map(|member| (member.kind, name_scope(cache, member.kind, &member.object)));
+    for (id, mut claims) in claims {
+        if let Some((kind, scope)) = &scope {
+            claims.retain(|claim| {
+                let other = cache.get(kind.name, &claim.member.key);
+                other.found().is_none_or(|other| name_scope(cache, kind, other) == *scope)
+            });
+        }
         snapshot.claims.entry(id).or_insert(claims);
     }
+}
+
+/// Returns the scope in which the name of a resource's object is unique, such as an account and a jurisdiction.
+fn name_scope(cache: &Cache, kind: &Kind, resource: &Resource) -> Option<String> {
+    let parent = kind.parent()?;
+    let (_, key) = parent.targets(resource).next()?;
+    Some(format!("{}{}", cache.external_id(parent.kind, &key)?, kind.partition(resource)))
 }
 
 /// Returns the Cloudflare IDs that a resource refers to in its spec, labels, status or adoption annotation.
@@ -144,7 +164,7 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
 /// Adds the claims on the Cloudflare objects with these IDs.
 pub fn claims_of<'i>(cache: &Cache, snapshot: &mut Snapshot, ids: impl IntoIterator<Item = &'i str>) {
     if let Some(kind) = claiming_kind(snapshot) {
-        add_claims(snapshot, cache.claims(kind.name, ids));
+        add_claims(cache, snapshot, cache.claims(kind.name, ids));
     }
 }
 
@@ -168,14 +188,14 @@ impl CacheView<'_> {
 
     fn fill(&mut self, member: &mut Member) {
         for reference in member.kind.references {
-            if let Some(key) = object::referenced(reference, &member.object) {
+            for (place, key) in reference.targets(&member.object) {
                 let named = self.get(reference.kind, &key);
                 if reference.same_account
                     && let (Some(kind), Some(named)) = (kinds::kind(reference.kind), named.found())
                 {
-                    member.accounts.insert(reference.field, self.account(kind, named));
+                    member.accounts.insert(place.clone(), self.account(kind, named));
                 }
-                member.references.insert(reference.field, named);
+                member.references.insert(place, named);
             }
         }
         member.account = self.account(member.kind, &member.object);
@@ -188,7 +208,12 @@ impl CacheView<'_> {
         // Only a deletion waits for dependents, and the list is long for a zone with 10,000 records.
         if member.object.is_deleting() {
             let (kind, key) = (member.kind.name, member.object.key());
-            member.dependents = self.cache.children(kind, &key).map(ToString::to_string).collect();
+            let blocks = |child: &&MemberId| {
+                let references = kinds::kind(child.kind).map_or(&[][..], |child| child.references);
+                references.iter().any(|reference| reference.kind == kind && reference.blocks_deletion)
+            };
+            member.dependents =
+                self.cache.children(kind, &key).filter(blocks).map(ToString::to_string).collect();
         }
     }
 
@@ -220,7 +245,7 @@ impl CacheView<'_> {
     fn account(&mut self, kind: &'static Kind, object: &Resource) -> Lookup<Arc<Resource>> {
         let parent_of = |kind: &'static Kind, object: &Resource| {
             let reference = kind.parent()?;
-            Some((kinds::kind(reference.kind)?, object::referenced(reference, object)?))
+            Some((kinds::kind(reference.kind)?, reference.targets(object).next()?.1))
         };
         if kind.secret.is_some() {
             return Lookup::Found(Arc::new(object.clone()));

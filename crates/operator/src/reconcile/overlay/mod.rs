@@ -7,13 +7,14 @@
 mod predicted;
 mod projection;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use cf_api::error::{ApiError, ApiMessage};
 use cf_api::token::Secret;
 use json_patch::merge;
 use k8s_openapi::ByteString;
+use kinds::table::IdFormat;
 use kinds::{Key, Resource, names};
 use plan::model::act::{Patch, Target, Verb};
 use plan::model::read::ReadTarget;
@@ -51,7 +52,9 @@ pub struct Overlay {
 struct Inner {
     /// Written objects by collection and ID. `None` means that the object was deleted.
     objects: BTreeMap<Collection, BTreeMap<String, Option<Value>>>,
-    /// Written documents by request path.
+    /// The created objects whose ID is their name instead of a placeholder.
+    named: BTreeSet<(Collection, String)>,
+    /// Written documents and separate lists by request path.
     documents: BTreeMap<String, Value>,
     secrets: BTreeMap<Key, Resource>,
     /// Written Secrets that kflare manages for a resource, such as a tunnel token. `None` means deleted.
@@ -96,6 +99,12 @@ impl Overlay {
                 let written = inner.documents.get(&read.request.path).cloned();
                 written.or_else(|| is_new.then(|| json!({}))).map(ReadResponse::One)
             }
+            // The separate lists of a new object are empty.
+            ReadTarget::Detail(_) => {
+                let is_new = || read.request.path.split('/').any(|part| inner.is_made(place, part));
+                let written = inner.documents.get(&read.request.path).cloned();
+                written.or_else(|| is_new().then(|| json!([]))).map(ReadResponse::One)
+            }
             // A singleton: each parent has exactly one, stored under the parent's ID.
             ReadTarget::Item | ReadTarget::Recorded | ReadTarget::Lookup if is_singleton(place.0) => {
                 match inner.objects.get(place).and_then(|objects| objects.get(&place.1)) {
@@ -104,7 +113,7 @@ impl Overlay {
                     None => is_new.then(not_configured),
                 }
             }
-            ReadTarget::Item | ReadTarget::Recorded => {
+            ReadTarget::Item | ReadTarget::Recorded | ReadTarget::Lookup if read.paging.is_none() => {
                 let id = read.request.path.rsplit('/').next().unwrap_or_default();
                 match inner.objects.get(place).and_then(|objects| objects.get(id)) {
                     Some(Some(object)) => Some(ReadResponse::One(object.clone())),
@@ -116,10 +125,12 @@ impl Overlay {
             }
             // The quota usage of a parent that does not exist yet is unknown.
             ReadTarget::Usage => is_new.then(|| ReadResponse::One(json!({}))),
-            ReadTarget::List | ReadTarget::Lookup => is_new.then(|| {
-                let items = inner.made(place).cloned().collect();
-                ReadResponse::Many { items, one_page: true }
-            }),
+            ReadTarget::List | ReadTarget::Lookup | ReadTarget::Item | ReadTarget::Recorded => {
+                is_new.then(|| {
+                    let items = inner.made(place).cloned().collect();
+                    ReadResponse::Many { items, one_page: true }
+                })
+            }
         }
     }
 
@@ -135,6 +146,7 @@ impl Overlay {
     fn corrected_at(&self, place: &Collection, read: &Read, answer: ReadResponse) -> ReadResponse {
         let inner = self.lock();
         let (items, one_page) = match &answer {
+            _ if matches!(read.what, ReadTarget::Detail(_)) => return answer,
             ReadResponse::Many { items, one_page } => (items, one_page),
             ReadResponse::One(usage) if read.what == ReadTarget::Usage => {
                 return ReadResponse::One(inner.counted(place, usage));
@@ -146,6 +158,7 @@ impl Overlay {
         let now = |item: &Value| {
             let id = item.pointer(wire).and_then(Value::as_str).unwrap_or_default();
             match written.get(id) {
+                Some(_) if inner.is_made(place, id) => None,
                 Some(None) => with_tombstone(place.0, item.clone()).filter(|_| shows_deleted),
                 Some(now) => now.clone(),
                 None => Some(item.clone()),
@@ -174,6 +187,9 @@ impl Overlay {
             },
             (Request::Cloudflare { call, .. }, Outcome::Done(Reply::Cloudflare(result))) => {
                 match act.parts.as_slice() {
+                    [_] if call.body.as_ref().is_some_and(Value::is_array) => {
+                        inner.documents.insert(call.path.clone(), call.body.clone().unwrap_or_default());
+                    }
                     [part] if part.write != Write::Entry => inner.write(snapshot, part, result),
                     _ => drop(inner.documents.insert(call.path.clone(), result.clone())),
                 }
@@ -247,10 +263,16 @@ impl Overlay {
 }
 
 impl Inner {
+    /// Returns true if an object exists only because of a simulated create.
+    fn is_made(&self, place: &Collection, id: &str) -> bool {
+        is_placeholder_id(id)
+            || !self.named.is_empty() && self.named.contains(&(place.clone(), id.to_owned()))
+    }
+
     /// Returns the objects that exist only because of simulated creates.
     fn made(&self, place: &Collection) -> impl Iterator<Item = &Value> {
         let written = self.objects.get(place).into_iter().flatten();
-        written.filter(|(id, _)| is_placeholder_id(id)).filter_map(|(_, object)| object.as_ref())
+        written.filter(|(id, _)| self.is_made(place, id)).filter_map(|(_, object)| object.as_ref())
     }
 
     /// Adjusts a parent's quota usage for the simulated creates and deletes.
@@ -296,6 +318,9 @@ impl Inner {
     fn write(&mut self, snapshot: &Snapshot, part: &plan::model::act::Part, result: &Value) {
         let Some(member) = snapshot.members.get(&part.member) else { return };
         let Some(id) = result.pointer(member.kind.identity.wire).and_then(Value::as_str) else { return };
+        if matches!(part.write, Write::Create(_)) && member.kind.identity.format == IdFormat::Name {
+            self.named.insert((place(member), id.to_owned()));
+        }
         let known = self.objects.entry(place(member)).or_default().entry(id.to_owned()).or_default();
         match (&part.write, known) {
             (Write::Delete(_), known) => *known = None,
@@ -315,7 +340,7 @@ fn place(member: &Member) -> Collection {
         let parent = member.references.get(reference.field)?.found()?;
         kinds::kind(reference.kind)?.shown_id(parent)
     });
-    (member.kind.name, parent.unwrap_or_default().to_owned())
+    (member.kind.name, format!("{}{}", parent.unwrap_or_default(), member.kind.partition(&member.object)))
 }
 
 /// Returns true for a singleton kind, where one resource defines the parent's whole document.

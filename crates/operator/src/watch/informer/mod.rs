@@ -1,7 +1,7 @@
 //! Informers that list and watch Kubernetes objects and apply the events to the shared state.
 //!
-//! There is one informer per kind, built on kube's `watcher`. Secrets and Namespaces are watched as metadata only.
-//! kube's reflectors, shared streams and backoff are not used, because they lose deletions, can hang, and use random
+//! There is one informer per kind, built on kube's `watcher`. Secrets, ConfigMaps and Namespaces are watched as metadata
+//! only. kube's reflectors, shared streams and backoff are not used, because they lose deletions, can hang, and use random
 //! delays that tests cannot reproduce (kube-rs issues 1590 and 936).
 
 use std::collections::BTreeSet;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::StreamExt;
-use k8s_openapi::api::core::v1::{Namespace, Secret};
+use k8s_openapi::api::core::v1::{ConfigMap, Namespace, Secret};
 use kinds::{Key, Kind, Resource, names};
 use kube::core::PartialObjectMeta;
 use kube::runtime::watcher;
@@ -19,7 +19,7 @@ use tokio::time::Instant;
 use crate::cache::Source;
 use crate::cache::object::{self, Object};
 use crate::ingress::{ConnectorWatch, Watched};
-use crate::limits::KUBERNETES_PAGE;
+use crate::limits::{CONFIG_MAP_PAGE, KUBERNETES_PAGE};
 use crate::state::Shared;
 use crate::telemetry::error_chain::ErrorChain;
 use crate::timings::{Timings, doubled, jitter};
@@ -30,6 +30,9 @@ const SPREAD: f64 = 0.2;
 
 /// Receives the events of one informer.
 trait Sink<K>: Send {
+    /// The number of objects in one page of a list.
+    const PAGE: u32 = KUBERNETES_PAGE;
+
     /// Returns the kind if it is defined by a CRD, which may be missing or get deleted.
     fn defined(&self) -> Option<&'static Kind> {
         None
@@ -89,6 +92,14 @@ pub async fn watch_secrets(client: Client, shared: Arc<Shared>, timings: Timings
     watch(api, "Secret", watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
+/// Watches the metadata of all ConfigMaps, from the time that a resource first uses one.
+pub async fn watch_config_maps(client: Client, shared: Arc<Shared>, timings: Timings, seed: u64) {
+    shared.config_map_used.notified().await;
+    let api: Api<PartialObjectMeta<ConfigMap>> = Api::all(client);
+    let sink = ConfigMaps { shared: Arc::clone(&shared) };
+    watch(api, "ConfigMap", watcher::Config::default(), sink, &shared, &timings, seed).await;
+}
+
 /// Watches the metadata of all Namespaces.
 pub async fn watch_namespaces(client: Client, shared: Arc<Shared>, timings: Timings, seed: u64) {
     let api: Api<PartialObjectMeta<Namespace>> = Api::all(client);
@@ -108,7 +119,7 @@ async fn watch<K, S: Sink<K>>(
     K: kube::Resource + Clone + std::fmt::Debug + serde::de::DeserializeOwned + Send + 'static,
 {
     let timeout = u32::try_from(timings.watch_timeout.as_secs().max(1)).unwrap_or(u32::MAX);
-    let config = selection.page_size(KUBERNETES_PAGE).timeout(timeout);
+    let config = selection.page_size(S::PAGE).timeout(timeout);
     let begin = || watcher(api.clone(), config.clone()).boxed();
     let client = api.clone().into_client();
     let mut events = begin();
@@ -218,7 +229,11 @@ impl Sink<Object> for Objects {
 
     fn applied(&mut self, object: Object, source: Source) {
         let resource = Resource::from(object);
-        self.shared.lock().take(self.kind, &resource, source);
+        let mut state = self.shared.lock();
+        state.take(self.kind, &resource, source);
+        if state.cache.uses_config_maps() {
+            self.shared.config_map_used.notify_one();
+        }
     }
 
     fn deleted(&mut self, object: Object) {
@@ -305,6 +320,38 @@ impl Sink<PartialObjectMeta<Secret>> for Secrets {
 
     fn listed(&mut self, held: &BTreeSet<Key>) {
         self.shared.lock().finish_secrets_list(held);
+    }
+}
+
+struct ConfigMaps {
+    shared: Arc<Shared>,
+}
+
+impl ConfigMaps {
+    fn seen(&self, key: &Key, version: Option<&str>) {
+        let mut state = self.shared.lock();
+        let users = state.cache.config_map(key, version);
+        if !users.is_empty() {
+            state.wake_all(users);
+        }
+    }
+}
+
+impl Sink<PartialObjectMeta<ConfigMap>> for ConfigMaps {
+    const PAGE: u32 = CONFIG_MAP_PAGE;
+
+    fn applied(&mut self, object: PartialObjectMeta<ConfigMap>, _: Source) {
+        self.seen(&key_of(&object), object.metadata.resource_version.as_deref());
+    }
+
+    fn deleted(&mut self, object: PartialObjectMeta<ConfigMap>) {
+        self.seen(&key_of(&object), None);
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        let mut state = self.shared.lock();
+        let users = state.cache.config_maps_listed(held);
+        state.wake_all(users);
     }
 }
 

@@ -343,7 +343,7 @@ impl World {
             let lookup = if exists { Lookup::Found(Arc::new(found)) } else { Lookup::Missing };
             match reference.kind {
                 "Tunnel" => self.tunnel_of(&mut member, reference.field, &account),
-                _ => drop(member.references.insert(reference.field, lookup)),
+                _ => drop(member.references.insert(reference.field.into(), lookup)),
             }
         }
         member.account =
@@ -389,6 +389,7 @@ impl World {
             },
             ReadTarget::Document => ReadResponse::One(self.document.clone()),
             ReadTarget::Issued => self.issue(read.request.path.rsplit('/').nth(1).unwrap_or_default()),
+            ReadTarget::Detail(path) => panic!("no kind in these tests reads {path}"),
             ReadTarget::Usage => {
                 ReadResponse::One(json!({"record_quota": self.quota, "record_usage": self.live.len()}))
             }

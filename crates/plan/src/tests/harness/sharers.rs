@@ -56,7 +56,7 @@ impl World {
             account.metadata.name = "other".to_owned();
             account.spec["accountID"] = json!(other);
         }
-        member.references.insert(field, tunnel);
-        member.accounts.insert(field, Lookup::Found(Arc::new(account)));
+        member.references.insert(field.into(), tunnel);
+        member.accounts.insert(field.into(), Lookup::Found(Arc::new(account)));
     }
 }

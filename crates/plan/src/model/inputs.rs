@@ -1,0 +1,39 @@
+//! Checks that the ConfigMaps and Secrets that a spec uses exist and have the keys that it names.
+
+use std::sync::Arc;
+
+use kinds::Reason;
+use kinds::upload::Inputs;
+
+use crate::model::hold::Hold;
+use crate::model::snapshot::{Lookup, Member};
+
+/// Returns the data that the member's spec uses, or a hold that names the first missing object or key.
+pub(crate) fn resolve(member: &Member) -> Result<Inputs, Hold> {
+    let mut inputs = Inputs::new();
+    for input in member.kind.inputs {
+        for (place, key) in input.targets(&member.object) {
+            let (named, id) = (format!("{} {key}", input.source.name()), (input.source, key.name));
+            let data = match member.inputs.get(&id) {
+                Some(Lookup::Found(data)) => data,
+                Some(Lookup::Missing) => {
+                    let message = format!("{named} does not exist: create it, or correct spec.{place}");
+                    return Err(Hold::new(input.not_found, message));
+                }
+                Some(Lookup::Unknown(why)) => {
+                    return Err(Hold::new(Reason::APIError, format!("cannot read {named}: {why}")));
+                }
+                Some(Lookup::Unread) | None => {
+                    return Err(Hold::new(Reason::APIError, format!("{named} has not been read yet")));
+                }
+            };
+            let mut required = input.required_keys(&member.object, &place).into_iter();
+            if let Some((field, entry)) = required.find(|(_, entry)| !data.entries.contains_key(*entry)) {
+                let message = format!("{named} has no key {entry:?}: add it, or correct spec.{field}");
+                return Err(Hold::new(input.key_missing, message));
+            }
+            inputs.insert(id, Arc::clone(data));
+        }
+    }
+    Ok(inputs)
+}

@@ -1,0 +1,112 @@
+//! Applies a write that Cloudflare rejected to the snapshot: the error either says something about the object, such as
+//! that it is gone, or becomes the member's hold.
+
+use std::time::Duration;
+
+use cf_api::error::{ApiError, Class as ErrorClass};
+use jiff::Timestamp;
+use kinds::Reason;
+
+use crate::decide::api_error::{call_of, error_rule, hold_from_rejected_write, suggested_fix};
+use crate::limits;
+use crate::model::act::{Part, Write};
+use crate::model::hold::Hold;
+use crate::model::snapshot::{Member, Observed, Snapshot};
+use crate::observe::absorb::deleted;
+use crate::observe::lag;
+
+/// Applies the error to one part of a request that had `parts` parts.
+pub(super) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, parts: usize) {
+    let class = error.class();
+    let retriable = matches!(class, ErrorClass::RateLimited | ErrorClass::Transient);
+    // An error about the token or the parent applies to the whole request, not to one part of a batch.
+    let concerns_all =
+        matches!(class, ErrorClass::Unauthorized | ErrorClass::Forbidden) || error.doubts_identifier();
+    if parts > 1 && part.write != Write::Entry && !retriable && !concerns_all {
+        // Cloudflare does not document how to identify the rejected part, so retry with smaller batches.
+        if let Some(member) = snapshot.members.get_mut(&part.member) {
+            member.progress.rejected_batch_size = Some(parts);
+        }
+        return;
+    }
+    let Some(member) = snapshot.members.get_mut(&part.member) else { return };
+    member.progress.create_rejected = matches!(part.write, Write::Create(_)) && !error.may_have_happened();
+    member.progress.delete_rejected = matches!(part.write, Write::Delete(_)) && !error.may_have_happened();
+    if error.may_have_happened() {
+        lag::record_unknown_create(&mut snapshot.unanswered, member, part);
+    }
+    let rule = error_rule(member, call_of(&part.write), error);
+    let exists = rule.map_or(class == ErrorClass::AlreadyExists, |rule| rule.reason == Reason::AlreadyExists);
+    match (&part.write, class) {
+        (Write::Create(_), _) if exists && member.progress.exists.is_none() => {
+            member.progress.exists = Some(error.text());
+            member.found = Observed::Unread;
+        }
+        (Write::Update(..), _) if exists && member.kind.identity.renames => {
+            member.progress.rename_rejected = Some(error.text());
+            member.found = Observed::Unread;
+        }
+        _ if rule.is_some() => {
+            member.progress.hold = Some(hold_from_rejected_write(member, part, error, None))
+        }
+        (Write::Delete(external), ErrorClass::NotFound) => deleted(member, external, Timestamp::UNIX_EPOCH),
+        (Write::Delete(_), _)
+            if error.doubts_identifier()
+                && member.progress.hidden.is_none()
+                && member.kind.routes.absent_is_forbidden =>
+        {
+            member.progress.hidden =
+                Some(hold_from_rejected_write(member, part, error, Some(&suggested_fix())));
+            member.found = Observed::Unread;
+        }
+        // Either the object or its blocker no longer exists. The delete that follows shows which.
+        (Write::BeforeDelete(..), ErrorClass::NotFound) => member.progress.cleared = true,
+        (Write::Update(..), ErrorClass::NotFound) if !member.progress.update_missed => {
+            member.progress.update_missed = true;
+            member.live = Observed::Unread;
+        }
+        // The object can be read but not updated. Repeating the update at once would only use up the rate limit.
+        (Write::Update(..), ErrorClass::NotFound) => {
+            let hold = hold_from_rejected_write(member, part, error, None);
+            member.progress.hold = Some(Hold { reason: Reason::APIError, ..hold });
+        }
+        _ => {
+            member.progress.hold = Some(hold_for(member, part, error));
+            snapshot.memory.full |= error.exceeds_quota();
+            if !retriable && !concerns_all {
+                snapshot.memory.quarantine.insert(part.member.clone(), member.object.metadata.generation);
+            }
+        }
+    }
+}
+
+/// Builds the hold for an error that has no special meaning for the kind.
+fn hold_for(member: &Member, part: &Part, error: &ApiError) -> Hold {
+    let awaited = awaited(member, &part.write).filter(|_| error.class() == ErrorClass::Invalid);
+    let advice = match awaited {
+        Some(needed) => Some(format!("it may need {needed}, so kflare will retry")),
+        None if matches!(part.write, Write::Delete(_)) && error.doubts_identifier() => Some(suggested_fix()),
+        None => None,
+    };
+    let mut hold = hold_from_rejected_write(member, part, error, advice.as_deref());
+    if awaited.is_some() {
+        hold.reason = Reason::APIError;
+    }
+    hold.retry_after = poll_interval_for(part, error).or(hold.retry_after);
+    hold
+}
+
+/// Returns the retry delay for errors that are fixed in Cloudflare, where no watch event signals the fix.
+fn poll_interval_for(part: &Part, error: &ApiError) -> Option<Duration> {
+    match part.write {
+        _ if error.exceeds_quota() => Some(limits::QUOTA_RECHECK),
+        Write::Delete(_) if error.class() == ErrorClass::Invalid => Some(limits::REJECTED_DELETE_RECHECK),
+        _ => None,
+    }
+}
+
+/// Describes the prerequisite that a rejected create may be missing, such as the NS record for a DS record.
+fn awaited(member: &Member, write: &Write) -> Option<&'static str> {
+    let desired = member.desired.get()?.as_ref().ok().filter(|_| matches!(write, Write::Create(_)))?;
+    (member.kind.hooks.awaits)(&desired.canonical)
+}

@@ -1,0 +1,179 @@
+//! Handles lists that belong to an object but have their own endpoint, such as the items of an IP list or the cron
+//! triggers of a Worker.
+//!
+//! Such a list is read separately and merged into the object, so that it is compared like any other field. Its write
+//! may be asynchronous. The operation's ID is then kept in the status and polled. If the ID is lost in a crash, the list
+//! is compared and written again.
+
+use std::borrow::Cow;
+
+use cf_api::error::Class as ErrorClass;
+use cf_api::sanitize::one_line;
+use jiff::Timestamp;
+use kinds::Reason;
+use kinds::hooks::put;
+use kinds::table::{Field, Operation, OwnCall, OwnRead, Paging, WhenUnset};
+use serde_json::{Value, json};
+
+use crate::decide::api_error::hold_from_fault;
+use crate::decide::difference::{is_set, remove};
+use crate::limits;
+use crate::model::act::FieldDiff;
+use crate::model::hold::Hold;
+use crate::model::request::can_be_id;
+use crate::model::snapshot::{Member, Observed, ReadFault};
+use crate::model::step::Step;
+use crate::observe::fold::unexpected_response;
+use crate::observe::read::Need;
+
+/// Returns the separate lists that the member's spec manages.
+fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, OwnRead)> {
+    let fields = member.kind.fields.iter();
+    let fields = fields.filter(|field| field.unset != WhenUnset::Kept || is_set(&member.object, field.name));
+    fields.filter_map(|field| Some((field, field.own_call?, field.own_call?.read?)))
+}
+
+/// Returns the read of the next list that is not known yet.
+pub(crate) fn need(member: &Member, external: &str) -> Option<Need> {
+    let (_, call, read) =
+        managed(member).find(|(_, call, _)| *member.detail(call.path) == Observed::Unread)?;
+    Some(Need::Detail(call.path, external.to_owned(), read.page_size.map(Paging::Cursor)))
+}
+
+/// Returns the object with its separate lists, or `None` if one of them must be read first.
+pub(crate) fn merged<'l>(member: &Member, live: &'l Value) -> Result<Option<Cow<'l, Value>>, Hold> {
+    let mut live = Cow::Borrowed(live);
+    for (field, call, read) in managed(member) {
+        let failed = |fault| hold_from_fault(member, fault, &format!("read the {}", field.name));
+        let list = match member.detail(call.path) {
+            Observed::Unread => return Ok(None),
+            Observed::Failed(fault) => return Err(failed(fault)),
+            Observed::Absent(_) => {
+                let message =
+                    format!("Cloudflare did not find the {}; the object may be new or deleted", field.name);
+                return Err(Hold::new(Reason::APIError, message));
+            }
+            Observed::Seen(result, _) => result.as_array().or_else(|| result.pointer(read.at)?.as_array()),
+        };
+        let list = list.ok_or_else(|| hold_from_fault(member, &unexpected_response(), "read a list"))?;
+        if let Some(count) = read.count {
+            put(live.to_mut(), count, json!(list.len()));
+        }
+        put(live.to_mut(), field.wire, json!(list));
+    }
+    Ok(Some(live))
+}
+
+/// Records that a new object's lists are empty, which saves reading them.
+pub(crate) fn created(member: &mut Member, now: Timestamp) {
+    let paths: Vec<&'static str> = managed(member).map(|(_, call, _)| call.path).collect();
+    member.details.extend(paths.into_iter().map(|path| (path, Observed::Seen(json!([]), now))));
+}
+
+/// Applies the response to the write of a list: either an operation has started, or the list is read again.
+pub(crate) fn written(member: &mut Member, call: &OwnCall, result: &Value) {
+    let started = result["operation_id"].as_str().filter(|id| call.operation.is_some() && can_be_id(id));
+    match started {
+        Some(id) => member.progress.operation = Some(id.to_owned()),
+        None => drop(member.details.remove(call.path)),
+    }
+}
+
+/// Returns the kind's asynchronous write and its field.
+fn operation(member: &Member) -> Option<(&'static Field, Operation)> {
+    member.kind.fields.iter().find_map(|field| Some((field, field.own_call?.operation?)))
+}
+
+/// The state of the operation that the status records.
+enum State<'m> {
+    Unread(&'m str),
+    Unknown(&'m ReadFault),
+    Running,
+    Completed,
+    Failed(&'m str),
+    /// The status records no operation, or Cloudflare has forgotten it.
+    None,
+}
+
+fn state<'m>(member: &'m Member, operation: &Operation) -> State<'m> {
+    if member.progress.operation.is_some() {
+        return State::Running;
+    }
+    let Some(id) = member.object.status_str(operation.status).filter(|id| can_be_id(id)) else {
+        return State::None;
+    };
+    match member.detail(operation.path) {
+        Observed::Unread => State::Unread(id),
+        Observed::Absent(_) => State::None,
+        Observed::Failed(ReadFault::Api(error)) if error.class() == ErrorClass::Invalid => State::None,
+        Observed::Failed(fault) => State::Unknown(fault),
+        Observed::Seen(result, _) => match result["status"].as_str() {
+            Some("completed") => State::Completed,
+            Some("failed") => State::Failed(result["error"].as_str().unwrap_or("no error message")),
+            Some("pending" | "running") => State::Running,
+            _ => State::None,
+        },
+    }
+}
+
+/// Whether the recorded operation writes the current spec.
+fn is_for_current_spec(member: &Member, operation: &Operation) -> bool {
+    member.object.status.pointer(operation.generation) == Some(&json!(member.object.metadata.generation))
+}
+
+/// Returns the read that an operation needs, which is nothing while it holds the member. Returns `None` if the member
+/// can go on to read its object.
+pub(crate) fn operation_need(member: &Member) -> Option<Need> {
+    let (_, operation) = operation(member)?;
+    match state(member, &operation) {
+        State::Unread(id) => Some(Need::Detail(operation.path, id.to_owned(), None)),
+        _ => await_operation(member).is_err().then_some(Need::Nothing),
+    }
+}
+
+/// Holds the member while an operation runs, and after one for the current spec has failed.
+pub(crate) fn await_operation(member: &Member) -> Result<Option<Step>, Hold> {
+    let Some((field, operation)) = operation(member) else { return Ok(None) };
+    let name = field.name;
+    let (reason, message, after) = match state(member, &operation) {
+        State::Unread(_) => return Ok(Some(Step::Reading)),
+        State::Unknown(fault) => {
+            return Err(hold_from_fault(member, fault, &format!("check the update of the {name}")));
+        }
+        State::Running => {
+            (operation.reason, format!("Cloudflare is replacing the {name}"), limits::OPERATION_POLL_INTERVAL)
+        }
+        State::Failed(error) if is_for_current_spec(member, &operation) => {
+            let error = one_line(error, limits::SHOWN_CHARACTERS_MAX);
+            let message = format!("Cloudflare could not replace the {name} and kept the old ones: {error}");
+            (Reason::TerminalError, message, limits::FAILED_OPERATION_RECHECK)
+        }
+        State::Failed(_) | State::Completed | State::None => return Ok(None),
+    };
+    Err(Hold { retry_after: Some(after), ..Hold::new(reason, message) })
+}
+
+/// Holds the member if a list still differs after the operation that wrote it. Otherwise a list that Cloudflare stores
+/// in an unexpected form would be written again every few seconds.
+pub(crate) fn ensure_applied(member: &Member, diffs: &[FieldDiff]) -> Result<(), Hold> {
+    let Some((field, operation)) = operation(member) else { return Ok(()) };
+    let is_done =
+        matches!(state(member, &operation), State::Completed) && is_for_current_spec(member, &operation);
+    if !is_done || diffs.iter().all(|diff| diff.field != field.name) {
+        return Ok(());
+    }
+    let message = format!("Cloudflare replaced the {}, but they still differ from the spec", field.name);
+    Err(Hold { retry_after: Some(limits::READS_MAY_LAG), ..Hold::new(Reason::APIError, message) })
+}
+
+/// Records an operation that has just started in the status, or removes one that has ended.
+pub(crate) fn record_operation(member: &Member, status: &mut Value) {
+    let Some((_, operation)) = operation(member) else { return };
+    if let Some(id) = &member.progress.operation {
+        put(status, operation.status, json!(id));
+        put(status, operation.generation, json!(member.object.metadata.generation));
+    } else if matches!(state(member, &operation), State::Completed | State::Failed(_) | State::None) {
+        remove(status, operation.status);
+        remove(status, operation.generation);
+    }
+}
