@@ -1,11 +1,11 @@
-//! Embeds the commit that `kflare --version` and the start-up log report.
+//! Embeds the generated CRDs and samples, and the commit that `kflare --version` and the start-up log report.
 //!
 //! The commit comes from `KFLARE_COMMIT`, or from git in a release build. A development build does not ask git, because
 //! every commit would then recompile this crate and its tests.
 
-use std::env;
 use std::path::Path;
 use std::process::Command;
+use std::{env, fs, io};
 
 /// The root of the workspace. Cargo runs a build script in the directory of its package.
 const ROOT: &str = "../..";
@@ -13,7 +13,32 @@ const ROOT: &str = "../..";
 /// The paths in a git directory that change when `HEAD` moves. Which of them exist depends on how git stores refs.
 const HEAD_PATHS: [&str; 3] = ["HEAD", "logs/HEAD", "reftable"];
 
-fn main() {
+fn main() -> io::Result<()> {
+    embed("crds")?;
+    embed("samples")?;
+    set_version();
+    Ok(())
+}
+
+/// Writes `OUT_DIR/<folder>.rs`: the name and text of each YAML file in `deploy/<folder>`, sorted by name.
+fn embed(folder: &str) -> io::Result<()> {
+    let directory = format!("{ROOT}/deploy/{folder}");
+    println!("cargo::rerun-if-changed={directory}");
+    let mut entries = Vec::new();
+    for entry in fs::read_dir(&directory)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if Path::new(&name).extension().is_some_and(|extension| extension == "yaml") {
+            let path = format!("/{directory}/{name}");
+            entries
+                .push(format!("({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {path:?})))"));
+        }
+    }
+    entries.sort();
+    let out = env::var_os("OUT_DIR").ok_or_else(|| io::Error::other("OUT_DIR is not set"))?;
+    fs::write(Path::new(&out).join(format!("{folder}.rs")), format!("&[{}]", entries.join(",\n")))
+}
+
+fn set_version() {
     println!("cargo::rerun-if-env-changed=KFLARE_COMMIT");
     let is_release = env::var("PROFILE").is_ok_and(|profile| profile == "release");
     let given = env::var("KFLARE_COMMIT").ok().filter(|commit| !commit.is_empty());

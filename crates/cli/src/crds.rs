@@ -8,14 +8,8 @@ use serde_json::{Value, json};
 
 use crate::output::format;
 
-/// The generated YAML, in the order of [`kinds::CRDS`].
-const YAML: &[&str] = &[
-    include_str!("../../../deploy/crds/cloudflareaccounts.yaml"),
-    include_str!("../../../deploy/crds/tunnels.yaml"),
-    include_str!("../../../deploy/crds/tunnelconfigurations.yaml"),
-    include_str!("../../../deploy/crds/zones.yaml"),
-    include_str!("../../../deploy/crds/dnsrecords.yaml"),
-];
+/// The name and text of each file in `deploy/crds`.
+const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/crds.rs"));
 
 /// The flags of `kflare crds`.
 #[derive(Args, Debug)]
@@ -53,10 +47,17 @@ Deleting a CRD deletes all resources of that kind, and with them the Cloudflare 
 /// Fails if standard output cannot be written.
 pub fn execute(arguments: &CrdsArguments) -> anyhow::Result<()> {
     let text = match arguments.output {
-        Output::Yaml => YAML.join("---\n"),
+        Output::Yaml => yaml(),
         Output::Json => format::json(&list()?),
     };
     io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")
+}
+
+/// The CRDs as YAML documents, in the order of [`kinds::KINDS`].
+fn yaml() -> String {
+    let of = |plural: &str| FILES.iter().find(|(name, _)| name.strip_suffix(".yaml") == Some(plural));
+    let texts: Vec<&str> = kinds::KINDS.iter().filter_map(|kind| Some(of(kind.plural)?.1)).collect();
+    texts.join("---\n")
 }
 
 fn list() -> anyhow::Result<Value> {
@@ -71,7 +72,7 @@ mod tests {
 
     #[test]
     fn both_forms_are_those_of_the_kinds() {
-        let yaml: Vec<Value> = serde_saphyr::from_multiple(&YAML.join("---\n")).unwrap();
+        let yaml: Vec<Value> = serde_saphyr::from_multiple(&yaml()).unwrap();
         assert_eq!(list().unwrap()["items"], Value::Array(yaml));
     }
 }

@@ -29,15 +29,8 @@ const FILE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 /// The maximum length of a kind, namespace or name in a message. Kubernetes allows no longer name.
 const WORD_SHOWN: usize = 253;
 
-/// The sample manifests, parents first. The sandbox applies them when no file is given.
-pub(crate) const SAMPLES: &[(&str, &str)] = &[
-    ("cloudflare_account.yaml", include_str!("../../../../deploy/samples/cloudflare_account.yaml")),
-    ("tunnel.yaml", include_str!("../../../../deploy/samples/tunnel.yaml")),
-    ("tunnel_configuration.yaml", include_str!("../../../../deploy/samples/tunnel_configuration.yaml")),
-    ("zone.yaml", include_str!("../../../../deploy/samples/zone.yaml")),
-    ("dns_record.yaml", include_str!("../../../../deploy/samples/dns_record.yaml")),
-    ("ingress.yaml", include_str!("../../../../deploy/samples/ingress.yaml")),
-];
+/// The name and text of each file in `deploy/samples`. The sandbox applies them when no file is given.
+pub(crate) const SAMPLES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/samples.rs"));
 
 /// The position of an object or field in a manifest file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -146,10 +139,15 @@ fn shown(path: &Path) -> String {
     terminal::escaped(&path.display().to_string())
 }
 
-/// Parses the sample manifests.
+/// Parses the sample manifests: those of the kinds, parents first, and then the others.
 pub(crate) fn samples() -> Result<Vec<Manifest>, ManifestError> {
+    let mut files = SAMPLES.to_vec();
+    files.sort_by_key(|(name, _)| {
+        let singular = name.trim_end_matches(".yaml").replace('_', "");
+        kinds::KINDS.iter().position(|kind| kind.singular == singular).unwrap_or(usize::MAX)
+    });
     let mut manifests = Vec::new();
-    for (name, text) in SAMPLES {
+    for (name, text) in files {
         manifests.extend(parse(name, text)?);
     }
     Ok(manifests)
