@@ -52,8 +52,7 @@ pub struct Project {
 impl Project {
     /// Parses and checks.
     pub fn load(sources: &[Source]) -> Result<Self, TableError> {
-        let manager = sources.iter().find(|source| source.path == MANAGER);
-        let manager = manager.ok_or_else(|| TableError::NoManager { file: MANAGER.to_owned() })?;
+        let manager = manager(sources)?;
         let reasons = sources.iter().find(|source| source.path == reasons::PATH);
         let reasons = reasons.ok_or_else(|| TableError::NoReasons { file: reasons::PATH.to_owned() })?;
         let reasons = reasons::parse(reasons)?;
@@ -68,7 +67,6 @@ impl Project {
                 table: parse(source)?,
             });
         }
-        let manager: Manager = parse(manager)?;
         check::kinds(&kinds, &manager, &reasons)?;
         let kinds = parents_first(kinds)?;
         let tables = sources.iter().filter(|source| source.path != reasons::PATH);
@@ -98,6 +96,12 @@ impl Project {
         let reference = kind.table.references.iter().find(|reference| reference.parent)?;
         self.kinds.iter().find(|other| other.table.kind == reference.kind)
     }
+}
+
+/// Parses the manager's table alone.
+pub fn manager(sources: &[Source]) -> Result<Manager, TableError> {
+    let source = sources.iter().find(|source| source.path == MANAGER);
+    parse(source.ok_or_else(|| TableError::NoManager { file: MANAGER.to_owned() })?)
 }
 
 fn parse<T: DeserializeOwned>(source: &Source) -> Result<T, TableError> {

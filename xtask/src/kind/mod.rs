@@ -94,11 +94,11 @@ fn new(
             "{file} exists; remove it first, or compare it with the document: cargo xtask kind check {kind}"
         );
     }
-    let group = Project::load(&sources)?.manager.group;
+    let group = kindgen::project::manager(&sources)?.group;
     let table = Source { path: file, text: scaffold::table(kind, &group, document, path)? };
     sources.retain(|source| source.path != table.path);
     sources.push(table.clone());
-    Project::load(&sources).context("the new table would not load, so it was not written")?;
+    Project::load(&sources).context("the tables would not load, so nothing was written")?;
     Ok(table)
 }
 

@@ -154,7 +154,7 @@ fn a_kind_must_have_a_valid_name_that_is_free() {
         "gadget" is not a valid kind; use letters and digits and start with a capital, as in WaitingRoom
         "../Gadget" is not a valid kind; use letters and digits and start with a capital, as in WaitingRoom
         kinds/zone.toml exists; remove it first, or compare it with the document: cargo xtask kind check Zone
-        the new table would not load, so it was not written: kinds/dnsrecord.toml: resource name dnsrecords is taken by DNSRecord; choose another
+        the tables would not load, so nothing was written: kinds/dnsrecord.toml: resource name dnsrecords is taken by DNSRecord; choose another
     "#]].assert_eq(&names.map(|kind| error_of(scaffolded(kind, GADGETS)) + "\n").concat());
     let project = Project::load(&sources()).unwrap();
     assert!(error_of(select(&project, &["Zon".to_owned()])).contains("the kinds are CloudflareAccount, "));

@@ -72,7 +72,8 @@ impl Spec {
     /// `/settings/delivery_delay` becomes `deliveryDelay`, and a queue's `/queue_name` becomes `name`.
     fn free_name(&self, api: &Api, wire: &str, stem: &str) -> String {
         let noun = stem.rsplit('_').next().unwrap_or_default();
-        let short = wire.strip_prefix("/settings/").or_else(|| wire.strip_prefix(&format!("/{noun}_")));
+        let short =
+            wire.strip_prefix("/settings/").or_else(|| (wire == format!("/{noun}_name")).then_some("name"));
         let is_free = |short: &&str| {
             api.create.at(&format!("/{short}")).is_none()
                 && self.fields.iter().all(|it| it.name != camel(short))

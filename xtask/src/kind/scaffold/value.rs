@@ -71,6 +71,12 @@ pub(super) fn constraints(toml: &mut Toml, shape: &Shape) {
                     "the API takes fractions, but a table has only integers; convert them in a hook.",
                 );
             }
+            if !shape.values.is_empty() {
+                toml.undecided(&format!(
+                    "add a rule that allows only {}.",
+                    Value::from(shape.values.clone())
+                ));
+            }
             bound(toml, "min", shape.min, 0);
             bound(toml, "max", shape.max, INTEGER_GUESS);
         }

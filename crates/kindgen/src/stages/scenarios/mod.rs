@@ -14,6 +14,8 @@ const TEMPLATES: [(&str, &str); 3] = [
 ];
 /// The name of a parent that is created after its child. It differs from the account that every scenario starts with.
 const LATE_PARENT: &str = "late";
+/// `settle` does not wait for an asynchronous write. This covers several polls.
+const OPERATION_WAIT: &str = "advance 10s";
 
 pub(super) fn files(project: &Project) -> Vec<File> {
     let mut files = Vec::new();
@@ -55,7 +57,10 @@ fn words(project: &Project, kind: &Kind) -> Option<Vec<(&'static str, String)>> 
         prerequisites(project, kind, sample, skipped, &mut lines);
         if lines.is_empty() { String::new() } else { format!("{}\nsettle", lines.join("\n")) }
     };
+    let is_asynchronous =
+        table.spec.iter().any(|field| field.own_call.as_ref().is_some_and(|call| call.operation.is_some()));
     Some(vec![
+        ("wait", if is_asynchronous { OPERATION_WAIT } else { "" }.to_owned()),
         ("group", project.manager.group.clone()),
         ("kind", table.singular.clone()),
         ("resource", format!("{}/{}", table.singular, sample.name)),
