@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use kinds::names::ingress::TUNNEL_DOMAIN;
+use sandbox::cloudflare::CloudObject;
 use serde_json::{Value, json};
 
 use crate::world::World;
@@ -11,20 +11,13 @@ use crate::world::World;
 /// Lines shown of a difference.
 const SHOWN_MAX: usize = 12;
 
-/// Fields of Cloudflare's objects that differ from run to run.
-const VOLATILE: [&str; 8] = [
-    "id",
-    "zone_id",
-    "created_on",
-    "modified_on",
-    "activated_on",
-    "comment_modified_on",
-    "tags_modified_on",
-    "name_servers",
-];
+/// Fields of Cloudflare's objects that differ from run to run, apart from the times, whose names end in `_on` or `_at`.
+/// A repeated write changes a `version` or `deployment_id`, and is harmless.
+const VOLATILE: [&str; 6] =
+    ["id", "name_servers", "creation_date", "version", "deployment_id", "connections"];
 
-/// Digits of an ID of Cloudflare.
-const ID_DIGITS: usize = 32;
+/// The lengths of the groups of hexadecimal digits in Cloudflare's two forms of IDs.
+const ID_FORMS: [&[usize]; 2] = [&[32], &[8, 4, 4, 4, 12]];
 
 /// The final state of a run, with one line per object.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,9 +44,6 @@ impl EndState {
             let terminating = namespace["metadata"]["deletionTimestamp"].is_string();
             add(format!("Namespace {} terminating={terminating}", namespace["metadata"]["name"]));
         }
-        for zone in world.cloudflare.zones() {
-            add(format!("cloudflare zone {}", steady(zone)));
-        }
         for ingress in world.kubernetes.list("Ingress") {
             add(format!(
                 "Ingress {} address={}",
@@ -61,14 +51,17 @@ impl EndState {
                 ingress["status"]["loadBalancer"].is_object()
             ));
         }
-        for tunnel in world.cloudflare.tunnels() {
-            let id = tunnel["id"].as_str().unwrap_or_default();
-            let rules = world.cloudflare.tunnel_configuration(id).unwrap_or_default();
-            let is_deleted = tunnel["deleted_at"].is_string();
-            add(format!("cloudflare tunnel {} deleted={is_deleted} {}", tunnel["name"], rules["config"]));
+        let objects = world.cloudflare.objects();
+        // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.
+        let targets = objects.iter().filter(|object| object.product != "record");
+        let keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
+        for CloudObject { product, scope, key, json, .. } in &objects {
+            let scope = keys.get(scope.as_str()).copied().unwrap_or(scope);
+            add(format!("cloudflare {product} {key} in {scope} {}", steady(json, &keys)));
         }
-        for (zone, record) in world.cloudflare.records_anywhere() {
-            add(format!("cloudflare record in {zone} {}", without_tunnels(&steady(record).to_string())));
+        // Cloudflare remembers deleted tunnels, which shows a duplicate that was cleaned up.
+        for tunnel in world.cloudflare.tunnels().iter().filter(|tunnel| tunnel["deleted_at"].is_string()) {
+            add(format!("cloudflare deleted tunnel {}", tunnel["name"]));
         }
         Self { lines }
     }
@@ -128,52 +121,90 @@ fn sorted(list: &Value) -> Value {
     items.into()
 }
 
-fn steady(mut object: Value) -> Value {
-    if let Some(fields) = object.as_object_mut() {
-        fields.retain(|name, _| !VOLATILE.contains(&name.as_str()));
+/// An object without its volatile fields, and with the key of another object in place of its ID.
+fn steady(value: &Value, keys: &BTreeMap<&str, &str>) -> Value {
+    let is_volatile = |name: &str| VOLATILE.contains(&name) || name.ends_with("_on") || name.ends_with("_at");
+    match value {
+        Value::String(text) => {
+            keys.get(text.as_str()).map_or_else(|| without_ids(text), |key| (*key).to_owned()).into()
+        }
+        Value::Array(items) => items.iter().map(|item| steady(item, keys)).collect(),
+        Value::Object(fields) => {
+            let kept = fields.iter().filter(|(name, _)| !is_volatile(name));
+            kept.map(|(name, field)| (name.clone(), steady(field, keys))).collect()
+        }
+        _ => value.clone(),
     }
-    object
-}
-
-/// The text without the IDs of tunnels that names below their domain have.
-fn without_tunnels(text: &str) -> String {
-    let mut parts: Vec<&str> = text.split(TUNNEL_DOMAIN).collect();
-    let last = parts.pop().unwrap_or_default();
-    let shown =
-        parts.iter().map(|part| part.trim_end_matches(|c: char| c.is_ascii_hexdigit() || "-.".contains(c)));
-    shown.flat_map(|part| [part, "<tunnel>.", TUNNEL_DOMAIN]).chain([last]).collect()
 }
 
 /// The text with every Cloudflare ID as `<id>`.
 fn without_ids(text: &str) -> String {
-    let mut shown = String::new();
-    let mut rest = text;
-    while !rest.is_empty() {
-        let digits = rest.bytes().take_while(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')).count();
-        if digits == ID_DIGITS {
-            shown.push_str("<id>");
-        } else {
-            shown.push_str(&rest[..digits]);
-        }
-        rest = &rest[digits..];
-        if let Some(letter) = rest.chars().next() {
-            shown.push(letter);
-            rest = &rest[letter.len_utf8()..];
-        }
-    }
-    shown
+    let is_in_id = |letter: char| matches!(letter, '0'..='9' | 'a'..='f' | '-');
+    let shown = |piece: &'_ str| {
+        let word = piece.trim_end_matches(|letter| !is_in_id(letter));
+        let is_id = ID_FORMS.iter().any(|form| word.split('-').map(str::len).eq(form.iter().copied()));
+        if is_id { piece.replacen(word, "<id>", 1) } else { piece.to_owned() }
+    };
+    text.split_inclusive(|letter| !is_in_id(letter)).map(shown).collect()
 }
 
 #[cfg(test)]
 mod tests {
+    use std::path::Path;
+
     use super::*;
+    use crate::scenario::{Mode, Runner, Script, simulate};
 
     #[test]
     fn ids_do_not_count() {
         let id = "0123456789abcdef0123456789abcdef";
         let tunnel = "to 0a1b2c3d-0a1b-4c2d-8a1b-0a1b2c3d4e5f.cfargotunnel.com, x";
-        assert_eq!(without_tunnels(tunnel), "to <tunnel>.cfargotunnel.com, x");
-        assert_eq!(without_tunnels("plain"), "plain");
+        assert_eq!(without_ids(tunnel), "to <id>.cfargotunnel.com, x");
         assert_eq!(without_ids(&format!("a {id}, bad dé {id}")), "a <id>, bad dé <id>");
+    }
+
+    fn end_of(seed: u64, more: &str) -> EndState {
+        let text = format!(
+            r#"world stopped cf.tunnel-names-repeat=on
+            advance {seed}m
+            cf create zone example.com
+            cf create tunnel edge
+            cf create kv one
+            cf create kv two
+            cf create r2 assets
+            cf create d1 orders
+            cf create queue jobs
+            cf create list office
+            cf create worker api {{"bindings": [{{"type": "kv_namespace", "name": "KV", "namespace_id": "@kv/one"}}]}}
+            cf create worker-route example.com/* script=api
+            advance 1h
+            {more}"#
+        );
+        let script = Script::parse("t.txt", Path::new(""), &text).unwrap();
+        let run = async {
+            let mut runner = Runner::new(script, Mode { seed, ..Mode::default() }).unwrap();
+            runner.run().await.unwrap();
+            EndState::of(&runner.world)
+        };
+        simulate(run).unwrap()
+    }
+
+    #[test]
+    fn every_product_counts_but_ids_times_and_repeated_writes_do_not() {
+        let expected = end_of(1, "");
+        assert_eq!(expected.difference(&end_of(2, "cf set worker api\ncf set list office")), None);
+        for line in [
+            "cf create tunnel edge",
+            "cf create kv three",
+            "cf create r2 eu/assets",
+            "cf delete d1 orders",
+            "cf set queue jobs settings.delivery_delay=1",
+            r#"cf set list office {"items": [{"ip": "192.0.2.1"}]}"#,
+            r#"cf set worker api {"bindings": [{"type": "kv_namespace", "name": "KV", "namespace_id": "@kv/two"}]}"#,
+            "cf set worker api secrets.KEY=x",
+            "cf set worker-route example.com/* script=null",
+        ] {
+            assert!(expected.difference(&end_of(1, line)).is_some(), "{line}");
+        }
     }
 }

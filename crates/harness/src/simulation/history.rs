@@ -175,6 +175,14 @@ impl History {
         })
     }
 
+    /// The resource that names a resource's account at that time: its Zone, or the resource itself.
+    pub(super) fn account_holder<'f>(&'f self, object: &'f Value, time: Timestamp) -> Option<&'f Value> {
+        if path(object, "/spec/accountRef").is_some() {
+            return Some(object);
+        }
+        self.named("Zone", text(object, "/metadata/namespace"), text(object, "/spec/zoneRef/name"), time)
+    }
+
     /// True when somebody else than kflare made this object of Cloudflare's.
     pub(super) fn is_foreign(&self, id: &str) -> bool {
         self.makers.get(id).is_none_or(|(who, _)| who == OUT_OF_BAND)

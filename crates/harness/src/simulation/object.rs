@@ -12,6 +12,11 @@ pub(super) fn text<'o>(object: &'o Value, pointer: &str) -> &'o str {
     object.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
 }
 
+/// The array at a JSON pointer; empty when there is none.
+pub(super) fn items<'o>(object: &'o Value, pointer: &str) -> &'o [Value] {
+    object.pointer(pointer).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+}
+
 /// An annotation; empty when it is not there.
 pub(super) fn annotation<'o>(object: &'o Value, key: &str) -> &'o str {
     object["metadata"]["annotations"][key].as_str().unwrap_or_default()

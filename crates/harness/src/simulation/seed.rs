@@ -211,14 +211,14 @@ async fn end_phase(world: &mut World, drawn: &GeneratedWorld) -> Vec<String> {
     // An invalid deletion policy blocks the deletion of the resource and of those it depends on. So does a 403, because
     // kflare cannot confirm that the object is deleted; the condition message explains how to release the resource.
     let waits = |object: &Value| ["InvalidDeletionPolicy", "InUse"].contains(&ready(object).1);
-    let mut problems = hanging(world, |object| checker::lost_its_zone(world, object) || waits(object));
+    let mut problems = hanging(world, |object| is_stuck(world, object) || waits(object));
     for _ in kinds::KINDS {
         if world.resources().is_empty() {
             break;
         }
         patch_all(world, |object| {
             let is_known = ["", "delete", "retain"].contains(&annotation(object, names::DELETION_POLICY));
-            let is_lost = checker::lost_its_zone(world, object);
+            let is_lost = is_stuck(world, object);
             let policy = if is_lost { json!("retain") } else { Value::Null };
             let is_due = is_lost || !is_known;
             is_due.then(|| json!({ "metadata": { "annotations": { names::DELETION_POLICY: policy } } }))
@@ -233,6 +233,11 @@ async fn end_phase(world: &mut World, drawn: &GeneratedWorld) -> Vec<String> {
     problems.extend(ingresses.iter().map(|one| format!("Ingress {} hangs", key(one).1)));
     problems.extend(checker::orphans(world, drawn));
     problems
+}
+
+/// True when only the deletion policy `retain` can let a resource go.
+fn is_stuck(world: &World, object: &Value) -> bool {
+    checker::lost_its_zone(world, object) || checker::is_undeletable(world, object)
 }
 
 fn hanging(world: &World, is_right: impl Fn(&Value) -> bool) -> Vec<String> {

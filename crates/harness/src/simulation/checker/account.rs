@@ -47,7 +47,7 @@ pub(super) fn problem(world: &World, account: &Value) -> Option<String> {
 }
 
 /// A value of a Secret's data.
-fn decoded(encoded: &str) -> String {
+pub(super) fn decoded(encoded: &str) -> String {
     let bytes = base64::engine::general_purpose::STANDARD.decode(encoded).unwrap_or_default();
     String::from_utf8_lossy(&bytes).into_owned()
 }

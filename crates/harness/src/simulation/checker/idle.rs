@@ -11,6 +11,7 @@ use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::super::object::{is_going, ready, text};
+use super::oracle::Model;
 use crate::simulation::history::named_ids;
 use crate::world::World;
 
@@ -30,6 +31,8 @@ pub(super) struct Excused {
     pub(super) refused: BTreeSet<String>,
     /// One of them cannot be made, or made again, before something else is there: Cloudflare takes a DS only beside its NS.
     pub(super) awaits: bool,
+    /// Parts of the paths at which a write is retried until the Worker or storage that it names exists.
+    pub(super) retried: BTreeSet<&'static str>,
 }
 
 /// What was written in that time.
@@ -74,11 +77,14 @@ impl Excused {
     fn add(&mut self, world: &World) {
         for (kind, object) in world.resources() {
             let reason = ready(&object).1;
-            let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason);
+            let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason)
+                || super::is_undeletable(world, &object);
             if is_refused || reason == "APIError" {
                 self.uids.insert(text(&object, "/metadata/uid").to_owned());
             }
             self.awaits |= reason == "APIError" && text(&object, "/spec/type") == "DS";
+            self.retried
+                .extend(Model::of_kind(kind).filter(|_| reason == "APIError").map(|model| model.path));
             if is_refused {
                 self.refused.extend(named_ids(kind, &object).into_iter().map(str::to_owned));
             }
@@ -101,8 +107,8 @@ impl Excused {
         let last = line.path.rsplit('/').next().unwrap_or_default();
         let is_expected = match line.method.as_str() {
             "DELETE" => self.refused.contains(last),
-            "POST" => self.awaits && last == "dns_records",
-            _ => false,
+            "POST" if last == "dns_records" => self.awaits,
+            _ => self.retried.iter().any(|part| line.path.contains(part)),
         };
         line.status >= 400 && is_expected
     }

@@ -7,16 +7,26 @@ use cf_api::limits::{OWN_LIMIT, RATE_WINDOW};
 use jiff::{SignedDuration, Timestamp};
 use sandbox::fault::Fault;
 use sandbox::request_log::Line;
+use serde_json::Value;
 
+use crate::simulation::history::History;
+use crate::simulation::object::{items, text};
 use crate::world::World;
 
 /// The secrets of every world and of the scenarios' fixtures have this in them.
 pub(in super::super) const SECRET_MARKER: &str = "ThatNoOutputMayEverShow";
 
+/// A Worker's secret that is shorter could occur in a message by chance.
+const SECRET_LENGTH_MIN: usize = 12;
+
 /// All of it.
 pub(super) fn exposed(world: &World) -> Vec<String> {
-    let requests = world.cloudflare.log().lines();
+    let mut requests = world.cloudflare.log().lines();
     let mut broken = leaked_secrets(world, &requests);
+    if world.cloudflare.switches().list_operations_exclusive {
+        // This 429 says that another list is being written, and not that the rate limit is reached.
+        requests.retain(|line| line.status != 429 || !line.route.ends_with("/items"));
+    }
     broken.extend(budget_violations(&requests));
     broken.extend(unroutable_requests(&requests));
     broken
@@ -43,6 +53,32 @@ fn leaked_secrets(world: &World, requests: &[Line]) -> Vec<String> {
         look("the path of a request", &line.path);
     }
     broken
+}
+
+/// Secrets in any status, annotation or Event that ever existed, including the values that Workers hold.
+pub(super) fn in_history(world: &World, facts: &History) -> Vec<String> {
+    let workers = world.cloudflare.objects_of("worker");
+    let bindings = workers.iter().flat_map(|worker| items(&worker.json, "/bindings"));
+    let values =
+        bindings.filter(|binding| binding["type"] == "secret_text").map(|binding| text(binding, "/text"));
+    let secrets: Vec<&str> =
+        values.filter(|value| value.len() >= SECRET_LENGTH_MIN).chain([SECRET_MARKER]).collect();
+    let shows = |object: &Value| {
+        let mut parts = object.as_object().into_iter().flatten();
+        parts.any(|(name, part)| name != "spec" && contains(part, &secrets))
+    };
+    let lives = facts.lives.values().chain(facts.events());
+    let leaking = lives.filter(|life| life.versions.iter().any(|version| shows(&version.object)));
+    leaking.map(|life| format!("a secret was shown in {}", life.name())).collect()
+}
+
+fn contains(value: &Value, secrets: &[&str]) -> bool {
+    match value {
+        Value::String(text) => secrets.iter().any(|secret| text.contains(secret)),
+        Value::Array(items) => items.iter().any(|item| contains(item, secrets)),
+        Value::Object(members) => members.values().any(|member| contains(member, secrets)),
+        _ => false,
+    }
 }
 
 /// More requests in a window than kflare allows itself, or an answer that says that somebody had too many. A refused

@@ -6,8 +6,10 @@ mod idle;
 mod ingress;
 mod ingress_model;
 mod leaks;
+mod oracle;
 mod ownership;
 mod paused;
+mod products;
 mod ready;
 mod reasons;
 mod status;
@@ -21,8 +23,11 @@ use serde_json::Value;
 
 pub(super) use self::idle::IdleCheck;
 pub(super) use self::leaks::SECRET_MARKER;
+use self::oracle::Subject;
+pub(super) use self::oracle::{Draw, INPUT_NAME, MODELS, Model, Planned, config_map, secret};
 use super::generate::{GeneratedWorld, JUMPS};
 use super::history::History;
+use super::object::{self, text};
 use crate::world::{World, violations};
 
 /// Faults after which a watch may tell nothing, until it is opened anew. Those that name no method hit watches, too.
@@ -38,6 +43,8 @@ fn always_promised(world: &World, facts: &History) -> Vec<String> {
     assert!(world.options().history, "without its history a world shows nothing");
     let mut broken = leaks::exposed(world);
     broken.extend(ownership::unmanaged_writes(facts));
+    broken.extend(products::unmanaged_writes(world, facts));
+    broken.extend(leaks::in_history(world, facts));
     broken.extend(status::regressed(facts));
     broken.extend(status::repeated_events(facts));
     broken.extend(traffic::refused(facts));
@@ -45,7 +52,7 @@ fn always_promised(world: &World, facts: &History) -> Vec<String> {
     broken
 }
 
-/// Records that were made twice: an identical one beside another, or more at a place than were ever wanted there. Where
+/// Objects that were made twice: an identical one beside another, or more at a place than were ever wanted there. Where
 /// commits may be late, an extra one may stand for a while.
 #[must_use]
 pub fn doubled(world: &World, late_commits: bool) -> Vec<String> {
@@ -53,6 +60,9 @@ pub fn doubled(world: &World, late_commits: bool) -> Vec<String> {
     let lists = late_commits.then(|| ownership::lists(world));
     let mut broken = ownership::duplicates(&facts, lists.as_deref(), world.clock.now());
     broken.extend(ownership::surplus(&facts, late_commits));
+    if !late_commits {
+        broken.extend(products::duplicates(world, &facts));
+    }
     broken
 }
 
@@ -86,6 +96,13 @@ pub(super) fn lost_its_zone(world: &World, object: &Value) -> bool {
     reasons::lost_its_zone(world, object)
 }
 
+/// True when a resource cannot go because Cloudflare refuses to delete its object, such as a bucket that is not empty.
+pub(super) fn is_undeletable(world: &World, object: &Value) -> bool {
+    let Some(model) = Model::of_kind(text(object, "/kind")) else { return false };
+    let (facts, live) = (&History::new(Vec::new(), Vec::new()), &world.cloudflare.objects());
+    model.refusal(&Subject { world, facts, live, kind: model.kind, object }) == Some(object::ready(object).1)
+}
+
 /// Resources that say Ready and are not.
 pub(super) fn lies(world: &World) -> Vec<String> {
     ready::lies(world, &History::of(world))
@@ -93,7 +110,12 @@ pub(super) fn lies(world: &World) -> Vec<String> {
 
 /// What is left at Cloudflare when every resource is gone.
 pub(super) fn orphans(world: &World, drawn: &GeneratedWorld) -> Vec<String> {
-    ownership::orphans(&History::of(world), world, clock_was_wrong(drawn))
+    let (facts, clock_was_wrong) = (History::of(world), clock_was_wrong(drawn));
+    let mut orphans = ownership::orphans(&facts, world, clock_was_wrong);
+    if !clock_was_wrong {
+        orphans.extend(products::orphans(world, &facts));
+    }
+    orphans
 }
 
 fn watches_may_hang(drawn: &GeneratedWorld) -> bool {

@@ -36,7 +36,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
             && zones_gone.contains(&(change.zone_id.as_str(), change.at));
         // The first configuration of a tunnel changes the tunnel.
         let touches = change.kind != ChangeKind::Create || change.object == ObjectKind::TunnelConfiguration;
-        touches && change.who != OUT_OF_BAND && !with_its_zone
+        touches && change.who != OUT_OF_BAND && !with_its_zone && super::products::model_of(change).is_none()
     };
     let foreign = facts.changes.iter().filter(by_us).filter(|change| facts.is_foreign(&change.id));
     foreign
@@ -51,7 +51,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
 }
 
 /// True when the resource had asked for the object and, for a delete, for its deletion.
-fn may_touch(claim: &Claim<'_>, change: &Change) -> bool {
+pub(super) fn may_touch(claim: &Claim<'_>, change: &Change) -> bool {
     let Claim { life, first } = claim;
     if first.at > change.at {
         return false;
@@ -247,11 +247,11 @@ fn may_stay(facts: &History, world: &World, object: &Value) -> bool {
         |change: &Change| change.id == id && change.who == OUT_OF_BAND && change.kind == ChangeKind::Update;
     // Whoever edits what no resource names yet makes it unlike anything that a create of ours made.
     (claims.is_empty() && facts.changes.iter().any(edited))
-        || of_this.iter().any(|life| was_released(facts, life, id))
+        || of_this.iter().any(|life| was_released(facts, life, id) || names_another(life, id))
 }
 
 /// True when the resource went, or could only go, without its object.
-fn was_released(facts: &History, life: &Versions, id: &str) -> bool {
+pub(super) fn was_released(facts: &History, life: &Versions, id: &str) -> bool {
     let keeps = |object: &Value| match annotation(object, names::DELETION_POLICY) {
         "retain" => true,
         "delete" => false,
@@ -263,12 +263,12 @@ fn was_released(facts: &History, life: &Versions, id: &str) -> bool {
         || going.clone().any(|version| keeps(&version.object))
         || life.was_tampered_with()
         || going.clone().any(|version| !has_way(facts, life, &version.object, version.at, id))
-        // It named another object by then: this one was lost to it.
-        || !named_ids(&life.kind, &last.object).contains(&id) && last.is_last && names_another(life, &last.object)
 }
 
-fn names_another(life: &Versions, object: &Value) -> bool {
-    !named_ids(&life.kind, object).is_empty()
+/// True when the resource named another object by the time it went, so that this one was lost to it.
+fn names_another(life: &Versions, id: &str) -> bool {
+    let named = named_ids(&life.kind, life.last());
+    life.versions.last().is_some_and(|last| last.is_last) && !named.is_empty() && !named.contains(&id)
 }
 
 /// True when the parents led to a token and to the object's parent, so that it could be deleted.
@@ -276,18 +276,14 @@ fn has_way(facts: &History, life: &Versions, object: &Value, at: Timestamp, id: 
     let namespace = text(object, "/metadata/namespace");
     let account =
         |zone: &Value| facts.named("CloudflareAccount", "", text(zone, "/spec/accountRef/name"), at);
-    let zone = if life.kind == "Zone" {
-        Some(object)
-    } else {
-        facts.named("Zone", namespace, text(object, "/spec/zoneRef/name"), at)
-    };
+    let zone = facts.account_holder(object, at);
     let Some(account) = zone.and_then(account) else { return false };
     let has_status = kinds::kind(&life.kind)
         .is_some_and(|kind| text(&object["status"], kind.identity.status) == id && !id.is_empty());
     if !has_status && !super::tenants::is_allowed(facts, account, namespace, at) {
         return false;
     }
-    let Some(zone) = zone.filter(|_| life.kind == "DNSRecord") else { return true };
+    let Some(zone) = zone.filter(|_| !text(object, "/spec/zoneRef/name").is_empty()) else { return true };
     let made_in = facts.changes.iter().find(|change| change.id == id).map(|change| change.zone_id.as_str());
     made_in.is_some_and(|zone_id| named_ids("Zone", zone).contains(&zone_id))
 }

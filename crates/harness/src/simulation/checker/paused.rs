@@ -7,7 +7,7 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
 use super::super::object::{annotation, text};
-use super::tenants;
+use super::{products, tenants};
 use crate::simulation::history::{History, Versions, before, named_ids};
 
 /// What was under way when people forbade it may still be carried out: a request for two and a half minutes. Where a
@@ -25,6 +25,8 @@ pub(super) fn forbidden_writes(facts: &History, watches_hang: bool) -> Vec<Strin
     let slack = slack(watches_hang);
     let mut broken = Vec::new();
     let by_us = facts.changes.iter().filter(|change| change.who != OUT_OF_BAND);
+    let by_us =
+        by_us.filter(|change| products::model_of(change).is_none() || !products::is_cascade(facts, change));
     for change in by_us.filter(|change| !super::traffic::is_of_ingresses(change)) {
         let moments = facts.moments(before(change.at, slack), change.at);
         let lives = responsible_resources(facts, change, slack);
@@ -58,11 +60,16 @@ fn responsible_resources<'f>(facts: &'f History, change: &Change, slack: i64) ->
     // What a deletion was carried out for may be gone by then: a request may take effect late.
     let exists =
         |life: &&Versions| life.between(before(change.at, slack), change.at).any(|version| !version.is_last);
-    let claims = facts.claims(&change.id);
+    let model = products::model_of(change);
+    let claims =
+        model.map_or_else(|| facts.claims(&change.id), |model| products::claims(facts, model, change));
     let in_time = claims.iter().filter(|claim| claim.first.at <= change.at);
     let claiming: Vec<&Versions> = in_time.map(|claim| claim.life).filter(exists).collect();
     if !claiming.is_empty() {
         return claiming;
+    }
+    if let Some(model) = model {
+        return products::wanting(facts, model, change).into_iter().filter(exists).collect();
     }
     if change.object == ObjectKind::Zone {
         let zone = change.after.as_ref().or(change.before.as_ref()).unwrap_or(&Value::Null);
@@ -78,11 +85,7 @@ fn responsible_resources<'f>(facts: &'f History, change: &Change, slack: i64) ->
 fn may_write(facts: &History, object: &Value, at: Timestamp, change: &Change) -> bool {
     let namespace = text(object, "/metadata/namespace");
     let kind = text(object, "/kind");
-    let zone = if kind == "Zone" {
-        Some(object)
-    } else {
-        facts.named("Zone", namespace, text(object, "/spec/zoneRef/name"), at)
-    };
+    let zone = facts.account_holder(object, at);
     let account =
         |zone: &Value| facts.named("CloudflareAccount", "", text(zone, "/spec/accountRef/name"), at);
     // Who is gone forbids nothing.

@@ -1,14 +1,14 @@
 //! Checks that Cloudflare matches the spec of every Ready resource. The sandbox interprets the spec, independently of
 //! the planner.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use kinds::names::ingress;
 use sandbox::cloudflare::{Change, OUT_OF_BAND};
 use serde_json::{Map, Value, json};
 
-use super::super::object::{is_ready, key, path, text};
-use super::account;
+use super::super::object::{is_ready, items, key, path, text};
+use super::oracle::{Oracle, Subject};
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -19,12 +19,7 @@ const OPTIONAL: [&str; 3] = ["comment", "tags", "settings"];
 
 /// Resources that are Ready although Cloudflare, or their parent, is not as they say.
 pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
-    let records: BTreeMap<String, Value> = world
-        .cloudflare
-        .records_anywhere()
-        .into_iter()
-        .map(|(_, record)| (text(&record, "/id").to_owned(), record))
-        .collect();
+    let live = &world.cloudflare.objects();
     let mut broken = Vec::new();
     for (kind, object) in world.resources() {
         if !is_ready(&object) {
@@ -37,11 +32,10 @@ pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
             _ if object["status"]["observedGeneration"] != object["metadata"]["generation"] => {
                 Some("it is Ready for a generation that nobody looked at".to_owned())
             }
-            "DNSRecord" => record_mismatches(world, facts, &records, &object),
-            "Zone" => zone_mismatches(world, &object),
-            "Tunnel" => tunnel_mismatches(world, &object),
-            "CloudflareAccount" => account::problem(world, &object),
-            _ => None,
+            _ => match Oracle::of(kind) {
+                Some(oracle) => oracle.mismatch(&Subject { world, facts, live, kind, object: &object }),
+                None => Some("its kind has no oracle".to_owned()),
+            },
         };
         let (namespace, name) = key(&object);
         broken.extend(found.map(|what| format!("{kind} {namespace}/{name} is Ready, but {what}")));
@@ -49,12 +43,8 @@ pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
     broken
 }
 
-fn record_mismatches(
-    world: &World,
-    facts: &History,
-    records: &BTreeMap<String, Value>,
-    object: &Value,
-) -> Option<String> {
+pub(super) fn record_mismatches(subject: &Subject<'_>) -> Option<String> {
+    let Subject { world, facts, live, object, .. } = *subject;
     let (namespace, _) = key(object);
     let zone = world.kubernetes.get("Zone", Some(&namespace), text(object, "/spec/zoneRef/name"));
     let zone = zone.filter(is_ready).ok_or("its Zone is not Ready");
@@ -66,7 +56,9 @@ fn record_mismatches(
         return Some(format!("its status names zone {}, not {zone_id}", object["status"]["zoneID"]));
     }
     let id = text(object, "/status/recordID");
-    let Some(record) = records.get(id) else { return Some(format!("record {id:?} does not exist")) };
+    let Some(record) = live.iter().find(|record| record.id == id).map(|record| &record.json) else {
+        return Some(format!("record {id:?} does not exist"));
+    };
     let spec = &object["spec"];
     let wanted = match world.cloudflare.judge_record(&zone_id, Some(id), &body(spec)) {
         Ok(wanted) => wanted,
@@ -131,7 +123,8 @@ fn is_of_an_ingress(value: &Value) -> bool {
     value.as_str().is_some_and(|text| text.starts_with(comment))
 }
 
-fn tunnel_mismatches(world: &World, object: &Value) -> Option<String> {
+pub(super) fn tunnel_mismatches(subject: &Subject<'_>) -> Option<String> {
+    let Subject { world, object, .. } = *subject;
     let id = text(object, "/status/tunnelID");
     let tunnels = world.cloudflare.tunnels();
     let is_it = |tunnel: &&Value| {
@@ -141,7 +134,29 @@ fn tunnel_mismatches(world: &World, object: &Value) -> Option<String> {
     found.is_none().then(|| format!("tunnel {id:?} does not exist"))
 }
 
-fn zone_mismatches(world: &World, object: &Value) -> Option<String> {
+/// Compares the rules by what they match and where they lead. The origin settings must be the same ones, but Cloudflare
+/// stores their durations in another unit.
+pub(super) fn configuration_mismatches(subject: &Subject<'_>) -> Option<String> {
+    let Some(tunnel) = subject.tunnel().filter(is_ready) else {
+        return Some("its Tunnel is not Ready".to_owned());
+    };
+    let spec = &subject.object["spec"];
+    let live =
+        subject.world.cloudflare.tunnel_configuration(text(&tunnel, "/status/tunnelID")).unwrap_or_default();
+    let rule = |rule: &Value| {
+        let settings = rule["originRequest"].as_object().into_iter().flatten();
+        let set: BTreeSet<&String> =
+            settings.filter(|(_, value)| **value != false).map(|(name, _)| name).collect();
+        format!("{}{}={} {set:?}", text(rule, "/hostname"), text(rule, "/path"), text(rule, "/service"))
+    };
+    let last = json!({ "service": spec["defaultService"] });
+    let wanted: Vec<String> = items(spec, "/ingress").iter().chain([&last]).map(rule).collect();
+    let found: Vec<String> = items(&live, "/config/ingress").iter().map(rule).collect();
+    (found != wanted).then(|| format!("its rules are {found:?} in Cloudflare, not {wanted:?}"))
+}
+
+pub(super) fn zone_mismatches(subject: &Subject<'_>) -> Option<String> {
+    let Subject { world, object, .. } = *subject;
     let account = world.kubernetes.get("CloudflareAccount", None, text(object, "/spec/accountRef/name"));
     if !account.as_ref().is_some_and(is_ready) {
         return Some("its CloudflareAccount is not Ready".to_owned());

@@ -6,6 +6,7 @@ use serde_json::Value;
 use super::super::object::{annotation, is_going, is_ready, key, label as label_of, path, ready, text};
 use super::account::{self, Held};
 use super::ingress_model::{hosts, is_prepared, manages_records};
+use super::oracle::{Oracle, Subject};
 use super::{ready, tenants};
 use crate::simulation::history::{History, full_name, named_ids};
 use crate::world::World;
@@ -18,10 +19,11 @@ pub(super) fn is_paused(object: &Value) -> bool {
 /// Resources with a condition that nothing explains. Without a look at Cloudflare (`has_looked`) only what Kubernetes
 /// itself shows is judged: nobody tells kflare of what others do at Cloudflare.
 pub(super) fn unexplained(world: &World, facts: &History, has_looked: bool) -> Vec<String> {
+    let live = &world.cloudflare.objects();
     let mut broken = Vec::new();
     for (kind, object) in world.resources() {
         let (status, reason, message) = ready(&object);
-        let scene = ResourceContext { world, facts, kind, object: &object };
+        let scene = Subject { world, facts, live, kind, object: &object };
         if status == "True" && reason != "Paused" || scene.is_explained(reason, message, has_looked) {
             continue;
         }
@@ -31,16 +33,9 @@ pub(super) fn unexplained(world: &World, facts: &History, has_looked: bool) -> V
     broken
 }
 
-/// A resource and what is around it.
-struct ResourceContext<'s> {
-    world: &'s World,
-    facts: &'s History,
-    kind: &'static str,
-    object: &'s Value,
-}
-
-impl ResourceContext<'_> {
-    fn is_explained(&self, reason: &str, message: &str, has_looked: bool) -> bool {
+impl Subject<'_> {
+    pub(super) fn is_explained(&self, reason: &str, message: &str, has_looked: bool) -> bool {
+        let by_oracle = || Oracle::of(self.kind).is_some_and(|oracle| oracle.explains(self, reason, message));
         match reason {
             // Nothing was done for it yet, and nothing will be.
             "" => is_paused(self.object),
@@ -50,7 +45,10 @@ impl ResourceContext<'_> {
                 self.zone_object().and_then(|zone| self.account(&zone)).is_some_and(|a| !is_ready(&a))
             }
             "ZoneNotFound" => self.zone_object().is_none(),
-            "ZoneNotReady" => self.zone_object().is_some_and(|zone| !is_ready(&zone) || has_no_id(&zone)),
+            "ZoneNotReady" => {
+                let zone = self.zone_object().filter(|zone| zone["kind"] == "Zone");
+                zone.is_some_and(|zone| !is_ready(&zone) || has_no_id(&zone))
+            }
             "SecretNotFound" => self.held() == Some(Held::NoSecret),
             "TokenKeyMissing" => self.held() == Some(Held::NoToken),
             "NamespaceNotAllowed" => self.is_namespace_denied(),
@@ -69,13 +67,21 @@ impl ResourceContext<'_> {
                 self.world.options().ingress.is_some() && tunnel.as_deref() == Some(crate::world::TUNNEL)
             }
             "InUse" => {
-                is_going(self.object) && (self.has_children() || self.is_shared() || self.has_ingresses())
+                is_going(self.object)
+                    && (self.has_children() || self.is_shared() || self.has_ingresses() || by_oracle())
             }
             // These are about Cloudflare.
             _ if !has_looked => reason != "InternalError",
             "InvalidToken" => {
                 self.account_object().and_then(|account| account::problem(self.world, &account)).is_some()
             }
+            _ => by_oracle(),
+        }
+    }
+
+    /// The reasons about Cloudflare's state that zones, records and tunnels can have.
+    pub(super) fn is_explained_by_cloudflare(&self, reason: &str, message: &str) -> bool {
+        match reason {
             "AlreadyExists" => self.others_at_place() > 0 || self.zones_of_name() > 0,
             "RecordConflict" => self.has_rival(),
             "NotFound" => self.adopts_by_id() || self.has_nothing_to_adopt(),
@@ -93,18 +99,17 @@ impl ResourceContext<'_> {
     }
 
     /// The Tunnel that a TunnelConfiguration is for, or that a DNSRecord points at.
-    fn tunnel(&self) -> Option<Value> {
+    pub(super) fn tunnel(&self) -> Option<Value> {
         let (namespace, _) = key(self.object);
         self.world.kubernetes.get("Tunnel", Some(&namespace), text(self.object, "/spec/tunnelRef/name"))
     }
 
-    /// What names the account: a Zone, or a Tunnel.
-    fn zone_object(&self) -> Option<Value> {
+    /// What names the account: the resource itself, its Zone or its Tunnel.
+    pub(super) fn zone_object(&self) -> Option<Value> {
         match self.kind {
-            "DNSRecord" => {}
-            "Zone" | "Tunnel" => return Some(self.object.clone()),
+            _ if path(self.object, "/spec/accountRef").is_some() => return Some(self.object.clone()),
             "TunnelConfiguration" => return self.tunnel(),
-            _ => return None,
+            _ => {}
         }
         let (namespace, _) = key(self.object);
         self.world.kubernetes.get("Zone", Some(&namespace), text(self.object, "/spec/zoneRef/name"))
@@ -114,7 +119,7 @@ impl ResourceContext<'_> {
         self.world.kubernetes.get("CloudflareAccount", None, text(zone, "/spec/accountRef/name"))
     }
 
-    fn account_object(&self) -> Option<Value> {
+    pub(super) fn account_object(&self) -> Option<Value> {
         match self.kind {
             "CloudflareAccount" => Some(self.object.clone()),
             _ => self.zone_object().and_then(|zone| self.account(&zone)),
@@ -137,16 +142,15 @@ impl ResourceContext<'_> {
         let (namespace, name) = key(self.object);
         self.world.resources().iter().any(|(kind, other)| match self.kind {
             "Zone" => {
-                *kind == "DNSRecord"
-                    && text(other, "/metadata/namespace") == namespace
-                    && text(other, "/spec/zoneRef/name") == name
+                text(other, "/metadata/namespace") == namespace && text(other, "/spec/zoneRef/name") == name
             }
             "Tunnel" => {
                 *kind == "TunnelConfiguration"
                     && text(other, "/metadata/namespace") == namespace
                     && text(other, "/spec/tunnelRef/name") == name
             }
-            _ => ["Zone", "Tunnel"].contains(kind) && text(other, "/spec/accountRef/name") == name,
+            "CloudflareAccount" => text(other, "/spec/accountRef/name") == name,
+            _ => false,
         })
     }
 

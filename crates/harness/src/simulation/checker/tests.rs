@@ -230,7 +230,7 @@ fn a_condition_that_turns_while_the_resource_is_paused_is_seen() {
 }
 
 /// What is found in a world after a script, by `look`.
-fn after<T>(script: &str, look: impl FnOnce(&Runner) -> T) -> T {
+pub(super) fn after<T>(script: &str, look: impl FnOnce(&Runner) -> T) -> T {
     let script = Script::parse("test", std::path::Path::new(""), script).unwrap();
     simulate(async {
         let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
@@ -357,7 +357,7 @@ fn a_write_while_all_is_at_rest_is_seen_unless_it_tells_of_what_keeps_failing() 
     let event = json!({ "metadata": { "name": "e" }, "regarding": { "uid": "u1" } });
     let noted = annotated("kflare.dev/deleting", "r1");
     let failing =
-        Excused { uids: ["u1".to_owned()].into(), refused: ["r1".to_owned()].into(), awaits: false };
+        Excused { uids: ["u1".to_owned()].into(), refused: ["r1".to_owned()].into(), ..Excused::default() };
     let other = Excused { uids: ["u2".to_owned()].into(), ..Excused::default() };
     let broken = |then: Version, excused: &Excused| {
         let versions = vec![record(1, Author::Client, json!({})), then];
@@ -384,7 +384,7 @@ fn a_write_while_all_is_at_rest_is_seen_unless_it_tells_of_what_keeps_failing() 
 #[test]
 fn what_is_sent_to_cloudflare_while_all_is_at_rest_is_seen() {
     let failing =
-        Excused { uids: ["u1".to_owned()].into(), refused: ["r1".to_owned()].into(), awaits: false };
+        Excused { uids: ["u1".to_owned()].into(), refused: ["r1".to_owned()].into(), ..Excused::default() };
     let heard = |path: String, method: &str, status, excused: &Excused| {
         let line = Line { method: method.to_owned(), path, ..asked(20, "a", status, None) };
         noise(&Written { requests: vec![line], ..Written::default() }, at(10), excused).len()

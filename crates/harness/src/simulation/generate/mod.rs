@@ -6,7 +6,9 @@ mod edits;
 mod faults;
 mod ingress;
 mod objects;
+mod products;
 mod value;
+mod weave;
 
 pub(super) use self::faults::JUMPS;
 use self::objects::{Account, Record, Zone};
@@ -61,7 +63,7 @@ pub fn draw(seed: u64) -> GeneratedWorld {
     }
     let domains = drawing.zones.iter().map(|zone| zone.domain).collect();
     let drawn = GeneratedWorld { seed, world, is_repaired: drawing.random.chance(60), lines: drawing.lines };
-    ingress::add(drawn, domains)
+    products::add(ingress::add(drawn, domains), &drawing.accounts, &drawing.zones)
 }
 
 /// What can happen in a world, in groups that it has or has not.

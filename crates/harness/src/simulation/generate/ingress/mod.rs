@@ -6,6 +6,7 @@ mod objects;
 
 use self::objects::Ingress;
 use super::GeneratedWorld;
+use super::weave::weave;
 use crate::random::Random;
 
 /// Sets the numbers apart from those of the rest of the world.
@@ -97,26 +98,8 @@ pub(super) fn add(mut drawn: GeneratedWorld, domains: Vec<&'static str>) -> Gene
     }
     drawn.world.push_str(if is_by_class { " ingress=classes" } else { " ingress=on" });
     drawn.world.push_str(if has_connector { " connector=on" } else { "" });
-    // The first two lines make the namespaces. People begin early, and what happens to them happens at any time.
-    let early = drawn.lines.len() / 2;
-    let cast = traffic.places(2, early, cast);
-    let blocks = std::mem::take(&mut traffic.blocks);
-    let events = traffic.places(early, drawn.lines.len(), blocks);
-    drawn.lines = woven(&drawn.lines, cast.into_iter().chain(events).collect());
+    weave(&mut traffic.random, &mut drawn.lines, cast, traffic.blocks);
     drawn
-}
-
-/// The lines with each block before the line of its place.
-fn woven(lines: &[String], blocks: Vec<(usize, Vec<String>)>) -> Vec<String> {
-    let mut blocks = blocks.into_iter().peekable();
-    let mut all = Vec::new();
-    for at in 0..=lines.len() {
-        while let Some((_, block)) = blocks.next_if(|(place, _)| *place <= at) {
-            all.extend(block);
-        }
-        all.extend(lines.get(at).cloned());
-    }
-    all
 }
 
 impl Traffic {
@@ -134,14 +117,6 @@ impl Traffic {
 
     fn block(&mut self, lines: impl IntoIterator<Item = String>) {
         self.blocks.push(lines.into_iter().collect());
-    }
-
-    /// Places between two lines for blocks that stay in their order.
-    fn places(&mut self, from: usize, to: usize, blocks: Vec<Vec<String>>) -> Vec<(usize, Vec<String>)> {
-        let span = to.saturating_sub(from) + 1;
-        let mut places: Vec<usize> = blocks.iter().map(|_| from + self.random.below(span)).collect();
-        places.sort_unstable();
-        places.into_iter().zip(blocks).collect()
     }
 
     fn time(&mut self) -> String {
@@ -163,12 +138,5 @@ mod tests {
     fn a_world_without_ingresses_is_what_it_was() {
         let with = (1..=100).filter(|seed| draw(*seed).has("ingress=")).count();
         assert!((1..20).contains(&with), "{with}");
-    }
-
-    #[test]
-    fn blocks_stay_together_and_in_order() {
-        let text = |lines: &[&str]| lines.iter().map(|line| (*line).to_owned()).collect::<Vec<_>>();
-        let blocks = vec![(0, text(&["a", "b"])), (1, text(&["c"])), (9, text(&["d"]))];
-        assert_eq!(super::woven(&text(&["1", "2"]), blocks), text(&["a", "b", "1", "c", "2"]));
     }
 }

@@ -1,0 +1,80 @@
+//! One oracle per kind: what Cloudflare must hold while a resource is Ready, and what justifies its other reasons.
+//!
+//! Oracles are written from Cloudflare's API and the documented behaviour. They do not call a kind's hooks or read its
+//! field mappings, or they would share their bugs. To add a kind, describe it as a [`Model`] and list it in [`MODELS`].
+
+mod ip_list;
+mod model;
+mod storage;
+mod worker;
+mod worker_route;
+
+#[cfg(test)]
+mod tests;
+
+use sandbox::cloudflare::CloudObject;
+use serde_json::Value;
+
+pub(in crate::simulation) use self::model::{Draw, Model, Planned};
+pub(in crate::simulation) use self::worker::{INPUT_NAME, config_map, secret};
+use super::{account, ready};
+use crate::simulation::history::History;
+use crate::world::World;
+
+/// The kinds that are drawn and checked generically. A kind comes after those that it references.
+pub(in crate::simulation) const MODELS: &[&Model] = &[
+    &storage::KV_NAMESPACE,
+    &storage::R2_BUCKET,
+    &storage::D1_DATABASE,
+    &storage::QUEUE,
+    &worker::WORKER_SCRIPT,
+    &worker_route::WORKER_ROUTE,
+    &ip_list::IP_LIST,
+];
+
+/// A resource that is being checked, and the state around it.
+pub(in crate::simulation) struct Subject<'s> {
+    pub(super) world: &'s World,
+    pub(super) facts: &'s History,
+    /// Every object in Cloudflare.
+    pub(super) live: &'s [CloudObject],
+    pub(super) kind: &'static str,
+    pub(super) object: &'s Value,
+}
+
+/// Judges the Ready condition of one kind.
+#[derive(Clone, Copy)]
+pub(super) enum Oracle {
+    /// A kind with its own generator, and with this comparison. `reasons` knows its reasons.
+    Custom(fn(&Subject<'_>) -> Option<String>),
+    Model(&'static Model),
+}
+
+impl Oracle {
+    pub(super) fn of(kind: &str) -> Option<Self> {
+        Some(match kind {
+            "CloudflareAccount" => Self::Custom(|subject| account::problem(subject.world, subject.object)),
+            "Zone" => Self::Custom(ready::zone_mismatches),
+            "DNSRecord" => Self::Custom(ready::record_mismatches),
+            "Tunnel" => Self::Custom(ready::tunnel_mismatches),
+            "TunnelConfiguration" => Self::Custom(ready::configuration_mismatches),
+            _ => Self::Model(Model::of_kind(kind)?),
+        })
+    }
+
+    /// Why the resource must not be Ready.
+    pub(super) fn mismatch(self, subject: &Subject<'_>) -> Option<String> {
+        match self {
+            Self::Custom(mismatch) => mismatch(subject),
+            Self::Model(model) => model.mismatch(subject),
+        }
+    }
+
+    /// Whether a reason that is not common to all kinds is true.
+    pub(super) fn explains(self, subject: &Subject<'_>, reason: &str, message: &str) -> bool {
+        match self {
+            Self::Custom(_) => subject.is_explained_by_cloudflare(reason, message),
+            Self::Model(model) => model.explains(subject, reason),
+        }
+    }
+}

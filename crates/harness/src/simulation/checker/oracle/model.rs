@@ -1,0 +1,283 @@
+//! Describes a kind whose Cloudflare objects have a key that is unique in their account or zone, and derives from that
+//! description how its resources are drawn and checked.
+
+use kinds::names;
+use sandbox::cloudflare::CloudObject;
+use serde_json::{Value, json};
+
+use super::{MODELS, Subject};
+use crate::random::Random;
+use crate::simulation::history::named_ids;
+use crate::simulation::object::{annotation, is_going, is_ready, key, path, text};
+
+/// What the simulation knows about a kind. [`Model::PLAIN`] has the defaults.
+pub(in crate::simulation) struct Model {
+    pub(in crate::simulation) kind: &'static str,
+    /// The sandbox's name for its objects.
+    pub(in crate::simulation) product: &'static str,
+    /// A part of the path of every request for its objects.
+    pub(in crate::simulation) path: &'static str,
+    /// The spec field with the object's key.
+    pub(super) key_field: &'static str,
+    /// The keys to draw from, which are few so that resources collide. `{domain}` stands for the zone.
+    pub(in crate::simulation) keys: &'static [&'static str],
+    /// Whether the key can be edited in the spec.
+    pub(in crate::simulation) renames: bool,
+    /// Whether the object's name is its ID.
+    pub(in crate::simulation) is_named: bool,
+    /// Whether its parent is a Zone instead of a CloudflareAccount.
+    pub(in crate::simulation) is_in_zone: bool,
+    /// The reason when another resource manages the object.
+    pub(super) conflict: &'static str,
+    pub(super) fields: &'static [Field],
+    /// Edits in the dashboard, as the arguments of `cf set PRODUCT KEY`.
+    pub(in crate::simulation) drift: &'static [&'static str],
+    /// Draws the part of the spec that `fields` does not describe.
+    pub(super) draw: fn(&mut Draw<'_>) -> Value,
+    /// Compares that part with the object.
+    pub(super) matches: fn(&Subject<'_>, &Value) -> Result<(), String>,
+    /// Whether a reason that only this kind has is true.
+    pub(super) explains: fn(&Subject<'_>, &str) -> bool,
+    /// Whether Cloudflare refuses to delete the object, and the reason that is reported then.
+    pub(super) undeletable: fn(&Subject<'_>, &CloudObject) -> Option<&'static str>,
+}
+
+/// A spec field that Cloudflare stores as it is.
+pub(super) struct Field {
+    pub(super) spec: &'static str,
+    /// JSON pointer into the object.
+    pub(super) live: &'static str,
+    /// A JSON array of the values to draw from. With `null` the field is unset, and is not compared.
+    pub(super) values: &'static str,
+}
+
+/// A resource that the generator has drawn.
+#[derive(Clone)]
+pub(in crate::simulation) struct Planned {
+    pub(in crate::simulation) model: &'static Model,
+    pub(in crate::simulation) namespace: &'static str,
+    pub(in crate::simulation) name: String,
+    /// The name of its CloudflareAccount or Zone.
+    pub(in crate::simulation) parent: &'static str,
+    pub(in crate::simulation) key: String,
+    /// The rest of its spec.
+    pub(in crate::simulation) spec: Value,
+    pub(in crate::simulation) policy: Option<&'static str>,
+}
+
+/// The input of [`Model::draw`].
+pub(in crate::simulation) struct Draw<'d> {
+    pub(in crate::simulation) random: &'d mut Random,
+    pub(in crate::simulation) resource: &'d Planned,
+    pub(in crate::simulation) others: &'d [Planned],
+}
+
+impl Draw<'_> {
+    /// A reference to one of the resources of this kind in the same namespace, if there is any.
+    pub(super) fn reference(&mut self, kind: &str) -> Option<Value> {
+        let is_near =
+            |other: &&Planned| other.model.kind == kind && other.namespace == self.resource.namespace;
+        let near: Vec<&Planned> = self.others.iter().filter(is_near).collect();
+        self.random.pick(&near).map(|other| json!({ "name": other.name }))
+    }
+
+    /// One element of a JSON array.
+    pub(super) fn one_of(&mut self, values: &Value) -> Value {
+        self.random.pick(values.as_array().map_or(&[], Vec::as_slice)).cloned().unwrap_or_default()
+    }
+}
+
+impl Planned {
+    pub(in crate::simulation) fn manifest(&self) -> Value {
+        let mut spec = self.spec.clone();
+        spec[if self.model.is_in_zone { "zoneRef" } else { "accountRef" }] = json!({ "name": self.parent });
+        spec[self.model.key_field] = self.key.as_str().into();
+        if let Some((jurisdiction, name)) = self.key.split_once('/').filter(|_| self.model.is_named) {
+            (spec["jurisdiction"], spec[self.model.key_field]) = (jurisdiction.into(), name.into());
+        }
+        let mut metadata = json!({ "name": self.name, "namespace": self.namespace });
+        if let Some(policy) = self.policy {
+            metadata["annotations"] = json!({ names::ADOPTION_POLICY: policy });
+        }
+        json!({ "apiVersion": names::API_VERSION, "kind": self.model.kind, "metadata": metadata, "spec": spec })
+    }
+}
+
+impl Model {
+    pub(super) const PLAIN: Self = Self {
+        kind: "",
+        product: "",
+        path: "",
+        key_field: "name",
+        keys: &[],
+        renames: false,
+        is_named: false,
+        is_in_zone: false,
+        conflict: "NameConflict",
+        fields: &[],
+        drift: &[],
+        draw: |_| json!({}),
+        matches: |_, _| Ok(()),
+        explains: |_, _| false,
+        undeletable: |_, _| None,
+    };
+
+    pub(in crate::simulation) fn of_kind(kind: &str) -> Option<&'static Self> {
+        MODELS.iter().copied().find(|model| model.kind == kind)
+    }
+
+    pub(in crate::simulation) fn of_product(product: &str) -> Option<&'static Self> {
+        MODELS.iter().copied().find(|model| model.product == product)
+    }
+
+    /// Draws a spec without its key and parent.
+    pub(in crate::simulation) fn draw_spec(&self, draw: &mut Draw<'_>) -> Value {
+        let mut spec = (self.draw)(draw);
+        for field in self.fields {
+            spec[field.spec] = draw.one_of(&serde_json::from_str(field.values).unwrap_or_default());
+        }
+        if let Some(fields) = spec.as_object_mut() {
+            fields.retain(|_, value| !value.is_null());
+        }
+        spec
+    }
+
+    /// The key in a spec, or in an object whose name is its ID. A name is unique only within its jurisdiction.
+    pub(in crate::simulation) fn key(&self, spec: &Value) -> String {
+        let name = spec[self.key_field].as_str().or(spec["id"].as_str()).unwrap_or_default();
+        match text(spec, "/jurisdiction") {
+            jurisdiction if self.is_named && !["", "default"].contains(&jurisdiction) => {
+                format!("{jurisdiction}/{name}")
+            }
+            _ => name.to_owned(),
+        }
+    }
+
+    /// The objects in the resource's account or zone.
+    pub(super) fn in_scope<'s>(&self, subject: &Subject<'s>) -> impl Iterator<Item = &'s CloudObject> {
+        let scope = subject.scope(self.is_in_zone);
+        subject.live.iter().filter(move |live| live.product == self.product && live.scope == scope)
+    }
+
+    /// Whether the label or status of a resource names this object.
+    fn is_claimed_by(&self, live: &CloudObject, resource: &Value) -> bool {
+        named_ids(self.kind, resource).contains(&live.id.as_str())
+            && (!self.is_named || self.key(&resource["spec"]) == live.key)
+    }
+
+    pub(super) fn own<'s>(&self, subject: &Subject<'s>) -> Option<&'s CloudObject> {
+        self.in_scope(subject).find(|live| self.is_claimed_by(live, subject.object))
+    }
+
+    pub(super) fn at_key<'s>(&self, subject: &Subject<'s>) -> Option<&'s CloudObject> {
+        let key = self.key(&subject.object["spec"]);
+        self.in_scope(subject).find(|live| live.key == key)
+    }
+
+    fn others(&self, subject: &Subject<'_>) -> impl Iterator<Item = Value> {
+        let all = subject.world.kubernetes.list(self.kind).into_iter();
+        all.filter(|other| key(other) != key(subject.object))
+    }
+
+    pub(super) fn mismatch(&self, subject: &Subject<'_>) -> Option<String> {
+        let spec = &subject.object["spec"];
+        if !subject.parent(self.is_in_zone).as_ref().is_some_and(is_ready) {
+            return Some("its parent is not Ready".to_owned());
+        }
+        let Some(live) = self.own(subject) else {
+            return Some(format!(
+                "{} {:?} does not exist",
+                self.product,
+                named_ids(self.kind, subject.object)
+            ));
+        };
+        if live.key != self.key(spec) {
+            return Some(format!("its {} is {} in Cloudflare", self.key_field, live.key));
+        }
+        let is_active = |other: &Value| is_ready(other) && annotation(other, names::PAUSED) != "true";
+        if let Some(other) =
+            self.others(subject).find(|other| is_active(other) && self.is_claimed_by(live, other))
+        {
+            return Some(format!("{:?} is Ready for the same object", key(&other)));
+        }
+        let mut set = self.fields.iter().filter(|field| !spec[field.spec].is_null());
+        set.try_for_each(|field| {
+            same(field.spec, path(&live.json, field.live).unwrap_or(&Value::Null), &spec[field.spec])
+        })
+        .and_then(|()| (self.matches)(subject, &live.json))
+        .err()
+    }
+
+    pub(super) fn explains(&self, subject: &Subject<'_>, reason: &str) -> bool {
+        let (own, at_key) = (self.own(subject), self.at_key(subject));
+        let policy = annotation(subject.object, names::ADOPTION_POLICY);
+        let adopts_by_id = !annotation(subject.object, names::ADOPT_ID).is_empty();
+        let is_generic = match reason {
+            // An adoption policy does not help a resource that already has another object.
+            "AlreadyExists" => at_key.is_some() && at_key != own && (policy.is_empty() || own.is_some()),
+            "NotFound" => adopts_by_id || policy == "adopt" && own.is_none() && at_key.is_none(),
+            "AdoptionMismatch" | "InvalidSpec" => adopts_by_id,
+            _ => reason == self.conflict && self.has_rival(subject),
+        };
+        is_generic || self.refusal(subject) == Some(reason) || (self.explains)(subject, reason)
+    }
+
+    /// The reason for which the resource's deletion cannot finish.
+    pub(in crate::simulation) fn refusal(&self, subject: &Subject<'_>) -> Option<&'static str> {
+        (self.undeletable)(subject, self.own(subject).filter(|_| is_going(subject.object))?)
+    }
+
+    /// Whether another resource claims the object that this one has or wants, or is creating it.
+    fn has_rival(&self, subject: &Subject<'_>) -> bool {
+        let (key, adopt_id) =
+            (self.key(&subject.object["spec"]), annotation(subject.object, names::ADOPT_ID));
+        let wanted = [self.own(subject), self.at_key(subject)];
+        self.others(subject).any(|other| {
+            let ids = named_ids(self.kind, &other);
+            let holds_key =
+                !annotation(&other, names::CREATING).is_empty() || self.is_named && !ids.is_empty();
+            wanted.iter().flatten().any(|live| self.is_claimed_by(live, &other))
+                || ids.contains(&adopt_id)
+                || holds_key && self.key(&other["spec"]) == key
+        })
+    }
+}
+
+impl Subject<'_> {
+    /// The object of this kind in the resource's namespace that a reference names.
+    pub(super) fn referenced(&self, kind: &str, reference: &Value) -> Option<Value> {
+        self.world.kubernetes.get(
+            kind,
+            Some(text(self.object, "/metadata/namespace")),
+            text(reference, "/name"),
+        )
+    }
+
+    /// Like [`Subject::referenced`], but fails with the reason that a missing or unready resource causes.
+    pub(super) fn dependency(&self, kind: &str, reference: &Value) -> Result<Value, String> {
+        let found = self.referenced(kind, reference).ok_or_else(|| format!("{kind}NotFound"))?;
+        let is_usable = is_ready(&found) && !named_ids(kind, &found).is_empty();
+        if is_usable { Ok(found) } else { Err(format!("{kind}NotReady")) }
+    }
+
+    fn parent(&self, is_zone: bool) -> Option<Value> {
+        if is_zone { self.zone_object() } else { self.account_object() }
+    }
+
+    /// The Cloudflare ID of the resource's zone or account.
+    pub(super) fn scope(&self, is_zone: bool) -> String {
+        let pointer = if is_zone { "/status/cloudflareMetadata/zoneID" } else { "/spec/accountID" };
+        text(&self.parent(is_zone).unwrap_or_default(), pointer).to_owned()
+    }
+
+    /// Whether the resource's account has an object of this product with this key or ID.
+    pub(super) fn exists(&self, product: &str, name: &str) -> bool {
+        let account = self.scope(false);
+        let mut objects = self.live.iter().filter(|live| live.product == product && live.scope == account);
+        objects.any(|live| live.key == name || live.id == name && !live.key.contains('/'))
+    }
+}
+
+pub(super) fn same(field: &str, live: &Value, wanted: &Value) -> Result<(), String> {
+    if live == wanted { Ok(()) } else { Err(format!("its {field} is {live} in Cloudflare, not {wanted}")) }
+}

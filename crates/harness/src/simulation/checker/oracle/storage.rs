@@ -1,0 +1,72 @@
+//! The models of the kinds that a Worker can bind.
+
+use super::Subject;
+use super::model::{Field, Model};
+use super::worker::{has_bound_worker, is_bound};
+
+const STORAGE: Model = Model { explains: waits_for_worker, ..Model::PLAIN };
+
+pub(super) const KV_NAMESPACE: Model = Model {
+    kind: "KVNamespace",
+    product: "kv",
+    path: "/storage/kv/",
+    key_field: "title",
+    keys: &["cache", "Cache", "sessions"],
+    renames: true,
+    conflict: "TitleConflict",
+    drift: &["title=renamed", "title=sessions"],
+    ..STORAGE
+};
+
+pub(super) const R2_BUCKET: Model = Model {
+    kind: "R2Bucket",
+    product: "r2",
+    path: "/r2/buckets",
+    keys: &["assets", "eu/assets", "media"],
+    is_named: true,
+    fields: &[Field {
+        spec: "storageClass",
+        live: "/storage_class",
+        values: r#"[null, "InfrequentAccess"]"#,
+    }],
+    drift: &["storage_class=InfrequentAccess", "storage_class=Standard", "objects=3", "objects=0"],
+    undeletable: |_, live| (live.json["objects"] != 0).then_some("BucketNotEmpty"),
+    ..STORAGE
+};
+
+pub(super) const D1_DATABASE: Model = Model {
+    kind: "D1Database",
+    product: "d1",
+    path: "/d1/database",
+    // Cloudflare's search by name also finds longer names.
+    keys: &["orders", "orders-old", "users"],
+    fields: &[Field {
+        spec: "readReplication",
+        live: "/read_replication/mode",
+        values: r#"[null, "auto", "disabled"]"#,
+    }],
+    drift: &["read_replication.mode=auto", "read_replication.mode=disabled"],
+    ..STORAGE
+};
+
+pub(super) const QUEUE: Model = Model {
+    kind: "Queue",
+    product: "queue",
+    path: "/queues",
+    keys: &["jobs", "mail"],
+    fields: &[
+        Field { spec: "deliveryDelay", live: "/settings/delivery_delay", values: "[null, 0, 5]" },
+        Field {
+            spec: "messageRetentionPeriod",
+            live: "/settings/message_retention_period",
+            values: "[null, 600]",
+        },
+    ],
+    drift: &["settings.delivery_delay=9", "queue_name=renamed"],
+    undeletable: |subject, live| has_bound_worker(subject, "queue_name", live).then_some("TerminalError"),
+    ..STORAGE
+};
+
+fn waits_for_worker(subject: &Subject<'_>, reason: &str) -> bool {
+    reason == "InUse" && is_bound(subject)
+}

@@ -1,0 +1,168 @@
+//! Tests that every kind has an oracle, and that the oracles and the ownership checks detect planted faults.
+
+use serde_json::{Value, json};
+
+use super::super::tests::after;
+use super::super::{leaks, products, ready, reasons};
+use super::{MODELS, Oracle, config_map, secret};
+use crate::simulation::history::History;
+use crate::world::World;
+
+fn manifest(kind: &str, name: &str, mut spec: Value) -> String {
+    match kind {
+        "WorkerRoute" | "DNSRecord" => spec["zoneRef"] = json!({ "name": "it" }),
+        "TunnelConfiguration" => spec["tunnelRef"] = json!({ "name": "it" }),
+        _ => spec["accountRef"] = json!({ "name": "main" }),
+    }
+    let object = json!({ "apiVersion": kinds::names::API_VERSION, "kind": kind, "metadata": { "name": name }, "spec": spec });
+    format!("apply {object}\n")
+}
+
+/// A script that ends with a Ready resource `it` of every kind, and without an operator.
+fn ready_world() -> String {
+    let worker = json!({
+        "name": "api",
+        "scriptConfigMapRef": { "name": "worker", "key": "index.js" },
+        "modules": [{ "key": "banner.txt" }],
+        "crons": ["0 0 * * *"],
+        "bindings": [
+            { "name": "KEY", "secretKeyRef": { "name": "worker", "key": "key" } },
+            { "name": "KV", "kvNamespaceRef": { "name": "it" } },
+            { "name": "R2", "r2BucketRef": { "name": "it" } },
+        ],
+    });
+    let resources = [
+        ("Zone", json!({ "name": "example.com" })),
+        ("DNSRecord", json!({ "name": "a", "type": "A", "content": "192.0.2.1" })),
+        ("Tunnel", json!({ "name": "edge" })),
+        (
+            "TunnelConfiguration",
+            json!({ "ingress": [{ "hostname": "a.example.com", "service": "http://a:80" }] }),
+        ),
+        ("KVNamespace", json!({ "title": "cache" })),
+        ("R2Bucket", json!({ "name": "assets", "jurisdiction": "eu" })),
+        ("D1Database", json!({ "name": "orders", "readReplication": "auto" })),
+        ("Queue", json!({ "name": "jobs", "deliveryDelay": 5 })),
+        ("WorkerScript", worker),
+        ("WorkerRoute", json!({ "pattern": "example.com/*", "workerScriptRef": { "name": "it" } })),
+        ("IPList", json!({ "name": "office", "items": [{ "ip": "2001:DB8::1/128", "comment": "a" }] })),
+    ];
+    let resources = resources.map(|(kind, spec)| manifest(kind, "it", spec)).concat();
+    let (code, secret) = (config_map("default", 0), secret("default", 0));
+    format!(
+        "world cf.tunnel-names-repeat=on\napply {code}\napply {secret}\n{resources}advance 2m\nsettle\ncrash\n"
+    )
+}
+
+fn found(lines: &str, check: impl FnOnce(&World, &History) -> Vec<String>) -> String {
+    after(&format!("{}{lines}", ready_world()), |runner| check(&runner.world, &History::of(&runner.world)))
+        .join("\n")
+}
+
+#[test]
+fn every_kind_has_an_oracle() {
+    let missing = kinds::KINDS.iter().map(|kind| kind.name).filter(|kind| Oracle::of(kind).is_none());
+    assert_eq!(missing.collect::<Vec<_>>(), [""; 0], "add a Model in harness/src/simulation/checker/oracle");
+    for model in MODELS {
+        assert!(sandbox::cloudflare::PRODUCTS.contains(&model.product), "{}", model.kind);
+    }
+}
+
+#[test]
+fn every_oracle_accepts_a_resource_that_is_in_sync() {
+    let all = |world: &World, facts: &History| {
+        let mut problems = [ready::lies(world, facts), reasons::unexplained(world, facts, true)].concat();
+        problems.extend([products::unmanaged_writes(world, facts), leaks::in_history(world, facts)].concat());
+        problems.extend(products::duplicates(world, facts));
+        problems
+    };
+    assert_eq!(found("", all), "");
+}
+
+#[test]
+fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
+    let (code, secret) =
+        (format!("apply {}", config_map("default", 1)), format!("apply {}", secret("default", 1)));
+    for (line, kind, lie) in [
+        (
+            r#"cf set tunnel edge {"config": {"ingress": [{"service": "http_status:404"}]}}"#,
+            "TunnelConfiguration",
+            "rules",
+        ),
+        ("cf delete tunnel edge", "Tunnel", "does not exist"),
+        ("cf set kv cache title=other", "KVNamespace", "title is other"),
+        ("cf set r2 eu/assets storage_class=InfrequentAccess", "R2Bucket", "storageClass"),
+        ("cf delete r2 eu/assets\ncf create r2 assets", "R2Bucket", "does not exist"),
+        ("cf set d1 orders read_replication.mode=disabled", "D1Database", "readReplication"),
+        ("cf set queue jobs settings.delivery_delay=0", "Queue", "deliveryDelay"),
+        ("cf set worker-route example.com/* script=null", "WorkerRoute", "script"),
+        (r#"cf set list office {"items": [{"ip": "2001:db8::1"}]}"#, "IPList", "items"),
+        (&code, "WorkerScript", "code"),
+        (&secret, "WorkerScript", "binding KEY.text"),
+        ("cf set worker api vars.MORE=x", "WorkerScript", "still has the binding"),
+        ("cf set worker api schedules=[]", "WorkerScript", "crons"),
+    ] {
+        let (lies, start) = (found(line, ready::lies), format!("{kind} default/it is Ready"));
+        assert!(lies.lines().any(|found| found.starts_with(&start) && found.contains(lie)), "{line}: {lies}");
+    }
+}
+
+#[test]
+fn no_reason_is_accepted_for_a_resource_that_is_in_sync() {
+    let reasons = kinds::Reason::ALL.iter().map(|reason| reason.name());
+    let accepted = found("", |world, facts| {
+        let (live, mut accepted) = (&world.cloudflare.objects(), Vec::new());
+        for (kind, object) in
+            world.resources().iter().filter(|(kind, _)| super::Model::of_kind(kind).is_some())
+        {
+            let subject = super::Subject { world, facts, live, kind, object };
+            let wrong = reasons.clone().filter(|reason| subject.is_explained(reason, "", true));
+            accepted.extend(wrong.map(|reason| format!("{kind} {reason}")));
+        }
+        accepted
+    });
+    assert_eq!(accepted, "");
+}
+
+#[test]
+fn an_object_that_its_resource_should_have_deleted_is_an_orphan() {
+    let orphans = found("", products::orphans);
+    for product in MODELS.iter().map(|model| model.product).chain(["tunnel"]) {
+        assert!(orphans.contains(&format!("Cloudflare: {product} ")), "{product}: {orphans}");
+    }
+    let retained = found("annotate kvnamespace/it kflare.dev/deletion-policy=retain", products::orphans);
+    assert!(!retained.contains("Cloudflare: kv "), "{retained}");
+}
+
+#[test]
+fn a_second_tunnel_with_the_same_name_is_a_duplicate() {
+    let script = format!("{}cf create tunnel edge", ready_world());
+    let duplicates = after(&script, |runner| {
+        let mut changes = runner.world.cloudflare.history();
+        changes.iter_mut().for_each(|change| change.who = "token".to_owned());
+        products::duplicates(&runner.world, &History::new(Vec::new(), changes))
+    });
+    assert_eq!(duplicates, ["kflare made two of tunnel edge"]);
+}
+
+#[test]
+fn a_write_to_a_foreign_worker_or_the_loss_of_its_secret_is_detected() {
+    let script = "cf create worker theirs secrets.KEY=x\ncf set worker theirs bindings=[]";
+    let broken = after(script, |runner| {
+        let mut changes = runner.world.cloudflare.history();
+        changes.last_mut().unwrap().who = "token".to_owned();
+        products::unmanaged_writes(&runner.world, &History::new(Vec::new(), changes)).join("\n")
+    });
+    assert!(
+        broken.contains("foreign object was touched") && broken.contains("foreign secret KEY"),
+        "{broken}"
+    );
+}
+
+#[test]
+fn a_secret_that_a_status_once_showed_is_detected() {
+    let lines = r#"cf set worker api secrets.KEY=a-value-without-the-marker
+        patch workerscript/it status {"appliedCode": "is a-value-without-the-marker"}
+        patch workerscript/it status {"appliedCode": null}"#;
+    assert_eq!(found(lines, leaks::in_history), "a secret was shown in WorkerScript default/it");
+}

@@ -1,0 +1,199 @@
+//! Checks the ownership invariants for the objects of every Cloudflare product other than zones and DNS records: kflare
+//! changes none that it does not manage, creates none twice, and leaves none behind.
+//!
+//! The ID of a Worker or bucket is its name, so an ID alone does not tell who made an object. The last create does.
+
+use jiff::Timestamp;
+use kinds::names;
+use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
+use serde_json::Value;
+
+use super::oracle::Model;
+use super::ownership::{may_touch, was_released};
+use crate::simulation::history::{Claim, History, Versions, after};
+use crate::simulation::object::{annotation, items, text};
+use crate::world::{DefaultTunnelFlags, TUNNEL, World};
+
+/// Seconds for which a new object may escape kflare's look before a create, where reads are stale or requests slow.
+const UNSEEN: i64 = 180;
+
+/// The model of the kind whose object changed.
+pub(super) fn model_of(change: &Change) -> Option<&'static Model> {
+    match change.object {
+        ObjectKind::Product(product) => Model::of_product(product),
+        _ => None,
+    }
+}
+
+fn json(change: &Change) -> &Value {
+    change.after.as_ref().or(change.before.as_ref()).unwrap_or(&Value::Null)
+}
+
+fn is_same_object(one: &Change, other: &Change) -> bool {
+    one.object == other.object
+        && one.id == other.id
+        && json(one)["jurisdiction"] == json(other)["jurisdiction"]
+}
+
+/// Whether an object in the history has the key that a resource asks for. Queues call their name `queue_name`.
+fn wants(model: &Model, resource: &Value, change: &Change) -> bool {
+    let mut keys = [&change.before, &change.after].into_iter().flatten();
+    let wanted = model.key(&resource["spec"]);
+    keys.any(|json| json["queue_name"] == wanted || model.key(json) == wanted)
+}
+
+/// The resources that ever claimed the object that changed.
+pub(super) fn claims<'f>(facts: &'f History, model: &Model, change: &Change) -> Vec<Claim<'f>> {
+    let mut claims = facts.claims(&change.id);
+    claims.retain(|claim| {
+        claim.life.kind == model.kind && (!model.is_named || wants(model, claim.life.last(), change))
+    });
+    claims
+}
+
+/// The resources that asked for the object's key at some time before the change.
+pub(super) fn wanting<'f>(facts: &'f History, model: &Model, change: &Change) -> Vec<&'f Versions> {
+    let asked = |life: &&Versions| {
+        life.between(Timestamp::MIN, change.at).any(|version| wants(model, &version.object, change))
+    };
+    facts.of_kind(model.kind).filter(asked).collect()
+}
+
+/// Whether Cloudflare deleted a route together with its Worker or zone.
+pub(super) fn is_cascade(facts: &History, change: &Change) -> bool {
+    let is_owner = |other: &Change| match other.object {
+        ObjectKind::Zone => other.id == change.zone_id,
+        ObjectKind::Product("worker") => json(change)["script"] == other.id,
+        _ => false,
+    };
+    let mut deletes =
+        facts.changes.iter().filter(|other| other.at == change.at && other.kind == ChangeKind::Delete);
+    change.kind == ChangeKind::Delete && deletes.any(is_owner)
+}
+
+/// Whether kflare's reads were all current, and its writes followed them at once.
+fn has_exact_reads(world: &World) -> bool {
+    let logs = [world.cloudflare.log(), world.kubernetes.log()];
+    world.options().latency.is_zero()
+        && world.cloudflare.switches().lag.list_after_create.is_zero()
+        && logs.iter().all(|log| log.lines().iter().all(|line| line.fault.is_none()))
+}
+
+/// Objects and Worker secrets that others made, and that kflare changed or deleted without being asked.
+pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
+    let mut broken = Vec::new();
+    for (position, change) in facts.changes.iter().enumerate() {
+        let is_edit = change.kind != ChangeKind::Create && change.who != OUT_OF_BAND;
+        let Some(model) = model_of(change).filter(|_| is_edit && !is_cascade(facts, change)) else {
+            continue;
+        };
+        let mut creates =
+            facts.changes.iter().take(position).filter(|other| other.kind == ChangeKind::Create);
+        let made =
+            creates.rfind(|other| is_same_object(other, change)).filter(|made| made.who == OUT_OF_BAND);
+        if made.is_some_and(|made| !may_change(world, facts, model, made, change)) {
+            broken.push(format!(
+                "a foreign object was touched ({:?}, {}): {}",
+                change.kind,
+                change.at,
+                json(change)
+            ));
+        }
+        if let Some(name) = dropped_secret(facts, change).filter(|_| has_exact_reads(world)) {
+            broken.push(format!(
+                "the upload of {} at {} dropped the foreign secret {name}",
+                change.id, change.at
+            ));
+        }
+    }
+    broken
+}
+
+fn may_change(world: &World, facts: &History, model: &Model, made: &Change, change: &Change) -> bool {
+    // An object whose name is its ID stays with the resource that has the name, whoever creates it again.
+    let kept_the_name =
+        |claim: &Claim<'_>| model.is_named && claim.first.at <= made.at && claim.life.at(made.at).is_some();
+    // Nothing tells an object that others made while kflare's own create was open from the result of that create.
+    let was_creating = |until| {
+        let mut versions = facts.of_kind(model.kind).flat_map(|life| life.between(made.at, until));
+        versions.any(|version| {
+            !annotation(&version.object, names::CREATING).is_empty() && wants(model, &version.object, made)
+        })
+    };
+    claims(facts, model, change).iter().any(|claim| may_touch(claim, change) || kept_the_name(claim))
+        || was_creating(made.at)
+        || !has_exact_reads(world) && was_creating(after(made.at, UNSEEN))
+}
+
+/// A secret that an upload removed although no WorkerScript ever named it.
+fn dropped_secret<'c>(facts: &History, change: &'c Change) -> Option<&'c str> {
+    let (before, after) = (change.before.as_ref()?, change.after.as_ref()?);
+    let has =
+        |of: &Value, pointer, name: &str| items(of, pointer).iter().any(|binding| binding["name"] == name);
+    let secrets = items(before, "/bindings").iter().filter(|binding| binding["type"] == "secret_text");
+    secrets.map(|binding| text(binding, "/name")).find(|name| {
+        let mut versions = facts.of_kind("WorkerScript").flat_map(|life| &life.versions);
+        !has(after, "/bindings", name)
+            && !versions.any(|version| has(&version.object, "/spec/bindings", name))
+    })
+}
+
+/// The live objects that kflare made, each with its create.
+fn created<'f>(world: &World, facts: &'f History) -> Vec<(CloudObject, &'f Change)> {
+    let create = |live: CloudObject| {
+        let object =
+            if live.product == "tunnel" { ObjectKind::Tunnel } else { ObjectKind::Product(live.product) };
+        let made = facts.changes.iter().rfind(|change| {
+            let is_it = change.object == object && change.id == live.id;
+            is_it
+                && change.kind == ChangeKind::Create
+                && json(change)["jurisdiction"] == live.json["jurisdiction"]
+        })?;
+        (made.who != OUT_OF_BAND).then_some((live, made))
+    };
+    let products = sandbox::cloudflare::PRODUCTS.into_iter().filter(|product| *product != "record");
+    products.flat_map(|product| world.cloudflare.objects_of(product)).filter_map(create).collect()
+}
+
+/// Pairs of objects that kflare made with the same key. Cloudflare does not prevent that for every product.
+pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
+    let created = created(world, facts);
+    let place = |live: &CloudObject| (live.product, live.scope.clone(), live.key.clone());
+    let twins = created.windows(2).filter(|pair| place(&pair[0].0) == place(&pair[1].0));
+    twins.map(|pair| format!("kflare made two of {} {}", pair[0].0.product, pair[0].0.key)).collect()
+}
+
+/// Objects that kflare made and that nobody asked to keep, once every resource is gone.
+pub(super) fn orphans(world: &World, facts: &History) -> Vec<String> {
+    let created = created(world, facts).into_iter();
+    let orphans = created.filter(|(live, made)| !may_stay(world, facts, live, made));
+    orphans
+        .map(|(live, _)| {
+            format!("an orphan stands in Cloudflare: {} {} ({})", live.product, live.key, live.id)
+        })
+        .collect()
+}
+
+fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -> bool {
+    let (claims, wanting) = match Model::of_product(live.product) {
+        Some(model) => (claims(facts, model, made), wanting(facts, model, made)),
+        None => {
+            let is_named = |life: &&Versions| life.last()["spec"]["name"] == live.key;
+            (facts.claims(&live.id), facts.of_kind("Tunnel").filter(is_named).collect())
+        }
+    };
+    let outlived = |life: &&Versions| life.versions.last().is_some_and(|last| last.at >= made.at);
+    let owners: Vec<&Versions> = claims.iter().map(|claim| claim.life).filter(outlived).collect();
+    let is_default_tunnel = live.product == "tunnel"
+        && live.key == TUNNEL
+        && world.options().ingress.is_some()
+        && world.options().flags != DefaultTunnelFlags::None;
+    // An object that is edited before any resource names it cannot be recognised as the result of a create.
+    let is_edit =
+        |change: &Change| is_same_object(change, made) && change.at >= made.at && change.who == OUT_OF_BAND;
+    is_default_tunnel
+        || owners.is_empty() && facts.changes.iter().any(is_edit)
+        || if owners.is_empty() { wanting } else { owners }
+            .iter()
+            .any(|life| was_released(facts, life, &live.id))
+}

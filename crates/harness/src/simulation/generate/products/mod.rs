@@ -1,0 +1,181 @@
+//! Adds resources of every kind that has a `Model`, and changes to them, to a generated scenario. It uses a separate
+//! random number stream, so it does not affect the rest of the scenario that a seed generates.
+
+mod event;
+
+use serde_json::Value;
+
+use self::event::{EVENTS, Event};
+use super::GeneratedWorld;
+use super::objects::{Account, Zone};
+use super::weave::{Block, weave};
+use crate::random::Random;
+use crate::simulation::checker::{Draw, MODELS, Model, Planned, config_map, secret};
+
+/// Separates this stream from the others. With this value, none of the older regression seeds gets these kinds.
+const SALT: u64 = 0x7072_6f64_7563_0131;
+
+/// In how many of 100 worlds these kinds are drawn.
+const WORLD_CHANCE: usize = 33;
+
+/// In how many of those a kind has resources, and in how many a type of event can happen.
+const KIND_CHANCE: usize = 65;
+const EVENT_CHANCE: usize = 45;
+
+/// Events after the first manifests.
+const EVENTS_MAX: usize = 20;
+
+/// The state of the generator.
+struct Products<'p> {
+    random: Random,
+    zones: &'p [Zone],
+    resources: Vec<Planned>,
+    /// The lines of the block that is being drawn.
+    lines: Block,
+}
+
+/// Adds the kinds to some worlds.
+pub(super) fn add(mut drawn: GeneratedWorld, accounts: &[Account], zones: &[Zone]) -> GeneratedWorld {
+    let mut random = Random::new(drawn.seed ^ SALT);
+    if !random.chance(WORLD_CHANCE) {
+        return drawn;
+    }
+    for switch in [" cf.route-lag=10s", " cf.list-operations-exclusive=on"] {
+        drawn.world.push_str(if random.chance(25) { switch } else { "" });
+    }
+    let mut events: Vec<Event> = EVENTS.iter().copied().filter(|_| random.chance(EVENT_CHANCE)).collect();
+    events.push(event::edit);
+    let mut products = Products { random, zones, resources: Vec::new(), lines: Vec::new() };
+    for model in MODELS {
+        if products.random.chance(KIND_CHANCE) {
+            products.draw_resources(model, accounts);
+        }
+    }
+    if products.resources.is_empty() {
+        return drawn;
+    }
+    let manifests = products.manifests();
+    let blocks = (0..3 + products.random.below(EVENTS_MAX)).map(|_| products.event(&events)).collect();
+    weave(&mut products.random, &mut drawn.lines, manifests, blocks);
+    drawn
+}
+
+impl Products<'_> {
+    /// Draws one or two resources, and sometimes a rival that wants the same key, if possible in another namespace.
+    fn draw_resources(&mut self, model: &'static Model, accounts: &[Account]) {
+        let (first, count) = (self.random.below(model.keys.len()), 1 + self.random.below(2));
+        let has_rival = self.random.chance(25);
+        for index in 0..count + usize::from(has_rival) {
+            let is_rival = index == count;
+            let (namespace, parent) = if model.is_in_zone {
+                let main = &self.zones[0];
+                let sharing = self.zones.iter().rfind(|zone| zone.domain == main.domain);
+                let zone = sharing.filter(|_| is_rival).unwrap_or(main);
+                (zone.namespace, zone.object)
+            } else {
+                let account = self.random.pick(accounts).map_or("main", |account| account.object);
+                (if is_rival || self.random.chance(10) { "apps" } else { "default" }, account)
+            };
+            let policy = match self.random.below(12) {
+                0..=2 => Some("adopt-or-create"),
+                3 => Some("adopt"),
+                _ => None,
+            };
+            let (name, key) = (format!("{}-{index}", model.product), self.key(model, first + index % count));
+            self.resources.push(Planned { model, namespace, name, parent, key, spec: Value::Null, policy });
+            self.draw_spec(self.resources.len() - 1);
+        }
+    }
+
+    fn key(&self, model: &Model, index: usize) -> String {
+        model.keys[index % model.keys.len()].replace("{domain}", self.zones[0].domain)
+    }
+
+    fn draw_spec(&mut self, index: usize) {
+        let resource = &self.resources[index];
+        let draw = &mut Draw { random: &mut self.random, resource, others: &self.resources };
+        self.resources[index].spec = resource.model.draw_spec(draw);
+    }
+
+    /// The first manifests in any order, with the objects that exist in Cloudflare before them.
+    fn manifests(&mut self) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        for resource in &self.resources {
+            let exists = self.random.chance(if resource.policy.is_some() { 60 } else { 8 });
+            let created = exists.then(|| format!("cf create {} {}", resource.model.product, resource.key));
+            blocks.push(created.into_iter().chain([format!("apply {}", resource.manifest())]).collect());
+        }
+        for namespace in self.worker_namespaces() {
+            let inputs = [config_map(namespace, 0), secret(namespace, 0)];
+            blocks.extend(inputs.map(|input| vec![format!("apply {input}")]));
+        }
+        for last in (1..blocks.len()).rev() {
+            blocks.swap(last, self.random.below(last + 1));
+        }
+        if self.random.chance(60) {
+            // Most events should find objects that exist.
+            blocks.push(vec!["advance 90s".to_owned()]);
+        }
+        blocks
+    }
+
+    fn worker_namespaces(&self) -> Vec<&'static str> {
+        let workers = self.resources.iter().filter(|resource| resource.model.product == "worker");
+        let namespaces: std::collections::BTreeSet<_> = workers.map(|worker| worker.namespace).collect();
+        namespaces.into_iter().collect()
+    }
+
+    fn event(&mut self, events: &[Event]) -> Block {
+        let index = self.random.below(self.resources.len());
+        if let Some(event) = self.random.pick(events) {
+            event(self, index);
+        }
+        if self.random.chance(45) {
+            self.time();
+        }
+        std::mem::take(&mut self.lines)
+    }
+
+    fn time(&mut self) {
+        let time =
+            self.pick(&["settle", "settle", "advance 100ms", "advance 2s", "advance 20s", "advance 90s"]);
+        self.lines.push(time.to_owned());
+    }
+
+    fn pick(&mut self, words: &[&'static str]) -> &'static str {
+        self.random.pick(words).copied().unwrap_or_default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use super::super::draw;
+    use super::MODELS;
+    use crate::scenario::{Command, Mode, Runner, Script, simulate};
+
+    /// A seed ignores a manifest that is rejected, so a mistake in a model would only make the simulation weaker.
+    #[test]
+    fn every_kind_is_drawn_and_its_manifests_are_valid() {
+        let worlds: Vec<_> = (1..=60).map(draw).collect();
+        for model in MODELS {
+            let kind = format!("\"kind\":\"{}\"", model.kind);
+            let lines = worlds.iter().flat_map(|world| &world.lines).filter(|line| line.contains(&kind));
+            let text =
+                lines.map(|line| line.replace("\"apps\"", "\"default\"").replace("\"team\"", "\"default\""));
+            let text = ["world stopped".to_owned()].into_iter().chain(text).collect::<Vec<_>>().join("\n");
+            let script = Script::parse("t.txt", Path::new(""), &text).unwrap();
+            assert!(script.steps.len() > 10, "{} is rarely drawn", model.kind);
+            let run = async {
+                let world = Runner::new(script.clone(), Mode::default()).unwrap().world;
+                for (index, step) in script.steps.into_iter().enumerate() {
+                    let Command::ApplyInline(mut object) = step.command else { panic!("{}", step.text) };
+                    object["metadata"]["name"] = format!("r{index}").into();
+                    world.kubernetes.apply(object).unwrap();
+                }
+            };
+            simulate(run).unwrap();
+        }
+    }
+}
