@@ -212,6 +212,9 @@ pub struct Switches {
     pub route_after_upload: Duration,
     /// Bytes of a Worker's modules beyond which an upload is refused with 10027. The sandbox does not compress them.
     pub worker_size_max: usize,
+    /// Uploading a Worker with PUT keeps the secrets that the upload omits, as Wrangler expects. Users of other clients
+    /// report that they are removed.
+    pub upload_keeps_secrets: bool,
     /// How many lists of one kind an account may have, else 10019. The Free plan allows one.
     pub list_quota: usize,
     /// The next bulk operation on a list fails with this text. That operation resets the switch.
@@ -260,6 +263,7 @@ impl Default for Switches {
             tunnel_connections_linger: false,
             route_after_upload: Duration::ZERO,
             worker_size_max: WORKER_SIZE_MAX,
+            upload_keeps_secrets: false,
             list_quota: LIST_QUOTA,
             list_operation_error: None,
             list_operations_exclusive: false,

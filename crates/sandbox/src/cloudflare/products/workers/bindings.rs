@@ -9,6 +9,7 @@ use crate::cloudflare::state::World;
 /// Cloudflare docs: bytes of one variable or secret, and their number on a paid plan.
 const VARIABLE_BYTES_MAX: usize = 5 * 1024;
 const VARIABLES_MAX: usize = 128;
+pub(super) const SECRET_TYPES: [&str; 2] = ["secret_text", "secret_key"];
 const R2_JURISDICTIONS: [&str; 4] = ["eu", "us", "fedramp", "fedramp-high"];
 /// Binding types that are stored as they are sent, because their products are not simulated.
 const UNCHECKED: [&str; 23] = [
@@ -45,7 +46,7 @@ pub(super) struct Target<'a> {
 }
 
 pub(super) fn is_secret(binding: &Value) -> bool {
-    binding["type"] == "secret_text" || binding["type"] == "secret_key"
+    SECRET_TYPES.iter().any(|secret| binding["type"] == *secret)
 }
 
 /// A binding as the API returns it: without a secret's value.

@@ -115,7 +115,11 @@ fn list(world: &mut World, context: &Context<'_>, _: &Call) -> Outcome {
 }
 
 fn upload(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
-    let script = Upload::of(call)?.deployed(world, context, call.id(1))?;
+    let mut upload = Upload::of(call)?;
+    if world.switches.upload_keeps_secrets {
+        upload = upload.keeping_secrets()?;
+    }
+    let script = upload.deployed(world, context, call.id(1))?;
     let mut result = script.entry();
     result["startup_time_ms"] = 0.into();
     table::store(world, context, script);

@@ -43,6 +43,13 @@ impl Upload {
         })
     }
 
+    /// Keeps the Worker's secrets, whether or not the upload asks for that.
+    pub(super) fn keeping_secrets(mut self) -> Result<Self, WorkerError> {
+        let kept = array(&self.metadata, "keep_bindings")?.iter().cloned();
+        self.metadata["keep_bindings"] = kept.chain(bindings::SECRET_TYPES.map(Value::from)).collect();
+        Ok(self)
+    }
+
     /// The version that this upload makes of the Worker `name`.
     pub(super) fn version(
         &self,

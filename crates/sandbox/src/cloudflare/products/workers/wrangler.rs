@@ -60,7 +60,8 @@ pub(super) fn patch_settings(world: &mut World, context: &Context<'_>, call: &Ca
 
 pub(super) fn upload_version(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let script = find(world, context, call.id(1))?.clone();
-    let version = Upload::of(call)?.version(world, context.scope, call.id(1))?;
+    // `wrangler deploy` does not ask to keep secrets, and promises that it never deletes one.
+    let version = Upload::of(call)?.keeping_secrets()?.version(world, context.scope, call.id(1))?;
     let result = json!({ "id": version.id, "resources": { "script": { "etag": version.code.etag } } });
     table::store(world, context, Script { undeployed: Some(version), ..script });
     Ok(Reply::value(&result))

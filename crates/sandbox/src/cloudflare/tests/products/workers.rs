@@ -93,6 +93,7 @@ async fn a_binding_needs_its_target() {
 #[tokio::test(start_paused = true)]
 async fn an_upload_keeps_only_what_it_asks_for_and_secrets_are_never_returned() {
     let (scene, script) = (Scene::new(Plan::Free), account("workers/scripts/app"));
+    scene.switch(|switches| switches.upload_keeps_secrets = false);
     let (a, b, secret) =
         (text("plain_text", "A", "a"), text("plain_text", "B", "b"), text("secret_text", "S", "hush"));
     scene.upload("app", json!({ "bindings": [a, b, secret], "assets": {} })).await.ok();
@@ -117,6 +118,15 @@ async fn an_upload_keeps_only_what_it_asks_for_and_secrets_are_never_returned() 
     scene.upload("app", json!({})).await.ok();
     let view = scene.view("worker", "app");
     assert_eq!((&view["bindings"], &view["has_assets"]), (&json!([]), &json!(false)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_switch_makes_an_upload_keep_the_secrets_that_it_omits() {
+    let (scene, secret) = (Scene::new(Plan::Free), text("secret_text", "S", "hush"));
+    scene.switch(|switches| switches.upload_keeps_secrets = true);
+    scene.upload("app", json!({ "bindings": [text("plain_text", "A", "a"), secret] })).await.ok();
+    scene.upload("app", json!({})).await.ok();
+    assert_eq!(scene.view("worker", "app")["bindings"], json!([secret]));
 }
 
 #[tokio::test(start_paused = true)]
