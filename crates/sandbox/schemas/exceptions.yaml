@@ -207,18 +207,6 @@
   got: '"oc"'
   why: The hint is newer than the document.
   source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "PATCH */r2/buckets/{}"
-  side: request
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "PATCH */r2/buckets/{}"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "GET */d1/database"
   side: answer
   at: [/result]
@@ -258,18 +246,6 @@
   flaw: form
   why: A name may have capitals.
   source: Observed on the live API by the authors of the Go kflare
-- operation: "P*/d1/database/{}"
-  side: request
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "P*/d1/database/{}"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "*/queues*"
   side: answer
   at: [
@@ -306,18 +282,6 @@
   flaw: unheard
   why: The document has no parameters for the list, although it describes its pages.
   source: Wrangler, which sends page and name
-- operation: "PATCH */queues/{}"
-  side: request
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "PATCH */queues/{}"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "*/workers/scripts*"
   side: answer
   at: [
@@ -389,24 +353,6 @@
   flaw: unheard
   why: The document describes no body for this response.
   source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/workers/scripts/{}/secrets*"
-  side: request
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/workers/scripts/{}/secrets*"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Cloudflare's SDK and OpenAPI document of 2026
-- operation: "*/workers/scripts/{}/subdomain"
-  side: answer
-  at: [""]
-  flaw: unheard
-  why: The operation is not in the document.
-  source: Wrangler, which calls it
 - operation: "GET */workers/services/{}"
   side: answer
   at: [""]

@@ -5,14 +5,20 @@ import type * as Accounts from 'cloudflare/resources/accounts/accounts';
 import type * as AccountGroups from 'cloudflare/resources/accounts/tokens/permission-groups';
 import type * as AccountTokens from 'cloudflare/resources/accounts/tokens/tokens';
 import type * as Cache from 'cloudflare/resources/cache/cache';
+import type * as D1 from 'cloudflare/resources/d1/d1';
+import type * as Databases from 'cloudflare/resources/d1/database/database';
 import type * as Records from 'cloudflare/resources/dns/records';
 import type * as AccountUsage from 'cloudflare/resources/dns/usage/account';
 import type * as ZoneUsage from 'cloudflare/resources/dns/usage/zone';
 import type * as Memberships from 'cloudflare/resources/memberships/memberships';
+import type * as Queues from 'cloudflare/resources/queues/queues';
+import type * as Buckets from 'cloudflare/resources/r2/buckets/buckets';
 import type * as Shared from 'cloudflare/resources/shared';
 import type * as User from 'cloudflare/resources/user/user';
 import type * as UserGroups from 'cloudflare/resources/user/tokens/permission-groups';
 import type * as UserTokens from 'cloudflare/resources/user/tokens/tokens';
+import type * as Secrets from 'cloudflare/resources/workers/scripts/secrets';
+import type * as Subdomain from 'cloudflare/resources/workers/scripts/subdomain';
 import type * as Activation from 'cloudflare/resources/zones/activation-check';
 import type * as Holds from 'cloudflare/resources/zones/holds';
 import type * as Subscriptions from 'cloudflare/resources/zones/subscriptions';
@@ -182,6 +188,18 @@ export interface Operations {
     body: Without<Configurations.ConfigurationUpdateParams, InAccount>;
     answer: Single<Configurations.ConfigurationUpdateResponse>;
   };
+  'PATCH /accounts/{}/r2/buckets/{}': { answer: Single<Buckets.Bucket> };
+  'PATCH /accounts/{}/d1/database/{}': { body: Without<Databases.DatabaseEditParams, InAccount>; answer: Single<D1.D1> };
+  'PUT /accounts/{}/d1/database/{}': { body: Without<Databases.DatabaseUpdateParams, InAccount>; answer: Single<D1.D1> };
+  'PATCH /accounts/{}/queues/{}': { body: Without<Queues.QueueEditParams, InAccount>; answer: Single<Queues.Queue> };
+  'GET /accounts/{}/workers/scripts/{}/secrets': { answer: Many<Secrets.SecretListResponse> };
+  'PUT /accounts/{}/workers/scripts/{}/secrets': {
+    body: Without<Secrets.SecretUpdateParams, InAccount>;
+    answer: Single<Secrets.SecretUpdateResponse>;
+  };
+  'DELETE /accounts/{}/workers/scripts/{}/secrets/{}': { answer: Single<Secrets.SecretDeleteResponse> };
+  'GET /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainGetResponse> };
+  'POST /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainCreateResponse> };
   /** What every operation answers that refuses. */
   refusal: { answer: Refusal };
 }

@@ -5,18 +5,7 @@ use std::time::Duration;
 use super::*;
 
 /// The operations that neither the OpenAPI document nor the extracted SDK types describe.
-pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 10] = [
-    "PATCH /accounts/{}/r2/buckets/{}",
-    "PATCH /accounts/{}/d1/database/{}",
-    "PUT /accounts/{}/d1/database/{}",
-    "PATCH /accounts/{}/queues/{}",
-    "GET /accounts/{}/workers/scripts/{}/secrets",
-    "PUT /accounts/{}/workers/scripts/{}/secrets",
-    "DELETE /accounts/{}/workers/scripts/{}/secrets/{}",
-    "GET /accounts/{}/workers/scripts/{}/subdomain",
-    "POST /accounts/{}/workers/scripts/{}/subdomain",
-    "GET /accounts/{}/workers/services/{}",
-];
+pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 1] = ["GET /accounts/{}/workers/services/{}"];
 
 /// The operations that kflare may call.
 pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
