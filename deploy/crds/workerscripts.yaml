@@ -1,9 +1,9 @@
-# Generated from kinds/worker_script.toml (sha256 5a0f82870c65fbcf0016470c08c113ba63a5c0c52f7f2fe94dde076ee2135ba0) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 226699135988d9d805a68af7e1f7144c333762d1d246c93d9630f7012f35629b) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 5a0f82870c65fbcf0016470c08c113ba63a5c0c52f7f2fe94dde076ee2135ba0) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 226699135988d9d805a68af7e1f7144c333762d1d246c93d9630f7012f35629b) by kindgen, do not edit.
   name: workerscripts.kflare.dev
 spec:
   group: kflare.dev
@@ -340,6 +340,12 @@ spec:
               appliedHash:
                 description: A hash of everything that kflare last uploaded.
                 type: string
+              appliedReferences:
+                description: The resources that the last upload binds, as `Kind/name`. Their deletion waits until an upload without them succeeds.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
               appliedSecrets:
                 additionalProperties:
                   type: string

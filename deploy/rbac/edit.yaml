@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 eee6040870d147dcfb31fa0f9afec24fac31f67594de3c56b573a909b6dd536e) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 d34ecc4335f1137bd28e1f9fe6fed74b5133926ff8999c8c0bd991d74436cb5f) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

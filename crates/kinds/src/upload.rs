@@ -11,6 +11,10 @@ use crate::table::Source;
 /// Placeholder in a request body for a secret value that is filled in when the request is sent.
 pub const HIDDEN: &str = "(hidden)";
 
+/// The status field that lists the resources that the last upload references, as `Kind/name`. They stay in use until
+/// an upload without them succeeds.
+pub const APPLIED_REFERENCES: &str = "appliedReferences";
+
 /// The data of a ConfigMap or Secret.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Data {

@@ -144,11 +144,11 @@ fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     // An upload or an operation must be recorded even if a later step failed, or it would be repeated.
     if hold.is_none() || member.progress.uploaded || member.progress.operation.is_some() {
         mirror_object(member, &mut status);
+        upload::record_receipt(member, &mut status);
     }
     if hold.is_none() {
         record_applied_fields(member, &mut status);
     }
-    upload::record_receipt(member, &mut status);
     sub_resource::record_operation(member, &mut status);
     // Record the protected Secret even if the member has a hold, so that the protection can be removed later.
     if let (Some(secret), Some(protected)) = (member.kind.secret, protection::protected(member)) {

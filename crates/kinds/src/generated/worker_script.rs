@@ -1,4 +1,4 @@
-// Generated from kinds/worker_script.toml (sha256 5a0f82870c65fbcf0016470c08c113ba63a5c0c52f7f2fe94dde076ee2135ba0) by kindgen, do not edit.
+// Generated from kinds/worker_script.toml (sha256 226699135988d9d805a68af7e1f7144c333762d1d246c93d9630f7012f35629b) by kindgen, do not edit.
 //! The metadata of WorkerScript.
 
 use crate::Reason;

@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 
 use super::json_field::{present, rendered};
 use crate::Kind;
-use crate::table::{Parents, WhenUnset};
+use crate::table::{IdFormat, Parents, WhenUnset};
 
 /// Builds the [`Hooks`](crate::table::Hooks) that follow from the table in a `static` [`Kind`].
 macro_rules! derived_hooks {
@@ -17,6 +17,7 @@ macro_rules! derived_hooks {
             canonical: |wire, _| $crate::hooks::derived::canonical(&$kind, wire),
             key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
             loose_key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
+            described: |wire| $crate::hooks::derived::described(&$kind, wire),
             ..$crate::table::Hooks::NONE
         }
     };
@@ -59,6 +60,13 @@ pub(crate) fn canonical(kind: &Kind, wire: &Value) -> Value {
 pub(crate) fn key(kind: &Kind, canonical: &Value) -> BTreeMap<&'static str, String> {
     let fields = kind.fields.iter().filter(|field| kind.identity.key.contains(&field.name));
     fields.map(|field| (field.name, rendered(canonical.pointer(field.wire)))).collect()
+}
+
+/// Names an object by its key, unless its ID already does.
+pub(crate) fn described(kind: &Kind, wire: &Value) -> Option<String> {
+    let parts: Vec<String> =
+        key(kind, wire).iter().map(|(name, value)| format!("{name} {value:?}")).collect();
+    (kind.identity.format != IdFormat::Name).then(|| parts.join(", "))
 }
 
 fn default(unset: WhenUnset) -> Option<Value> {

@@ -14,7 +14,8 @@ pub use self::references::{Input, IssuedSecret, Reference, SecretReference, Sour
 pub use self::routes::{
     Batch, BeforeDelete, Call, Document, ErrorRule, Paging, Routes, Singleton, Update, UploadRoute, Usage,
 };
-use crate::{Reason, Resource};
+use crate::upload::APPLIED_REFERENCES;
+use crate::{Key, Reason, Resource};
 
 /// Whether a kind is cluster-scoped or namespaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -180,6 +181,21 @@ impl Kind {
     #[must_use]
     pub fn parent(&self) -> Option<&'static Reference> {
         self.references.iter().find(|reference| reference.parent)
+    }
+
+    /// Returns every resource that a resource depends on: those that its spec references, followed by those that only
+    /// its last upload still references.
+    #[must_use]
+    pub fn dependencies(&self, resource: &Resource) -> Vec<(&'static str, Key)> {
+        let of_spec =
+            self.references.iter().flat_map(|it| it.targets(resource).map(|(_, key)| (it.kind, key)));
+        let applied = resource.status[APPLIED_REFERENCES].as_array().into_iter().flatten();
+        let applied = applied.filter_map(|entry| {
+            let (kind, name) = entry.as_str()?.split_once('/')?;
+            let reference = self.references.iter().find(|it| it.kind == kind && !it.parent)?;
+            Some((reference.kind, Key::new(&resource.metadata.namespace, name)))
+        });
+        of_spec.chain(applied).collect()
     }
 
     /// Looks up a field by its name in the spec.

@@ -47,8 +47,6 @@ impl Row {
     }
 
     pub(super) fn of(kind: &'static Kind, resource: &Resource) -> Option<Self> {
-        let references = kind.references.iter();
-        let references = references.flat_map(|it| it.targets(resource).map(|(_, key)| (it.kind, key)));
         let secrets = kind.secret.iter().flat_map(|secret| {
             let token = object::token_place(secret, resource).map(|(key, _)| key);
             token.into_iter().chain(object::protected_secret(secret, resource))
@@ -77,7 +75,7 @@ impl Row {
                 claim,
                 ready_generation: resource.observed_generation().filter(|_| ready),
                 wants: object::wants(kind, resource),
-                references: references.collect(),
+                references: kind.dependencies(resource).into(),
             },
             recorded: resource.status_str(kind.identity.status).map(Box::from),
             created: resource.metadata.creation_timestamp,

@@ -53,7 +53,7 @@ fn cred() -> CredId {
 }
 
 fn member() -> MemberId {
-    let kind = kinds::KINDS.iter().find(|kind| kind.identity.claims).unwrap();
+    let kind = kinds::kind("Tunnel").unwrap();
     MemberId::new(kind, Key::new("apps", "www"))
 }
 

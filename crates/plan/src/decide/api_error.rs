@@ -61,7 +61,10 @@ pub(crate) fn hold_from_rejected_write(
     error: &ApiError,
     advice: Option<&str>,
 ) -> Hold {
-    let (call, doing) = (call_of(&part.write), part.write.doing());
+    let list =
+        part.why.first().and_then(|diff| member.kind.field(diff.field)).filter(|it| it.is_separate_set());
+    let doing = list.map_or_else(|| part.write.doing(), |list| format!("update the {}", list.name));
+    let call = call_of(&part.write);
     from_error(member, error, &FailedCall { call, doing: &doing, needs: needed(member, part), advice })
 }
 

@@ -342,7 +342,10 @@ fn acquire(
         return Ok(claim(member, desired, own));
     }
     let over = |mark: &CreateIntent| only_refused || began.is_some_and(|began| mark.is_over(began));
-    let standing = singleton::adoption_candidates(member, candidates);
+    let mut standing = singleton::adoption_candidates(member, candidates);
+    if let Some(former) = CreateIntent::former_key(member, desired) {
+        standing.to_mut().retain(|object| full_key(member, object, &context.parents) != former);
+    }
     match take_over(snapshot, id, member, context, desired, &standing) {
         Ok(Some(step)) => Ok(step),
         Ok(None) => {

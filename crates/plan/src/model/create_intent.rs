@@ -14,6 +14,7 @@ use serde_json::Value;
 
 use crate::limits;
 use crate::model::context::Desired;
+use crate::model::snapshot::Member;
 
 /// Separators between the key, the fingerprint and the expiry time in the annotation's value. The value is parsed from
 /// the right, so the key may contain these separators.
@@ -70,6 +71,13 @@ impl CreateIntent {
             }
             _ => Self { key: value.to_owned(), fingerprint: None, until: None },
         })
+    }
+
+    /// Returns the key in the annotation if the spec has been given another key since, which kinds that rename in place
+    /// allow. The object of an unanswered create still has this key.
+    pub(crate) fn former_key(member: &Member, desired: &Desired) -> Option<String> {
+        let mark = Self::of(&member.object).filter(|_| member.kind.identity.renames)?;
+        (mark.names(desired) != desired.key).then_some(mark.key)
     }
 
     /// Returns true if the annotation expired before a read that started at `began`. Such a read shows every effect of

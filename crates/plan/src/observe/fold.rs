@@ -132,8 +132,12 @@ fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Obse
             let Ok(context) = reading_context(member) else { return Observed::Unread };
             let desired = context::desired(member, &context).ok();
             let mark = CreateIntent::of(&member.object);
+            let former = desired.and_then(|desired| CreateIntent::former_key(member, desired));
             let is_wanted = |item: &Value| match (desired, &mark) {
-                (Some(desired), _) => loose_key(member, item, &context.parents) == desired.loose_key,
+                (Some(desired), _) => {
+                    let key = loose_key(member, item, &context.parents);
+                    key == desired.loose_key || Some(key) == former
+                }
                 (None, Some(mark)) => full_key(member, item, &context.parents) == mark.key,
                 (None, None) => true,
             };

@@ -100,8 +100,10 @@ impl List {
         }
         let Ok(context) = reading_context(member) else { return };
         let Ok(desired) = context::desired(member, &context) else { return };
-        let positions = self.by_key.get(&desired.loose_key).map(Vec::as_slice).unwrap_or_default();
-        let matching: Vec<Value> = positions.iter().filter_map(|at| self.items.get(*at)).collect();
+        let former = CreateIntent::former_key(member, desired);
+        let positions =
+            former.iter().chain([&desired.loose_key]).filter_map(|key| self.by_key.get(key)).flatten();
+        let matching: Vec<Value> = positions.filter_map(|at| self.items.get(*at)).collect();
         let mark = CreateIntent::of(&member.object).map(|mark| mark.key);
         let exact = matching.iter().any(|item| {
             let key = full_key(member, item, &context.parents);

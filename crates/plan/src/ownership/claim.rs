@@ -26,10 +26,10 @@ pub(crate) fn ensure_owned(
     if !needs_verification(member, external) {
         return Ok(());
     }
-    let is = loose_key(member, live, &context.parents);
-    if is == desired.loose_key && is_below(member, live, context.parent) {
+    if has_key(member, context, desired, live) && is_below(member, live, context.parent) {
         return Ok(());
     }
+    let is = loose_key(member, live, &context.parents);
     if !member.kind.only_labelled(&member.object, external) {
         return Err(status_mismatch(member, live, external));
     }
@@ -39,6 +39,12 @@ pub(crate) fn ensure_owned(
         desired.loose_key
     );
     Err(Hold::new(Reason::AdoptionMismatch, message))
+}
+
+/// Returns whether the object has the immutable part of the spec's key. A key that renames in place has no such part:
+/// the spec may have been edited before the status was first written.
+fn has_key(member: &Member, context: &Context<'_>, desired: &Desired, live: &Value) -> bool {
+    member.kind.identity.renames || loose_key(member, live, &context.parents) == desired.loose_key
 }
 
 /// Builds the hold for an ID in the status that refers to an object whose key does not match the spec.
@@ -76,7 +82,7 @@ pub(crate) fn ensure_valid_id(member: &Member, external: &str) -> Result<(), Hol
 /// compared.
 pub(crate) fn matches_spec(member: &Member, live: &Value) -> bool {
     let Ok(context) = reading_context(member) else { return false };
-    let is_same = |desired: &Desired| loose_key(member, live, &context.parents) == desired.loose_key;
+    let is_same = |desired: &Desired| has_key(member, &context, desired, live);
     is_below(member, live, context.parent) && context::desired(member, &context).map_or(true, is_same)
 }
 

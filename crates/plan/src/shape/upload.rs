@@ -3,12 +3,14 @@
 //! After an upload, the status stores a receipt with hashes of the content, and the object's modification time. The
 //! object is uploaded again if the content no longer matches the receipt, or if Cloudflare reports a later time.
 
+use std::collections::BTreeSet;
+
 use cf_api::request::{File, Form, Method};
 use jiff::Timestamp;
 use kinds::table::UploadRoute;
-use kinds::upload::Upload;
+use kinds::upload::{APPLIED_REFERENCES, Upload};
 use kinds::{Reason, Resource};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::lifecycle::unusable_id;
@@ -116,13 +118,21 @@ fn step(
     Ok(Step::Cloudflare(context.cred.clone(), vec![Planned { write, call, batchable: false, why, proof }]))
 }
 
-/// Stores the receipt of this reconcile's upload in the status.
+/// Stores the receipt and the references of an upload in the status. Call it only if the object matches the upload.
 pub(crate) fn record_receipt(member: &Member, status: &mut Value) {
     let (Some(upload), Some(status)) = (member.upload(), status.as_object_mut()) else { return };
-    for (field, value) in upload.receipt.iter().filter(|_| member.progress.uploaded) {
+    let mut references = BTreeSet::new();
+    for reference in member.kind.references.iter().filter(|reference| !reference.parent) {
+        let targets = reference.targets(&member.object);
+        references.extend(targets.map(|(_, key)| format!("{}/{}", reference.kind, key.name)));
+    }
+    let references = if references.is_empty() { Value::Null } else { json!(references) };
+    for (field, value) in
+        upload.receipt.clone().into_iter().chain([(APPLIED_REFERENCES.to_owned(), references)])
+    {
         match value {
-            Value::Null => status.remove(field),
-            value => status.insert(field.clone(), value.clone()),
+            Value::Null => status.remove(&field),
+            value => status.insert(field, value),
         };
     }
 }

@@ -103,7 +103,8 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     {
         // A Cloudflare object was created or updated. Another resource may be waiting to adopt it, or for a conflict to
         // end.
-        woken.extend(cache.blocked_by_cloudflare(change.member.kind, after.wants));
+        let blocked = cache.blocked_by_cloudflare(change.member.kind, after.wants);
+        woken.extend(blocked.filter(|other| *other != change.member));
     }
     if change.after.is_none() {
         queue.forget(&change.member, now);

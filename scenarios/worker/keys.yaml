@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: Secret
+metadata:
+  name: keys
+stringData: {a: first-value, b: second-value}
