@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::environment::{Environment, NeedsSandbox};
 use super::run::Runner;
-use super::script::{CloudflareEdit, Command, FaultSpec, IdField, RecordName};
+use super::script::{CloudflareEdit, Command, FaultSpec, IdField, ObjectName, RecordName};
 use super::{objects, switches, tunnels};
 use crate::text::file;
 use crate::world::{ACCOUNT_ID, Side, TOKEN};
@@ -31,6 +31,7 @@ pub(super) async fn at_once<S: Environment>(runner: &mut Runner<S>, command: &Co
             Ok(())
         }
         Command::ApplyInline(object) => world.apply(object.clone()).await,
+        Command::Delete(object) if object.name == "*" => delete_all(world, object).await,
         Command::Delete(object) => world.delete(object).await,
         Command::Patch(object, patch) => world.patch(object, patch.clone()).await,
         Command::PatchStatus(object, patch) => world.patch_status(object, patch.clone()).await,
@@ -65,6 +66,16 @@ pub(super) async fn at_once<S: Environment>(runner: &mut Runner<S>, command: &Co
         Command::Compact => world.unreal(NeedsSandbox::Compact),
         Command::Settle { .. } | Command::Advance(_) | Command::Plan(_) | Command::Expect(_) => Ok(()),
     }
+}
+
+async fn delete_all(world: &impl Environment, pattern: &ObjectName) -> Result<(), String> {
+    for object in world.list(&pattern.resource.kind).await? {
+        let metadata = &object["metadata"];
+        if text(metadata, "namespace") == pattern.namespace {
+            world.delete(&ObjectName { name: text(metadata, "name").to_owned(), ..pattern.clone() }).await?;
+        }
+    }
+    Ok(())
 }
 
 fn pointed(api: &Cloudflare, at: &IdField, record: &RecordName) -> Result<Value, String> {

@@ -2,21 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
+use std::path::Path;
 
 use harness::simulation::{FaultPlan, FaultSweep, InjectedFault, WATCHES, fault_plan, faults, in_order};
-use harness::world::Side;
+use kinds::table::Kind;
+use sandbox::fault::Fault;
 
-use super::routes;
+use super::requests::{Request, listed, of_table, request, shape, stock_kinds, stock_scenarios};
 use crate::budget;
 use crate::repository::root;
 
-/// The scenarios that are swept, and the routes of each, with a method or with all, all of them where none is named: together they make every call that
-/// kflare makes.
-const SCENARIOS: [(&str, &[&str]); 10] = [
+/// The scenarios in `scenarios/faults` that are swept, each with the routes to hit, with or without a method. An empty
+/// list means all. Together with the stock scenarios, they make every request that kflare makes.
+const SCENARIOS: [(&str, &[&str]); 11] = [
     ("life.txt", &[]),
     ("tunnel.txt", &TUNNELS),
     ("tunnel_configuration.txt", &CONFIGURATIONS),
     ("ingress.txt", &INGRESSES),
+    ("workers.txt", &[]),
     ("tunnel_taken.txt", &["PATCH /apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}"]),
     ("account_token.txt", &["/accounts/{account_id}/tokens/verify"]),
     // Nothing older can be shown to who reads but once.
@@ -83,7 +86,7 @@ const UNSERVED: [&str; 7] = [
 const RUNS_BUDGET: usize = 500;
 /// Set to 1, every fault hits every request, which takes some minutes.
 const EVERY: &str = "EVERY";
-/// Narrows the sweep to gusts with this in their line, while one is being mended.
+/// Narrows the sweep to the faults with this in their line or route, while one is being fixed.
 const ONLY: &str = "ONLY";
 /// Of the moments of watches, which are many and alike, so many with each fault.
 const WATCH_MOMENTS: usize = 2;
@@ -106,14 +109,27 @@ fn shown<'g>(turn: usize, moments: &[&'g (InjectedFault, String)]) -> Vec<&'g (I
     (0..count).map(|nth| moments[(turn + nth * step) % moments.len()]).collect()
 }
 
-/// A scenario's run without faults, with the faults that can hit these of its routes.
-fn plan(scenario: &str, routes: &[&str]) -> FaultPlan {
-    let mut fault_plan = fault_plan(&root().join("scenarios/faults").join(scenario)).unwrap();
-    fault_plan.injected_faults.retain(|(injected, route)| {
-        let call = format!("{} {route}", injected.method);
-        routes.is_empty() || routes.contains(&route.as_str()) || routes.contains(&call.as_str())
-    });
+/// A scenario's run without faults, with the faults that can hit the requests that `is_swept` selects.
+fn plan(path: &Path, is_swept: impl Fn(&str, &str) -> bool) -> FaultPlan {
+    let mut fault_plan = fault_plan(path).unwrap();
+    fault_plan.injected_faults.retain(|(injected, route)| is_swept(&injected.method, route));
     fault_plan
+}
+
+fn written_plan((scenario, routes): (&str, &[&str])) -> FaultPlan {
+    plan(&root().join("scenarios/faults").join(scenario), |method, route| {
+        routes.is_empty() || routes.contains(&route) || routes.contains(&format!("{method} {route}").as_str())
+    })
+}
+
+/// Each of a kind's requests is swept in the first of its stock scenarios that makes it.
+fn stock_plans(kind: &Kind) -> Vec<FaultPlan> {
+    let (mut open, mut plans) = (of_table(kind), Vec::new());
+    for path in stock_scenarios(kind) {
+        plans.push(plan(&path, |method, route| open.contains(&request(method, route))));
+        open = &open - &requests(&plans);
+    }
+    plans
 }
 
 fn run(cases: &[&(&FaultPlan, &(InjectedFault, String))]) -> FaultSweep {
@@ -130,35 +146,39 @@ fn run(cases: &[&(&FaultPlan, &(InjectedFault, String))]) -> FaultSweep {
     found
 }
 
-/// The faults that never hit a request of `routes.txt`.
-fn unmet(found: &FaultSweep) -> Vec<String> {
+/// The faults that never hit one of these requests.
+fn unmet(found: &FaultSweep, requests: &BTreeSet<Request>) -> Vec<String> {
+    let met = found.met.iter().map(|(_, method, route, fault)| (method.clone(), shape(route), *fault));
+    let (met, listed): (BTreeSet<_>, _) = (met.collect(), listed());
     let mut unmet = Vec::new();
-    for (side, method, route) in routes() {
-        for fault in faults(side, &method) {
-            if !found.met.contains(&(side, method.clone(), route.clone(), fault)) {
-                unmet.push(format!("{fault} at {side:?} {method} {route}"));
-            }
-        }
+    for request @ (side, method, route) in requests {
+        // A read can only be stale if it is repeated within seconds, which a stock scenario does not arrange.
+        let required =
+            faults(*side, method).filter(|fault| *fault != Fault::StaleRead || listed.contains(request));
+        let missed = required.filter(|fault| !met.contains(&(method.clone(), route.clone(), *fault)));
+        unmet.extend(missed.map(|fault| format!("{fault} at {side:?} {method} {route}")));
     }
     unmet
 }
 
 /// The requests that the scenarios make.
-fn requests(forecasts: &[FaultPlan]) -> BTreeSet<(Side, String, String)> {
-    let injected_faults = forecasts.iter().flat_map(|fault_plan| &fault_plan.injected_faults);
-    injected_faults.map(|(injected, route)| (injected.side, injected.method.clone(), route.clone())).collect()
+fn requests(plans: &[FaultPlan]) -> BTreeSet<Request> {
+    let injected_faults = plans.iter().flat_map(|fault_plan| &fault_plan.injected_faults);
+    injected_faults.map(|(injected, route)| request(&injected.method, route)).collect()
 }
 
 #[test]
 fn every_fault_at_every_request_changes_nothing_in_the_end() {
-    let forecasts = SCENARIOS.map(|(scenario, routes)| plan(scenario, routes));
-    let (made, listed) = (requests(&forecasts), BTreeSet::from_iter(routes()));
-    assert_eq!(&made - &listed, BTreeSet::new(), "add these to routes.txt");
-    assert_eq!(&listed - &made, BTreeSet::new(), "no swept scenario makes these requests of routes.txt");
+    let plans: Vec<FaultPlan> =
+        SCENARIOS.into_iter().map(written_plan).chain(stock_kinds().flat_map(stock_plans)).collect();
+    let (made, mut known) = (requests(&plans), listed());
+    known.extend(stock_kinds().flat_map(of_table));
+    assert_eq!(&made - &known, BTreeSet::new(), "add these to routes.txt");
+    assert_eq!(&known - &made, BTreeSet::new(), "no swept scenario makes these requests");
     let only = std::env::var(ONLY).unwrap_or_default();
     let every = std::env::var(EVERY).is_ok_and(|value| value == "1");
     let mut cases = Vec::new();
-    for fault_plan in &forecasts {
+    for fault_plan in &plans {
         let injected_faults = if every {
             fault_plan.injected_faults.iter().collect()
         } else {
@@ -166,13 +186,13 @@ fn every_fault_at_every_request_changes_nothing_in_the_end() {
         };
         cases.extend(injected_faults.into_iter().map(|injected| (fault_plan, injected)));
     }
-    cases.retain(|(_, (injected, _))| injected.to_string().contains(&only));
+    cases.retain(|(_, (injected, route))| format!("{injected} {route}").contains(&only));
     let found = run(&budget::sample(&cases, if every { usize::MAX } else { RUNS_BUDGET }));
     println!("{} runs of {}", found.runs, cases.len());
     assert!(!found.met.is_empty(), "no fault hit a request");
     let failures = &found.failures;
     assert!(failures.is_empty(), "{} of {}:\n{}", failures.len(), found.runs, failures.join("\n"));
     if only.is_empty() && (every || budget::is_lifted()) {
-        assert_eq!(unmet(&found), [""; 0]);
+        assert_eq!(unmet(&found, &known), [""; 0]);
     }
 }

@@ -63,7 +63,7 @@ pub(super) const QUEUE: Model = Model {
         },
     ],
     drift: &["settings.delivery_delay=9", "queue_name=renamed"],
-    undeletable: |subject, live| has_bound_worker(subject, "queue_name", live).then_some("TerminalError"),
+    undeletable: |subject, live| has_bound_worker(subject, "queue_name", live).then_some("InUse"),
     ..STORAGE
 };
 

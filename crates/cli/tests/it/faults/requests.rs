@@ -1,0 +1,89 @@
+//! The requests that the fault sweep must hit: those in `routes.txt`, and those that follow from the kind tables.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use harness::world::Side;
+use kinds::table::{Kind, Update};
+
+use crate::repository::scenarios;
+
+/// The API, the method, and the route as [`shape`] writes it.
+pub(super) type Request = (Side, String, String);
+
+pub(super) fn request(method: &str, route: &str) -> Request {
+    let is_kubernetes = route.starts_with("/api") || method == "WATCH";
+    (if is_kubernetes { Side::Kubernetes } else { Side::Cloudflare }, method.to_owned(), shape(route))
+}
+
+/// A route without the names of its placeholders, which differ between the tables and the sandbox.
+pub(super) fn shape(route: &str) -> String {
+    route.split('/').map(|part| if part.starts_with('{') { "{}" } else { part }).collect::<Vec<_>>().join("/")
+}
+
+/// The requests in `routes.txt`.
+pub(super) fn listed() -> BTreeSet<Request> {
+    let lines = include_str!("routes.txt").lines().filter(|line| !line.starts_with('#'));
+    lines.map(|line| line.split_once(' ').unwrap()).map(|(method, route)| request(method, route)).collect()
+}
+
+/// The generated scenarios of a kind in which its object is written and read.
+pub(super) fn stock_scenarios(kind: &Kind) -> Vec<PathBuf> {
+    let wanted = ["lifecycle", "ownership"].map(|topic| format!("{}{topic}", kind.singular));
+    let is_wanted =
+        |path: &PathBuf| wanted.contains(&path.file_stem().unwrap().to_string_lossy().replace('_', ""));
+    scenarios()
+        .into_iter()
+        .filter(|path| path.parent().unwrap().ends_with("stock") && is_wanted(path))
+        .collect()
+}
+
+pub(super) fn stock_kinds() -> impl Iterator<Item = &'static Kind> {
+    kinds::KINDS.iter().copied().filter(|kind| !stock_scenarios(kind).is_empty())
+}
+
+/// The requests to both APIs that the table of a namespaced kind describes.
+pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
+    let routes = &kind.routes;
+    let update = match routes.update {
+        Update::Never => None,
+        Update::Patch | Update::PatchEach => Some("PATCH"),
+        Update::Put => Some("PUT"),
+    };
+    let mut calls = vec![
+        routes.list.map(|_| ("GET", routes.collection)),
+        (!routes.read_by_list).then_some(("GET", routes.item)),
+        Some(routes.upload.map_or(("POST", routes.collection), |upload| ("GET", upload.settings))),
+        update.map(|method| (method, routes.item)),
+        Some(("DELETE", routes.item)),
+    ];
+    for call in kind.fields.iter().filter_map(|field| field.own_call) {
+        calls.extend([Some(("PUT", call.path)), call.read.map(|_| ("GET", call.path))]);
+        calls.push(call.operation.map(|operation| ("GET", operation.path)));
+    }
+    let api = format!("/apis/{}", kinds::names::API_VERSION);
+    let resource = format!("{api}/namespaces/{{}}/{}/{{}}", kind.plural);
+    let kubernetes = [
+        ("GET", format!("{api}/{}", kind.plural)),
+        ("PATCH", format!("{resource}/status")),
+        ("PATCH", resource),
+    ];
+    let kubernetes = kubernetes.iter().map(|(method, route)| (*method, route.as_str()));
+    calls.into_iter().flatten().chain(kubernetes).map(|(method, route)| request(method, route)).collect()
+}
+
+#[test]
+fn every_route_of_a_kind_without_stock_scenarios_is_listed() {
+    let listed: BTreeSet<String> = listed().into_iter().map(|(_, _, route)| route).collect();
+    let mut missing = Vec::new();
+    for kind in kinds::KINDS.iter().filter(|kind| stock_scenarios(kind).is_empty()) {
+        let routes = &kind.routes;
+        let batch = routes.batch.iter().map(|batch| batch.path);
+        let own_calls = kind.fields.iter().filter_map(|field| field.own_call.as_ref()).map(|call| call.path);
+        // What users name by its ID is never listed.
+        let collection = (!kind.identity.status.is_empty()).then_some(routes.collection);
+        let all = collection.into_iter().chain([routes.item]).chain(batch).chain(own_calls);
+        missing.extend(all.filter(|route| !route.is_empty() && !listed.contains(&shape(route))));
+    }
+    assert_eq!(missing, [""; 0]);
+}
