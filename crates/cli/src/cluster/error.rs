@@ -13,7 +13,7 @@ const ROLE: &str = "deploy/rbac/manager.yaml";
 const VIEW_ROLE: &str = "deploy/rbac/view.yaml";
 
 /// The prefix of `resource` in an error about a single Secret.
-pub(crate) const SECRET: &str = "Secret ";
+const SECRET: &str = "Secret ";
 
 /// The default kubeconfig path, as shown in messages.
 pub(super) const DEFAULT_KUBECONFIG: &str = "~/.kube/config";

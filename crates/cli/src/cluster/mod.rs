@@ -5,6 +5,7 @@
 
 pub(super) mod crds;
 mod error;
+pub(super) mod optional;
 mod preflight;
 
 use std::path::Path;
@@ -13,9 +14,9 @@ use hyper_util::client::proxy::matcher::Matcher;
 use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::{Client, Config};
 
+pub(crate) use self::error::ClusterError;
 use self::error::DEFAULT_KUBECONFIG;
-pub(crate) use self::error::{ClusterError, SECRET};
-pub(super) use self::preflight::{check, check_ingresses, check_namespace, timed_request};
+pub(super) use self::preflight::{Installed, check, check_ingresses, check_namespace, timed_request};
 
 /// Creates a client and returns it with the server's address in a form that is safe to print.
 ///

@@ -6,13 +6,14 @@ use std::time::Duration;
 
 use k8s_openapi::api::core::v1::{Namespace, Secret, Service};
 use k8s_openapi::api::networking::v1::{Ingress, IngressClass};
+use kinds::Kind;
 use kube::Client;
 use kube::api::{Api, DynamicObject, ListParams};
 use kube::core::Status;
-use kube::discovery::ApiResource;
+use operator::cache::object::api_resource;
 
-use super::crds;
 use super::error::ClusterError;
+use super::{crds, optional};
 
 /// The timeout for one preflight request. A slower API server would be too slow for the operator as well.
 pub(super) const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
@@ -32,30 +33,37 @@ const MESSAGE_CHARACTERS_MAX: usize = 1_000;
 /// The maximum number of characters quoted from a server that is not Kubernetes, enough to recognise the page.
 const ANSWER_SHOWN: usize = 60;
 
-/// Lists one object of each of kflare's kinds, one Secret and one Namespace. Returns the names of the missing CRDs.
+/// The result of [`check`].
+#[derive(Debug, Default)]
+pub(crate) struct Installed {
+    /// The kinds to reconcile: all but the optional ones that are not installed, and those that reference them.
+    pub(crate) kinds: Vec<&'static Kind>,
+    /// The names of the CRDs that are missing.
+    pub(crate) missing: Vec<String>,
+}
+
+/// Lists one object of each of kflare's kinds, one Secret and one Namespace.
 ///
 /// Missing CRDs are an error only if all are missing. During an uninstall, one CRD may already be deleted while
-/// resources of another kind still need the operator.
-pub(crate) async fn check(client: &Client, server: &str) -> Result<Vec<String>, ClusterError> {
-    let mut missing = Vec::new();
+/// resources of another kind still need the operator. An installed kind that may not be listed is an error, because
+/// the deletion of a parent could not wait for its resources.
+pub(crate) async fn check(client: &Client, server: &str) -> Result<Installed, ClusterError> {
+    let mut installed = Installed { kinds: kinds::KINDS.to_vec(), missing: Vec::new() };
     for kind in kinds::KINDS {
-        let resource = ApiResource {
-            group: kinds::names::GROUP.to_owned(),
-            version: kinds::names::VERSION.to_owned(),
-            api_version: kinds::names::API_VERSION.to_owned(),
-            kind: kind.name.to_owned(),
-            plural: kind.plural.to_owned(),
-        };
-        let api: Api<DynamicObject> = Api::all_with(client.clone(), &resource);
-        let name = format!("{}.{}", kind.plural, kinds::names::GROUP);
-        match timed_request(server, name, api.list_metadata(&one())).await {
-            Ok(_) => {}
-            Err(ClusterError::MissingCrds(names)) => missing.extend(names),
+        let api: Api<DynamicObject> = Api::all_with(client.clone(), &api_resource(kind));
+        let name = optional::crd_name(kind);
+        match timed_request(server, name.clone(), api.list_metadata(&one())).await {
+            Ok(_) => continue,
+            Err(error) if optional::is_not_installed(client, kind, &error).await => {
+                installed.kinds.retain(|other| !optional::needs(other.name, kind));
+            }
+            Err(ClusterError::MissingCrds(_)) => {}
             Err(error) => return Err(error),
         }
+        installed.missing.push(name);
     }
-    if missing.len() == kinds::KINDS.len() {
-        return Err(crds::absent(client, server, missing).await);
+    if installed.missing.len() == kinds::KINDS.len() {
+        return Err(crds::absent(client, server, installed.missing).await);
     }
     // List metadata only, never the data of Secrets.
     drop(
@@ -63,7 +71,7 @@ pub(crate) async fn check(client: &Client, server: &str) -> Result<Vec<String>, 
             .await?,
     );
     let namespaces = Api::<Namespace>::all(client.clone());
-    timed_request(server, "namespaces".to_owned(), namespaces.list_metadata(&one())).await.map(|_| missing)
+    timed_request(server, "namespaces".to_owned(), namespaces.list_metadata(&one())).await.map(|_| installed)
 }
 
 /// Checks that Ingresses, IngressClasses and Services can be listed.
@@ -170,14 +178,14 @@ mod tests {
     }
 
     /// Runs the preflight check against a cluster that lacks the CRDs of these kinds.
-    fn checked(without: &[&kinds::Kind]) -> Result<Vec<String>, ClusterError> {
+    fn checked(without: &[&Kind]) -> Result<Vec<String>, ClusterError> {
         let looked = simulate(async {
             let world = World::new(Options { empty: true, ..Options::default() }).unwrap();
             for kind in without {
                 let name = format!("{}.{}", kind.plural, kinds::names::GROUP);
                 world.kubernetes.delete("CustomResourceDefinition", None, &name).unwrap();
             }
-            check(&world.ways().0, "http://x").await
+            check(&world.ways().0, "http://x").await.map(|installed| installed.missing)
         });
         looked.unwrap()
     }

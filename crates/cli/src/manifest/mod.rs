@@ -1,6 +1,7 @@
 //! Reads Kubernetes manifests from files, directories and standard input, and records the file and line of each object
 //! for error messages. Schema validation is left to the API server.
 
+pub(crate) mod apply;
 pub(crate) mod field;
 pub(crate) mod json;
 pub(crate) mod validation;

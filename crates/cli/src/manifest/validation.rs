@@ -183,10 +183,8 @@ mod tests {
         assert_eq!(of("v1", "Sekret"), "a.yaml: document 1 (line 2): unknown kind Sekret in v1");
         assert!(of("v1", "Zone").ends_with(&format!("Zone requires apiVersion {API_VERSION}, not v1")));
         assert!(of(API_VERSION, "Zones").ends_with("did you mean Zone?"));
-        assert!(
-            of(API_VERSION, "Bucket")
-                .ends_with("valid kinds: CloudflareAccount, Tunnel, TunnelConfiguration, Zone, DNSRecord")
-        );
+        let names: Vec<&str> = kinds::KINDS.iter().map(|kind| kind.name).collect();
+        assert!(of(API_VERSION, "Elephant").ends_with(&format!("valid kinds: {}", names.join(", "))));
     }
 
     #[test]

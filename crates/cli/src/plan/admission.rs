@@ -7,11 +7,14 @@ use sandbox::kubernetes::{ApiServer, Status};
 use serde_json::{Value, json};
 
 use super::exported::strip_server_fields;
-use crate::manifest::Manifest;
 use crate::manifest::validation::ValidationError;
+use crate::manifest::{Manifest, apply};
 
 /// The annotation in which kubectl stores the last applied manifest.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
+/// The top-level fields that hold an object's content. Secrets and ConfigMaps have no spec.
+const CONTENT: [&str; 4] = ["spec", "data", "binaryData", "type"];
 
 /// The seed for the server's UIDs, which never appear in the output.
 const SEED: u64 = 0;
@@ -56,7 +59,8 @@ impl Admission {
             })?;
         }
         let asked = strip_server_fields(manifest.object.clone());
-        self.server.apply_strictly(asked).map_err(|status| ValidationError::read(manifest, &status))
+        apply::of_any_size(&self.server, asked, ApiServer::apply_strictly)
+            .map_err(|status| ValidationError::read(manifest, &status))
     }
 
     /// Copies an object from the cluster into the in-memory server.
@@ -67,14 +71,17 @@ impl Admission {
         let mut annotations = annotations.clone();
         let last_applied = annotations.get(LAST_APPLIED).map(clean_last_applied).unwrap_or_default();
         annotations[LAST_APPLIED] = last_applied;
-        let object = json!({
-            "apiVersion": base["apiVersion"], "kind": kind, "spec": base.get("spec").unwrap_or(&json!({})),
+        let mut object = json!({
+            "apiVersion": base["apiVersion"], "kind": kind, "spec": {},
             "metadata": {
                 "name": name, "namespace": namespace, "labels": labels,
                 "finalizers": base["metadata"]["finalizers"],
             },
         });
-        self.server.apply(without_null(object))?;
+        for (field, value) in CONTENT.into_iter().filter_map(|field| Some((field, base.get(field)?))) {
+            object[field] = value.clone();
+        }
+        apply::of_any_size(&self.server, without_null(object), ApiServer::apply)?;
         // Restore the cluster's last-applied annotation, because it decides which fields a manifest removes. The other
         // annotations are patched in too, because some are valid only on update: an Ingress cannot be created with both
         // the class annotation and `ingressClassName`.

@@ -5,7 +5,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use operator::cache::object;
 use plan::MemberId;
 
 use super::finding::{Finding, Findings};

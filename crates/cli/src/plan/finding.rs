@@ -12,13 +12,15 @@ use serde_json::Value;
 use super::TOKEN;
 use super::ingresses::IngressPlan;
 use super::overlay::Overlay;
+use crate::cluster::optional::is_core;
 use crate::manifest::Location;
 
 /// A change planned for one resource.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Action {
-    /// Create the Cloudflare object from this request body.
-    Create(Value),
+    /// Create the Cloudflare object from this request body. The fields are those that the body does not show, such as a
+    /// Worker's code, or that a second request sets.
+    Create(Value, Vec<FieldDiff>),
     /// Update these fields of the Cloudflare object.
     Change(Vec<FieldDiff>),
     /// Delete the Cloudflare object with this ID.
@@ -65,6 +67,8 @@ pub(super) struct Finding {
     pub(super) member: MemberId,
     /// The location of the resource's manifest, if it has one.
     pub(super) location: Option<Location>,
+    /// The name, title or pattern of the Cloudflare object.
+    pub(super) name: Option<String>,
     pub(super) actions: Vec<Action>,
     pub(super) blocker: Option<Blocker>,
     /// The condition message, if the resource is paused. A paused resource does not count as blocked.
@@ -116,10 +120,15 @@ impl Finding {
         self.actions.iter().any(wanted)
     }
 
+    /// Says what else is lost when the Cloudflare object is deleted.
+    pub(super) fn deletion_warning(&self) -> Option<String> {
+        Some(format!("Deleting it {}.", kinds::kind(self.member.kind)?.deletion_warning?))
+    }
+
     /// Whether the resource counts as changed. A new object does not, even if some fields need a second request.
     fn is_changed(&self) -> bool {
         let changed = self.has(|deed| matches!(deed, Action::Change(_) | Action::Entry));
-        changed && !self.has(|deed| matches!(deed, Action::Create(_)))
+        changed && !self.has(|deed| matches!(deed, Action::Create(..)))
     }
 
     /// Whether only Kubernetes metadata changes, on the resource or on its token Secret.
@@ -165,7 +174,9 @@ impl Findings {
                     None => (None, None),
                 };
                 let location = overlay.named.get(member).cloned();
-                Finding { member: member.clone(), location, actions, blocker, paused }
+                let name =
+                    after.as_ref().or(overlay.before.get(member)).and_then(|it| object_name(member, it));
+                Finding { member: member.clone(), location, name, actions, blocker, paused }
             })
             .collect();
         let rank = |kind: &str| kinds::KINDS.iter().position(|known| known.name == kind);
@@ -200,7 +211,7 @@ impl Findings {
             |wanted: fn(&Action) -> bool| self.objects.iter().filter(|object| object.has(wanted)).count();
         let calls = self.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. })).count();
         let mut counts = Counts {
-            create: count(|deed| matches!(deed, Action::Create(_))),
+            create: count(|deed| matches!(deed, Action::Create(..))),
             change: self.objects.iter().filter(|object| object.is_changed()).count(),
             delete: self.has_cluster.then(|| count(|deed| matches!(deed, Action::Delete(_)))),
             adopt: count(|deed| matches!(deed, Action::Adopt(_) | Action::Claim(_))),
@@ -257,16 +268,26 @@ fn remark(member: &MemberId, after: &kinds::Resource) -> Option<String> {
     remark(&after.spec).map(|remark| format!("{member}: {remark}"))
 }
 
+/// The spec field that identifies the object. The core kinds have none here, because their output is stable.
+fn object_name(member: &MemberId, resource: &kinds::Resource) -> Option<String> {
+    let field = kinds::kind(member.kind).filter(|kind| !is_core(kind.name))?.identity.key.first()?;
+    resource.spec[field].as_str().map(str::to_owned)
+}
+
 /// Adds the action for one resource's part of a planned write.
 fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &Overlay) {
-    let made = actions.iter().any(|deed| matches!(deed, Action::Create(_)));
+    let made = actions.iter().any(|deed| matches!(deed, Action::Create(..)));
     let deleted = actions.iter().any(|deed| matches!(deed, Action::Delete(_)));
     let deed = match &part.write {
-        Write::Create(body) => Action::Create(body.clone()),
+        Write::Create(body) => Action::Create(body.clone(), part.why.clone()),
         Write::Update(..) => {
-            if let Some(Action::Change(known)) =
-                actions.iter_mut().find(|deed| matches!(deed, Action::Change(_)))
-            {
+            // Scripts may rely on the separate change that sets a new zone's plan.
+            let known = actions.iter_mut().find_map(|deed| match deed {
+                Action::Create(_, known) if !is_core(part.member.kind) => Some(known),
+                Action::Change(known) => Some(known),
+                _ => None,
+            });
+            if let Some(known) = known {
                 known.extend(part.why.iter().cloned());
                 return;
             }
@@ -401,9 +422,10 @@ fn without_entry(rest: &str) -> &str {
 
 /// A hint for `--no-cluster`, if a resource refers to a parent that is not among the manifests.
 fn missing_parent_note(objects: &[Finding]) -> Option<String> {
-    let references = || kinds::KINDS.iter().flat_map(|kind| kind.references);
+    let references = || kinds::KINDS.iter().flat_map(|kind| kind.references).map(|it| it.not_found);
+    let inputs = || kinds::KINDS.iter().flat_map(|kind| kind.inputs).map(|it| it.not_found);
     let is_orphan =
-        |blocker: &Blocker| references().any(|reference| reference.not_found.name() == blocker.reason);
+        |blocker: &Blocker| references().chain(inputs()).any(|reason| reason.name() == blocker.reason);
     let mut obstacles = objects.iter().filter_map(|object| object.blocker.as_ref());
     obstacles.any(is_orphan).then(|| {
         "with --no-cluster, referenced resources must be among the manifests; add the missing ones with another -f".to_owned()

@@ -1,12 +1,13 @@
-//! Takes a snapshot of a cluster for `kflare plan`: all kflare resources and all namespaces. Secrets are never listed.
-//! They are read by name when needed.
+//! Takes a snapshot of a cluster for `kflare plan`: all kflare resources and all namespaces. Secrets and ConfigMaps are
+//! never listed. They are read by name when needed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::api::core::v1;
-use kinds::{Key, Resource};
+use kinds::table::Source;
+use kinds::{Key, Kind, Resource};
 use kube::Client;
-use kube::api::{Api, ListParams};
+use kube::api::{Api, ApiResource, DynamicObject, ListParams};
 use kube::core::ObjectList;
 use operator::cache::object::{self, Object};
 use plan::MemberId;
@@ -14,7 +15,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use crate::cluster::crds::{self, OutdatedCrd};
-use crate::cluster::{ClusterError, SECRET, timed_request};
+use crate::cluster::{ClusterError, optional, timed_request};
 use crate::output::progress::ProgressHandle;
 
 /// The page size for list requests, the same as client-go's.
@@ -23,12 +24,22 @@ const PAGE: u32 = 500;
 /// The maximum number of pages in one list. It allows ten times as many objects as kflare is benchmarked with.
 const PAGES_MAX: usize = 200;
 
+/// An optional kind that could not be listed.
+pub(super) struct Unlisted {
+    pub(super) kind: &'static Kind,
+    /// Whether its CRD is installed, so that it may have objects.
+    pub(super) is_installed: bool,
+    error: ClusterError,
+}
+
 /// A snapshot of a cluster.
 pub(super) struct Inventory {
     pub(super) client: Client,
     pub(super) server: String,
     /// All kflare resources, including the annotations that kubectl stores on them.
     pub(super) objects: BTreeMap<MemberId, Object>,
+    /// The optional kinds that are missing from `objects`. So are the kinds that reference them.
+    pub(super) unlisted: Vec<Unlisted>,
     /// Installed CRDs that lack parts of this version's schema.
     pub(super) older: Vec<OutdatedCrd>,
     /// The labels of every namespace.
@@ -40,7 +51,7 @@ pub(super) struct Inventory {
 }
 
 impl Inventory {
-    /// Reads the snapshot. kflare's CRDs must be installed.
+    /// Reads the snapshot. The CRDs of the core kinds must be installed.
     ///
     /// # Errors
     /// Returns a [`ClusterError`] that names the missing CRD or permission, or the failed request.
@@ -70,16 +81,26 @@ impl Inventory {
         handle: &ProgressHandle,
         may_lack: bool,
     ) -> Result<Self, ClusterError> {
-        let (mut objects, mut missing) = (BTreeMap::new(), Vec::new());
+        let (mut objects, mut missing, mut unlisted) = (BTreeMap::new(), Vec::new(), Vec::new());
         for kind in kinds::KINDS {
             let api: Api<Object> = Api::all_with(client.clone(), &object::api_resource(kind));
-            let name = format!("{}.{}", kind.plural, kinds::names::GROUP);
+            let name = optional::crd_name(kind);
             let found = match list(&api, &server, &name).await {
+                Ok(found) => found,
+                Err(error) if optional::is_not_installed(&client, kind, &error).await => {
+                    let error = ClusterError::MissingCrds(vec![name]);
+                    unlisted.push(Unlisted { kind, is_installed: false, error });
+                    continue;
+                }
+                Err(error @ ClusterError::ReadOnlyForbidden { .. }) if !optional::is_core(kind.name) => {
+                    unlisted.push(Unlisted { kind, is_installed: true, error });
+                    continue;
+                }
                 Err(ClusterError::MissingCrds(names)) => {
                     missing.extend(names);
                     continue;
                 }
-                found => found?,
+                Err(error) => return Err(error),
             };
             for object in found {
                 let key = Resource::from(object.clone()).key();
@@ -96,6 +117,8 @@ impl Inventory {
                 error => return Err(error),
             }
         }
+        // Their references would wrongly appear to be missing.
+        objects.retain(|member, _| !unlisted.iter().any(|it| optional::needs(member.kind, it.kind)));
         let older = crds::outdated(&client, &server).await;
         let api: Api<v1::Namespace> = Api::all(client.clone());
         let namespaces = list(&api, &server, "namespaces").await?;
@@ -112,23 +135,35 @@ impl Inventory {
             (namespace.metadata.name.unwrap_or_default(), labels)
         };
         let namespaces = namespaces.into_iter().map(named).collect();
-        Ok(Self { client, server, objects, older, namespaces, bases, terminating })
+        Ok(Self { client, server, objects, unlisted, older, namespaces, bases, terminating })
     }
 
-    /// Reads the metadata of a Secret, or `None` if it does not exist.
+    /// Checks that everything needed to plan resources of these kinds was listed.
+    ///
+    /// # Errors
+    /// Returns the [`ClusterError`] of the first list that is needed and failed.
+    pub(super) fn covering(mut self, kinds: &BTreeSet<&str>) -> Result<Self, ClusterError> {
+        let is_needed = |it: &Unlisted| kinds.iter().any(|kind| optional::needs(kind, it.kind));
+        match self.unlisted.iter().position(is_needed) {
+            Some(at) => Err(self.unlisted.swap_remove(at).error),
+            None => Ok(self),
+        }
+    }
+
+    /// Reads a Secret or ConfigMap, or returns `None` if it does not exist.
     ///
     /// # Errors
     /// Returns a [`ClusterError`] if the request fails.
-    pub(super) async fn secret(&self, key: &Key) -> Result<Option<Resource>, ClusterError> {
-        let api: Api<v1::Secret> = Api::namespaced(self.client.clone(), &key.namespace);
-        let found =
-            timed_request(&self.server, format!("{SECRET}{key}"), api.get_metadata_opt(&key.name)).await;
-        let found = found.map_err(ClusterError::for_read_only)?;
-        let of = |secret: kube::core::PartialObjectMeta<v1::Secret>| Resource {
-            metadata: object::meta(secret.metadata),
-            ..Resource::default()
+    pub(super) async fn input(&self, source: Source, key: &Key) -> Result<Option<Value>, ClusterError> {
+        let resource = match source {
+            Source::ConfigMap => ApiResource::erase::<v1::ConfigMap>(&()),
+            Source::Secret => ApiResource::erase::<v1::Secret>(&()),
         };
-        Ok(found.map(of))
+        // Untyped, because an error from decoding the data could quote it.
+        let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), &key.namespace, &resource);
+        let found =
+            timed_request(&self.server, format!("{} {key}", source.name()), api.get_opt(&key.name)).await;
+        Ok(found.map_err(ClusterError::for_read_only)?.map(|object| json!(object)))
     }
 }
 

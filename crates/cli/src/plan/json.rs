@@ -1,6 +1,7 @@
 //! Renders a plan as one JSON object. The format is versioned and described in docs/plan.md. Values that are not known
 //! yet appear as the string `(known after apply)`.
 
+use cf_api::request::File;
 use kinds::names;
 use operator::ingress::Watched;
 use plan::model::unit::Projection;
@@ -53,7 +54,7 @@ fn object(object: &Finding) -> Value {
         value["file"] = json!(location.file);
         value["line"] = json!(location.line);
     }
-    value["actions"] = object.actions.iter().map(action).collect();
+    value["actions"] = object.actions.iter().map(|deed| action(deed, object)).collect();
     if let Some(blocker) = &object.blocker {
         value["held"] = json!({ "reason": blocker.reason, "message": shown(&blocker.message) });
     }
@@ -74,14 +75,20 @@ fn name(member: &MemberId) -> Value {
     value
 }
 
-fn action(deed: &Action) -> Value {
-    let with_id = |action: &str, id: &str| json!({ "action": action, "id": shown(id) });
+fn action(deed: &Action, object: &Finding) -> Value {
+    let with_id = |action: &str, id: &str| {
+        with(json!({ "action": action, "id": shown(id) }), "name", object.name.as_deref().map(Value::from))
+    };
+    let fields = |diffs: &[FieldDiff]| diffs.iter().map(difference).collect::<Value>();
     match deed {
-        Action::Create(body) => json!({ "action": "create", "object": shown_value(body) }),
-        Action::Change(diffs) => {
-            json!({ "action": "change", "fields": diffs.iter().map(difference).collect::<Vec<_>>() })
+        Action::Create(body, more) => {
+            let more = (!more.is_empty()).then(|| fields(more));
+            with(json!({ "action": "create", "object": shown_value(body) }), "fields", more)
         }
-        Action::Delete(id) => with_id("delete", id),
+        Action::Change(diffs) => json!({ "action": "change", "fields": fields(diffs) }),
+        Action::Delete(id) => {
+            with(with_id("delete", id), "warning", object.deletion_warning().map(Value::from))
+        }
         Action::Adopt(id) => with_id("adopt", id),
         Action::Claim(id) => with_id("claim", id),
         Action::Assume(id) => with_id("assume", id),
@@ -95,6 +102,14 @@ fn action(deed: &Action) -> Value {
     }
 }
 
+/// Adds a key to an object, if there is a value for it.
+fn with(mut object: Value, key: &str, value: Option<Value>) -> Value {
+    if let Some(value) = value {
+        object[key] = value;
+    }
+    object
+}
+
 fn difference(diff: &FieldDiff) -> Value {
     json!({ "field": diff.field, "from": shown_value(&diff.from), "to": shown_value(&diff.to) })
 }
@@ -102,13 +117,20 @@ fn difference(diff: &FieldDiff) -> Value {
 fn request(act: &Act) -> Value {
     let objects: Vec<Value> = act.parts.iter().map(|part| name(&part.member)).collect();
     match &act.request {
-        Request::Cloudflare { call, .. } => json!({
-            "target": "cloudflare",
-            "method": call.method.as_str(),
-            "path": shown(&call.uri()),
-            "body": call.body.as_ref().map(shown_value),
-            "objects": objects,
-        }),
+        Request::Cloudflare { call, .. } => {
+            let request = json!({
+                "target": "cloudflare",
+                "method": call.method.as_str(),
+                "path": shown(&call.uri()),
+                "body": call.body.as_ref().map(shown_value),
+                "objects": objects,
+            });
+            let headers = (!call.headers.is_empty()).then(|| call.headers.iter().cloned().collect());
+            let file =
+                |it: &File| json!({ "name": it.name, "type": it.content_type, "size": it.bytes.len() });
+            let files = call.form.as_ref().map(|form| form.files.iter().map(file).collect());
+            with(with(request, "headers", headers), "files", files)
+        }
         Request::Kubernetes(patch) => json!({
             "target": "kubernetes",
             "method": patch.verb.method(),

@@ -10,6 +10,7 @@ mod arguments;
 mod attribution;
 mod calls;
 mod exported;
+mod fields;
 mod finding;
 mod ingress_objects;
 mod ingresses;
@@ -139,7 +140,8 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
     Ok(findings)
 }
 
-/// Reads the cluster. kflare's CRDs must be installed, unless the manifests are only about Ingresses.
+/// Reads the cluster. The CRDs of the core kinds and of the manifests' kinds must be installed, unless the manifests
+/// are only about Ingresses.
 async fn inventory(
     manifests: &[Manifest],
     client: kube::Client,
@@ -147,9 +149,11 @@ async fn inventory(
     handle: &ProgressHandle,
 ) -> Result<Inventory, cluster::ClusterError> {
     let is_ours = |manifest: &Manifest| manifest.object["apiVersion"] == kinds::names::API_VERSION;
-    match ingress_objects::is_asked_for(manifests) && !manifests.iter().any(is_ours) {
+    let ours = manifests.iter().filter(|manifest| is_ours(manifest));
+    let kinds: BTreeSet<&str> = ours.filter_map(|manifest| manifest.object["kind"].as_str()).collect();
+    match ingress_objects::is_asked_for(manifests) && kinds.is_empty() {
         true => Inventory::read_for_ingresses(client, server, handle).await,
-        false => Inventory::read(client, server, handle).await,
+        false => Inventory::read(client, server, handle).await?.covering(&kinds),
     }
 }
 
@@ -210,7 +214,7 @@ async fn find(
     // contained them.
     let names_ingresses = laid.as_ref().is_some_and(|laid| !laid.named.is_empty());
     let extent = if extent == Extent::OwnershipOnly && names_ingresses { Extent::Hosts } else { extent };
-    let mut wanted: BTreeSet<MemberId> = overlay.named.keys().cloned().collect();
+    let mut wanted: BTreeSet<MemberId> = overlay.named.keys().chain(&overlay.readers).cloned().collect();
     if let (Some(laid), Some(ingress)) = (&mut laid, &config.ingress) {
         if inventory.is_none() {
             overlay.notes.extend(laid.assume_class(ingress));

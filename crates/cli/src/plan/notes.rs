@@ -1,6 +1,7 @@
-//! Builds the notes that a plan prints about skipped manifests and about resources that are defined more than once.
+//! Builds the notes that a plan prints about skipped, repeated and oversized manifests, and about unread kinds.
 
-use crate::manifest::{Location, Manifest};
+use super::inventory::Unlisted;
+use crate::manifest::{Location, Manifest, apply};
 use crate::output::terminal;
 
 /// The maximum number of skipped objects that a note lists.
@@ -37,4 +38,26 @@ pub(super) fn repeated(title: &str, places: &[Location]) -> Option<String> {
         others.join(", "),
         last.short()
     ))
+}
+
+/// The note for a manifest that a plain `kubectl apply` would reject because of its size.
+pub(super) fn too_large(manifest: &Manifest) -> Option<String> {
+    apply::is_too_large(&manifest.object).then(|| {
+        format!(
+            "{} is too large for a client-side apply; use `kubectl apply --server-side`",
+            manifest.title()
+        )
+    })
+}
+
+/// The note for installed kinds that the user may not list, if there are any.
+pub(super) fn forbidden(unlisted: &[Unlisted]) -> Option<String> {
+    let names: Vec<&str> = unlisted.iter().filter(|it| it.is_installed).map(|it| it.kind.name).collect();
+    (!names.is_empty()).then(|| {
+        format!(
+            "no permission to list {}, so the plan leaves out those resources, and cannot show a deletion that waits \
+             for them; apply deploy/rbac/view.yaml of this version",
+            names.join(", ")
+        )
+    })
 }

@@ -4,12 +4,11 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use plan::predict::{shown, shown_value};
-use plan::{Act, FieldDiff, MemberId, Request};
-use serde_json::Value;
+use plan::predict::shown;
+use plan::{Act, MemberId, Request};
 
 use super::finding::{Action, Finding, Findings, MetadataChanges};
-use super::ingresses;
+use super::{fields, ingresses};
 use crate::output::terminal::{Tone, harmless};
 
 /// Indentation of the detail lines under a resource.
@@ -77,7 +76,7 @@ fn sign(object: &Finding) -> (char, Tone) {
         _ if object.blocker.is_some() => ('!', Tone::Unsure),
         _ if object.paused.is_some() => ('|', Tone::Faint),
         _ if object.has(|deed| matches!(deed, Action::Delete(_))) => ('-', Tone::Bad),
-        _ if object.has(|deed| matches!(deed, Action::Create(_))) => ('+', Tone::Good),
+        _ if object.has(|deed| matches!(deed, Action::Create(..))) => ('+', Tone::Good),
         _ if object.has(|deed| matches!(deed, Action::Adopt(_) | Action::Claim(_))) => ('=', Tone::Good),
         _ if object.has(|deed| matches!(deed, Action::Change(_) | Action::Entry)) => ('~', Tone::Unsure),
         _ => (' ', Tone::Faint),
@@ -96,9 +95,8 @@ fn object_lines(out: &mut String, object: &Finding, style: Style) {
         );
     }
     out.push('\n');
-    let is_document = kinds::kind(object.member.kind).is_some_and(|kind| kind.routes.whole.is_some());
     for deed in &object.actions {
-        for line in lines(deed, is_document) {
+        for line in lines(deed, object) {
             let _ = writeln!(out, "{INDENT}{line}");
         }
     }
@@ -113,22 +111,27 @@ fn object_lines(out: &mut String, object: &Finding, style: Style) {
 
 /// The lines that describe one action. A document, such as a tunnel's configuration, has the ID of its parent, so
 /// deleting it is shown as clearing it: the parent is not deleted.
-fn lines(deed: &Action, is_document: bool) -> Vec<String> {
+fn lines(deed: &Action, object: &Finding) -> Vec<String> {
+    let kind = kinds::kind(object.member.kind);
+    let is_document = kind.is_some_and(|kind| kind.routes.whole.is_some());
+    let title = |id: &str| title(object, id);
     match deed {
-        Action::Create(body) => {
-            let mut lines = vec!["will be created in Cloudflare".to_owned()];
-            fields(&mut lines, "", body);
-            lines
+        Action::Create(body, more) => {
+            let heading = "will be created in Cloudflare".to_owned();
+            std::iter::once(heading).chain(fields::created(kind, body, more)).collect()
         }
-        Action::Change(diffs) => diffs.iter().map(difference).collect(),
-        Action::Delete(id) if is_document => vec![format!("will clear the configuration of {}", id_of(id))],
-        Action::Delete(id) => vec![format!("will delete {} from Cloudflare", id_of(id))],
-        Action::Adopt(id) => vec![format!("will adopt existing object {}", id_of(id))],
-        Action::Claim(id) => vec![format!("will recover {}, which it already owns", id_of(id))],
+        Action::Change(diffs) => diffs.iter().flat_map(|diff| fields::changed(kind, diff)).collect(),
+        Action::Delete(id) if is_document => vec![format!("will clear the configuration of {}", title(id))],
+        Action::Delete(id) => {
+            let heading = format!("will delete {} from Cloudflare", title(id));
+            std::iter::once(heading).chain(object.deletion_warning()).collect()
+        }
+        Action::Adopt(id) => vec![format!("will adopt existing object {}", title(id))],
+        Action::Claim(id) => vec![format!("will recover {}, which it already owns", title(id))],
         Action::Assume(id) => {
             vec![format!(
                 "assumed to own existing object {} (cannot be checked without a cluster)",
-                id_of(id)
+                title(id)
             )]
         }
         Action::Release => vec!["will be deleted from Kubernetes and retained in Cloudflare".to_owned()],
@@ -158,34 +161,11 @@ fn noted(marks: &MetadataChanges) -> String {
     if known.is_empty() { "update metadata".to_owned() } else { known.join("; ") }
 }
 
-fn id_of(id: &str) -> String {
-    harmless(&shown(id)).into_owned()
-}
-
-/// Formats a changed field, for example `ttl: 120 -> 300`.
-fn difference(diff: &FieldDiff) -> String {
-    format!("{}: {} -> {}", diff.field, value(&diff.from), value(&diff.to))
-}
-
-fn value(value: &Value) -> String {
-    harmless(&match shown_value(value) {
-        Value::Null => "(not set)".to_owned(),
-        Value::String(text) if text == plan::predict::KNOWN_AFTER_APPLY => text,
-        other => other.to_string(),
-    })
-    .into_owned()
-}
-
-/// Appends one line per field of a request body, for example `data.port: 5060`.
-fn fields(lines: &mut Vec<String>, path: &str, body: &Value) {
-    match body {
-        Value::Object(members) if !members.is_empty() => {
-            for (name, member) in members {
-                let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
-                fields(lines, &path, member);
-            }
-        }
-        other => lines.push(format!("  {}: {}", harmless(path), value(other))),
+/// Formats a Cloudflare object as `name (ID)`, or as its ID if it has no other name.
+fn title(object: &Finding, id: &str) -> String {
+    match object.name.as_deref().filter(|name| *name != id) {
+        Some(name) => harmless(&format!("{name} ({})", shown(id))).into_owned(),
+        None => harmless(&shown(id)).into_owned(),
     }
 }
 
@@ -217,7 +197,10 @@ fn request(act: &Act) -> String {
                 1 => " (with 1 other)".to_owned(),
                 others => format!(" (with {others} others)"),
             };
-            harmless(&shown(&format!("{} {}{shared}", call.method, call.uri()))).into_owned()
+            let headers = call.headers.iter().map(|(name, value)| format!(" [{name}: {value}]"));
+            let files = call.form.iter().flat_map(|form| &form.files).map(|file| format!(" [{file}]"));
+            let parts: String = headers.chain(files).collect();
+            harmless(&shown(&format!("{} {}{parts}{shared}", call.method, call.uri()))).into_owned()
         }
         Request::Kubernetes(patch) => {
             let verbs: Vec<&str> = act.parts.iter().map(|part| part.write.verb()).collect();

@@ -7,12 +7,12 @@ mod arguments;
 mod connector;
 mod controllers;
 mod metrics;
+mod preflight;
 
 use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::{Context, anyhow};
-use kube::Client;
 use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Operator, health};
 use tokio::net::TcpListener;
@@ -25,8 +25,6 @@ pub use self::controllers::{Controller, EnabledControllers};
 pub use self::metrics::MetricsArguments;
 use self::metrics::MetricsEndpoint;
 use super::cluster;
-use super::cluster::ClusterError;
-use crate::cluster::crds::OutdatedCrd;
 use crate::failure;
 use crate::flags::cloudflare_url;
 use crate::flags::log_format::LogFormat;
@@ -69,21 +67,31 @@ async fn run(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
         tracing::warn!("{notice}");
     }
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
+    loop {
+        if let Some(code) = operate(arguments, &mut ends).await? {
+            return Ok(code);
+        }
+    }
+}
+
+/// Runs the operator. Returns `None` if it stopped in order to start again with more kinds.
+async fn operate(arguments: &RunArguments, ends: &mut ShutdownSignals) -> anyhow::Result<Option<ExitCode>> {
     let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
     let metrics = MetricsEndpoint::open(&arguments.metrics).await?;
     let probes = listen(&arguments.health_probe_bind_address, "--health-probe-bind-address").await?;
     let (kubeconfig, context) = (arguments.kubeconfig.as_deref(), arguments.context.as_deref());
     let (client, server) = cluster::connect(kubeconfig, context).await?;
     let namespace = lease_namespace(arguments, client.default_namespace(), environment::is_in_pod());
-    let duties = EnabledControllers::of(arguments, &namespace)?;
+    let mut duties = EnabledControllers::of(arguments, &namespace)?;
     tracing::info!(server = %terminal::harmless(&server), "running preflight checks");
     tokio::select! {
-        looked = preflight(&client, &server, &namespace, &duties) => looked?,
+        looked = preflight::check(&client, &server, &namespace, &mut duties) => looked?,
         signal = ends.next() => {
             tracing::info!(signal, "stopped during preflight checks");
-            return Ok(ExitCode::SUCCESS);
+            return Ok(Some(ExitCode::SUCCESS));
         }
     }
+    let kinds = duties.kinds;
     let config = config(arguments, namespace, duties);
     tracing::info!(
         version = env!("CARGO_PKG_VERSION"),
@@ -97,7 +105,7 @@ async fn run(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
     let (end, ended) = watch::channel(false);
     let mut endpoints = JoinSet::new();
     if let Some(metrics) = metrics {
-        endpoints.spawn(log_failure(metrics.serve(operator.shared(), client, until(&ended))));
+        endpoints.spawn(log_failure(metrics.serve(operator.shared(), client.clone(), until(&ended))));
     }
     if let Some(listener) = probes {
         endpoints.spawn(log_failure(health::serve(
@@ -113,9 +121,19 @@ async fn run(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
         )),
         signal = ends.next() => {
             tracing::info!(signal, "shutting down gracefully; a second signal stops kflare immediately");
-            let code = shut_down(operator, &mut ends).await;
+            let code = shut_down(operator, ends).await;
             // Keep answering probes until shutdown completes, so that a slow drain does not look like a hang.
             end.send_replace(true);
+            Ok(Some(code))
+        }
+        () = preflight::kind_added(&client, &server, kinds) => {
+            tracing::info!("a missing CRD was installed; restarting to reconcile its kind");
+            let code = tokio::select! {
+                () = operator.shutdown() => None,
+                _ = ends.next() => Some(ExitCode::SUCCESS),
+            };
+            // Frees the ports for the next start.
+            endpoints.shutdown().await;
             Ok(code)
         }
     }
@@ -137,45 +155,6 @@ fn lease_namespace(arguments: &RunArguments, default: &str, is_in_pod: bool) -> 
         );
     }
     default.to_owned()
-}
-
-/// Runs the preflight checks for the enabled controllers. Problems that do not prevent a start are logged as warnings.
-async fn preflight(
-    client: &Client,
-    server: &str,
-    namespace: &str,
-    duties: &EnabledControllers,
-) -> Result<(), ClusterError> {
-    if !duties.kinds.is_empty() {
-        check_crds(client, server).await?;
-    }
-    if duties.ingress.is_some() {
-        cluster::check_ingresses(client, server).await?;
-    }
-    cluster::check_namespace(client, server, namespace).await
-}
-
-async fn check_crds(client: &Client, server: &str) -> Result<(), ClusterError> {
-    let missing = cluster::check(client, server).await?;
-    if !missing.is_empty() {
-        tracing::warn!(
-            missing = missing.join(", "),
-            "some CRDs are missing; unless you are uninstalling kflare, install them with \
-             `kflare crds | kubectl apply -f -`"
-        );
-    }
-    let outdated = cluster::crds::outdated(client, server).await;
-    if outdated.iter().any(OutdatedCrd::is_fatal) {
-        return Err(ClusterError::OutdatedCrds(outdated));
-    }
-    for gap in outdated {
-        tracing::warn!(
-            older = %gap,
-            "a CRD is older than this version of kflare, so the fields that it lacks cannot be set; update it \
-             with `kflare crds | kubectl apply -f -`"
-        );
-    }
-    Ok(())
 }
 
 async fn shut_down(operator: Operator, ends: &mut ShutdownSignals) -> ExitCode {

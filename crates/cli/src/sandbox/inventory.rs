@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use sandbox::cloudflare::Cloudflare;
 use serde_json::{Value, json};
 
+use super::products::{self, Summary};
 use crate::output::table::{Cell, TableStyle, lines};
 use crate::output::terminal::Tone;
 
@@ -14,6 +15,9 @@ const RECORDS_SHOWN: usize = 40;
 /// The maximum numbers of tunnels and tunnel rules printed.
 const TUNNELS_SHOWN: usize = 20;
 const RULES_SHOWN: usize = 40;
+
+/// The maximum number of objects of other products printed, about one screen.
+const OBJECTS_SHOWN: usize = 40;
 
 /// TTL 1 means that Cloudflare chooses.
 const TTL_AUTOMATIC: u64 = 1;
@@ -39,7 +43,7 @@ impl Calls {
     }
 }
 
-/// Accounts, zones, records and tunnels as tables.
+/// Accounts, zones, records, tunnels and the objects of all other products as tables.
 pub(crate) fn tables(cloudflare: &Cloudflare, style: TableStyle) -> Vec<String> {
     let mut text = accounts(cloudflare, style);
     let zones = cloudflare.zones();
@@ -62,7 +66,18 @@ pub(crate) fn tables(cloudflare: &Cloudflare, style: TableStyle) -> Vec<String> 
         text.push(String::new());
         text.extend(rule_table(&rules, style));
     }
+    let objects = products::summaries(cloudflare);
+    if !objects.is_empty() {
+        text.push(String::new());
+        text.extend(object_table(&objects, style));
+    }
     text
+}
+
+fn object_table(objects: &[Summary], style: TableStyle) -> Vec<String> {
+    let row = |it: &Summary| [it.product.into(), it.name.as_str().into(), it.details.as_str().into()];
+    let rows: Vec<_> = objects.iter().take(OBJECTS_SHOWN).map(row).collect();
+    and_more(lines(["PRODUCT", "NAME", "DETAILS"], &rows, style), objects.len(), OBJECTS_SHOWN, style)
 }
 
 /// The tunnels that are not deleted, each with its configuration.
@@ -183,6 +198,7 @@ pub(crate) fn facts(cloudflare: &Cloudflare) -> Value {
         "records": records,
         "tunnels": tunnels,
         "configurations": configurations,
+        "objects": products::summaries(cloudflare),
     })
 }
 

@@ -9,6 +9,7 @@ pub(crate) mod edge;
 mod inventory;
 mod kubeconfig;
 mod load;
+mod products;
 mod registration;
 mod reporter;
 mod row;

@@ -73,6 +73,12 @@ impl Row {
         self.ready == "True" && !self.is_deleting
     }
 
+    /// Whether Cloudflare is still carrying out an asynchronous write for the object.
+    pub(crate) fn awaits_operation(&self) -> bool {
+        let fields = kinds::kind(self.kind).map_or(&[][..], |kind| kind.fields);
+        fields.iter().filter_map(|field| field.own_call?.operation).any(|it| it.reason.name() == self.reason)
+    }
+
     /// Whether the object has not been reconciled yet.
     pub(crate) fn is_untouched(&self) -> bool {
         self.ready.is_empty() && !self.is_deleting

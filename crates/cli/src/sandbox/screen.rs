@@ -49,7 +49,7 @@ impl Screen<'_> {
 /// Returns the full messages of the objects that failed, which the table truncates, in at most `room` terminal rows.
 fn failures(rows: &[Row], columns: usize, room: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
-    for row in rows.iter().filter(|row| row.ready == "False") {
+    for row in rows.iter().filter(|row| row.ready == "False" && !row.awaits_operation()) {
         lines.push(row.sentence());
         if terminal::height(&lines, columns) > room {
             lines.pop();

@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::{Context, anyhow, bail};
 use harness::world::{DefaultTunnelFlags, Options, SECRET_NAMESPACE, World};
 use kinds::names::ingress::COMMENT_TEMPLATE;
+use sandbox::kubernetes::ApiServer;
 use sandbox::serve::{self, Served};
 use serde_json::json;
 use tokio::time::{Instant, MissedTickBehavior};
@@ -101,7 +102,11 @@ fn apply(world: &World, manifests: &[Manifest], progress: &Progress) -> anyhow::
         if let Some(namespace) = manifest.object["metadata"]["namespace"].as_str() {
             create_namespace(world, namespace);
         }
-        if let Err(status) = world.kubernetes.apply_strictly(manifest.object.clone()) {
+        if let Err(status) = manifest::apply::of_any_size(
+            &world.kubernetes,
+            manifest.object.clone(),
+            ApiServer::apply_strictly,
+        ) {
             let error = ValidationError::read(manifest, &status).to_string();
             errors.extend(error.lines().map(str::to_owned));
         }
@@ -207,7 +212,8 @@ impl Watch {
             self.busy_since = self.changed_at;
             self.reported = false;
         }
-        self.idle_polls = if world.is_quiet() { self.idle_polls + 1 } else { 0 };
+        let is_idle = world.is_quiet() && !self.rows.iter().any(Row::awaits_operation);
+        self.idle_polls = if is_idle { self.idle_polls + 1 } else { 0 };
     }
 
     fn outcome(&self) -> Option<Outcome> {
@@ -279,6 +285,8 @@ mod tests {
     use sandbox::cloudflare::Plan;
 
     use super::*;
+    use crate::output::table::TableStyle;
+    use crate::sandbox::inventory;
 
     fn world() -> World {
         World::new(Options { empty: true, ..Options::default() }).unwrap()
@@ -349,6 +357,31 @@ spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
         assert_eq!(right["status"], "True", "{right}");
         assert_eq!(wrong["status"], "False", "{wrong}");
         assert!(!wrong["message"].as_str().unwrap().contains("placeholder"), "{wrong}");
+    }
+
+    #[test]
+    fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
+        simulate(async {
+            let mut world = World::new(options(1)).unwrap();
+            let manifests = manifest::samples().unwrap();
+            registration::register(&world.cloudflare, &manifests, Plan::Free);
+            apply(&world, &manifests, &Progress::default()).unwrap();
+            world.start();
+            let mut watch = Watch::new();
+            while watch.outcome().is_none() {
+                tokio::time::sleep(POLL_INTERVAL).await;
+                watch.poll(&world);
+            }
+            assert!(kinds::KINDS.iter().all(|kind| watch.rows.iter().any(|row| row.kind == kind.name)));
+            verdict(&watch.rows).unwrap();
+            let secret = "replace-with-a-random-key";
+            assert!(world.cloudflare.objects().iter().any(|it| it.json.to_string().contains(secret)));
+            let tables = inventory::tables(&world.cloudflare, TableStyle::default()).join("\n");
+            for shown in [tables, inventory::facts(&world.cloudflare).to_string()] {
+                assert!(shown.contains("bindings: API_KEY") && !shown.contains(secret), "{shown}");
+            }
+        })
+        .unwrap();
     }
 
     #[test]

@@ -3,10 +3,12 @@
 //! The output compares each measurement with its target, and shows how each workload scales with the number of records.
 //! Benchmarks are not part of the test suite, because their timings depend on machine load.
 
+mod config_maps;
 mod counts;
 mod environment;
 mod ingresses;
 mod latency;
+mod objects;
 mod process;
 mod rows;
 mod table;
@@ -96,7 +98,13 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
         .enable_all()
         .build()
         .map_err(BenchError::Runtime)?;
-    runtime.block_on(measured(order, tell))
+    let mut table = Table::default();
+    let is_sandbox = matches!(order.server, Server::Sandbox);
+    for name in objects::ROWS.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
+        tell(format!("counting the calls of {name}"));
+        table.rows.push(objects::measure(name)?);
+    }
+    runtime.block_on(measured(table, order, tell))
 }
 
 impl BenchOptions<'_> {
@@ -116,9 +124,12 @@ impl BenchOptions<'_> {
     }
 }
 
-async fn measured(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, BenchError> {
+async fn measured(
+    mut table: Table,
+    order: BenchOptions<'_>,
+    tell: &dyn Fn(String),
+) -> Result<Table, BenchError> {
     let is_sandbox = matches!(order.server, Server::Sandbox);
-    let mut table = Table::default();
     if order.wants(&["idle"]) {
         tell("reconciling one unchanged object of each kind".to_owned());
         table.rows.push(rows::idle(order.server).await?);
@@ -130,6 +141,10 @@ async fn measured(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Tabl
     if order.wants(&["memory-idle"]) {
         tell("measuring idle memory with one account".to_owned());
         table.rows.push(rows::memory_idle(order.server).await?);
+    }
+    if is_sandbox && order.wants(&["config-maps"]) {
+        tell("measuring memory with unrelated ConfigMaps".to_owned());
+        table.rows.push(config_maps::measure().await?);
     }
     if is_sandbox && order.wants(&["binary"]) {
         table.rows.push(rows::binary()?);

@@ -33,8 +33,8 @@ pub(super) struct Running {
 pub(super) enum Done {
     /// So many records are Ready, each in its newest generation.
     Records(usize),
-    /// All zones are Ready.
-    Zones,
+    /// All resources of this kind are Ready.
+    Ready(&'static str),
     /// So many Ingresses have an address.
     Ingresses(usize),
     /// Whatever it has to do.
@@ -156,7 +156,7 @@ impl Done {
     async fn missing(self, place: &Environment) -> Result<Option<String>, BenchError> {
         let (kind, wanted) = match self {
             Self::Records(wanted) => ("DNSRecord", Some(wanted)),
-            Self::Zones => ("Zone", None),
+            Self::Ready(kind) => (kind, None),
             Self::Ingresses(wanted) => {
                 let objects = place.list("Ingress").await?;
                 let with = objects.iter().filter(|object| has_address(object)).count();
@@ -176,7 +176,7 @@ fn has_address(ingress: &Value) -> bool {
 }
 
 /// Ready in its newest generation.
-fn is_ready(object: &Value) -> bool {
+pub(super) fn is_ready(object: &Value) -> bool {
     let is_true = |condition: &Value| condition["type"] == "Ready" && condition["status"] == "True";
     let conditions = object["status"]["conditions"].as_array();
     conditions.is_some_and(|all| all.iter().any(is_true))

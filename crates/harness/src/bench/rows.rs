@@ -26,9 +26,15 @@ pub const ROWS: &[&str] = &[
     "ingress-idle",
     "ingress-restart",
     "ingress-edit",
+    "drift-kv",
+    "drift-d1",
+    "drift-workers",
+    "drift-r2",
+    "ip-list",
     "memory-idle",
     "memory",
     "ingress-memory",
+    "config-maps",
     "binary",
     "curve",
 ];
@@ -56,7 +62,7 @@ const PAGE: usize = 5_000;
 /// The drift interval of an account alone.
 const ACCOUNT_DRIFT: Duration = Duration::from_secs(2);
 /// What a sweep of an account reads: its token and itself.
-const ACCOUNT_READS: u64 = 2;
+pub(super) const ACCOUNT_READS: u64 = 2;
 /// Memory without records and with them, in KiB.
 const IDLE_MAX: u64 = 30 * 1024;
 pub(super) const RECORDS_MAX: u64 = 150 * 1024;

@@ -130,7 +130,7 @@ pub(super) fn names(records: usize) -> Vec<String> {
 pub(super) async fn with_zones(place: &Environment, zones: Vec<Value>) -> Result<(), BenchError> {
     place.apply(zones).await?;
     let mut running = Running::start(place, None).await?;
-    running.rest(place, running.since, Done::Zones).await?;
+    running.rest(place, running.since, Done::Ready("Zone")).await?;
     running.stop().await
 }
 

@@ -2,13 +2,14 @@
 //! `kubectl apply` or `kubectl delete`. The result is the input for the dry run.
 
 mod error;
+mod inputs;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use kinds::table::Scope;
+use kinds::table::{Scope, Source};
 use kinds::{Key, Kind, Resource, names};
-use operator::cache::object::{self, Object};
+use operator::cache::object::Object;
 use operator::ingress::Watched;
 use operator::preview::World;
 use plan::MemberId;
@@ -46,6 +47,8 @@ pub(super) struct Overlay {
     pub(super) before: BTreeMap<MemberId, Resource>,
     /// The resources in the manifests, each with its location.
     pub(super) named: BTreeMap<MemberId, Location>,
+    /// The resources that read a Secret or ConfigMap among the manifests.
+    pub(super) readers: BTreeSet<MemberId>,
     /// Resources that are assumed to own the matching Cloudflare object, because there is no cluster to check.
     pub(super) assumed: BTreeSet<MemberId>,
     /// Secrets that are not among the manifests and are replaced by the token from the environment.
@@ -98,6 +101,7 @@ impl<'c> Layer<'c> {
             )
         };
         layer.overlay.notes.extend(cluster.older.iter().map(note));
+        layer.overlay.notes.extend(notes::forbidden(&cluster.unlisted));
         for (member, object) in &cluster.objects {
             let Some(kind) = kinds::kind(member.kind) else { continue };
             let resource = Resource::from(object.clone());
@@ -133,6 +137,7 @@ impl<'c> Layer<'c> {
             self.namespace(&manifest, intent);
         }
         let mut places: BTreeMap<(String, String), Vec<Location>> = BTreeMap::new();
+        let mut inputs = Vec::new();
         for mut manifest in rest {
             let other = notes::other(&manifest);
             self.location(&mut manifest);
@@ -147,12 +152,13 @@ impl<'c> Layer<'c> {
                     }
                     Intent::Apply => {
                         self.overlay.notes.extend(annotations::notes(&manifest));
+                        self.overlay.notes.extend(notes::too_large(&manifest));
                         self.apply(&manifest)?;
                     }
                     Intent::Delete => self.delete(&manifest),
                 }
-            } else if is(&manifest, "v1", "Secret") && intent == Intent::Apply {
-                self.secret(&manifest).await?;
+            } else if let Some(source) = inputs::source_of(&manifest) {
+                inputs.push((source, manifest, other));
             } else if let Some(mut laid) =
                 self.overlay.traffic.take_if(|_| ingress_objects::kind_of(&manifest).is_some())
             {
@@ -161,6 +167,17 @@ impl<'c> Layer<'c> {
             } else {
                 self.others.push(other);
             }
+        }
+        let readers = self.readers();
+        for (source, manifest, other) in inputs {
+            let readers = readers.get(&(source, ingress_objects::key_of(&manifest)));
+            // Any Secret may hold an API token. Unused ConfigMaps are not read, so they need no permission.
+            if readers.is_none() && (source, intent) != (Source::Secret, Intent::Apply) {
+                self.others.push(other);
+                continue;
+            }
+            self.overlay.readers.extend(readers.into_iter().flatten().cloned());
+            self.input(source, &manifest, intent).await?;
         }
         if !self.refused.is_empty() {
             return Err(OverlayError::Invalid(self.refused));
@@ -391,79 +408,6 @@ impl<'c> Layer<'c> {
         }
         Ok(())
     }
-
-    async fn secret(&mut self, manifest: &Manifest) -> Result<(), OverlayError> {
-        let mut stored = match self.admission.apply(manifest, None) {
-            Ok(stored) => stored,
-            Err(refusal) => {
-                self.refused.push(refusal);
-                return Ok(());
-            }
-        };
-        let text = |field: &str| stored["metadata"][field].as_str().unwrap_or_default();
-        let key = Key::new(text("namespace"), text("name"));
-        let found = match self.cluster {
-            Some(cluster) => cluster.secret(&key).await?,
-            None => None,
-        };
-        let new = MemberId { kind: "Secret", key: key.clone() };
-        let (uid, version, finalizers) = match found {
-            Some(Resource { metadata, .. }) => {
-                if !self.fits(manifest, &metadata.uid, &metadata.resource_version) {
-                    return Ok(());
-                }
-                (metadata.uid, metadata.resource_version, metadata.finalizers)
-            }
-            None => (placeholder_id(&new), placeholder_id(&new), Vec::new()),
-        };
-        stored["metadata"] = json!({
-            "name": key.name, "namespace": key.namespace, "uid": uid, "resourceVersion": version,
-            "finalizers": finalizers,
-        });
-        self.overlay.world.secrets.insert(key, stored);
-        Ok(())
-    }
-
-    /// Creates a placeholder with the environment's token for each referenced Secret that is not among the manifests.
-    fn tokens(&mut self, token: Option<&str>) -> Result<(), OverlayError> {
-        let mut missing: BTreeMap<Key, BTreeMap<String, &str>> = BTreeMap::new();
-        for (member, (kind, resource)) in &self.objects {
-            let location = kind.secret.and_then(|reference| object::token_place(&reference, resource));
-            let Some((secret, entry)) = location else { continue };
-            if self.overlay.world.secrets.contains(&secret) {
-                continue;
-            }
-            let Some(token) = token else {
-                let location = self.overlay.named.get(member).cloned();
-                let title = format!("{} {}", kind.name, member.key);
-                return Err(OverlayError::NoToken { location, title, secret });
-            };
-            missing.entry(secret).or_default().insert(entry, token);
-        }
-        for (key, entries) in missing {
-            let secret = placeholder_secret(&key, &entries);
-            self.overlay.stand_ins.push(key.clone());
-            self.overlay.world.secrets.insert(key, secret);
-        }
-        Ok(())
-    }
-}
-
-/// Builds a placeholder token Secret. It already has the protection finalizer, so that no write is planned for it.
-fn placeholder_secret(key: &Key, entries: &BTreeMap<String, &str>) -> Value {
-    use base64::Engine as _;
-    let encoded = |(entry, token): (&String, &&str)| {
-        (entry.clone(), json!(base64::engine::general_purpose::STANDARD.encode(token)))
-    };
-    json!({
-        "apiVersion": "v1",
-        "kind": "Secret",
-        "metadata": {
-            "name": key.name, "namespace": key.namespace, "uid": "", "resourceVersion": "",
-            "finalizers": [names::TOKEN_PROTECTION_FINALIZER],
-        },
-        "data": entries.iter().map(encoded).collect::<serde_json::Map<_, _>>(),
-    })
 }
 
 fn is(manifest: &Manifest, api_version: &str, kind: &str) -> bool {

@@ -9,6 +9,8 @@ mod output;
 mod rejected;
 mod same;
 mod tunnels;
+mod upgrade;
+mod workers;
 
 use harness::world::{Options, World};
 use operator::ingress::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};

@@ -346,6 +346,7 @@ fn what_is_only_marked_says_with_what() {
         removed: vec!["annotation kflare.dev/creating".to_owned()],
     };
     let finding = finding::Finding {
+        name: None,
         member: MemberId::new(kinds::KINDS[0], Key::new("", "main")),
         location: None,
         actions: vec![finding::Action::Metadata(marks)],

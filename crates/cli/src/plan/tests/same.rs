@@ -10,6 +10,7 @@ use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::simulation::draw;
 use harness::world::{DefaultTunnelFlags, TUNNEL};
 use http::Request;
+use kinds::table::IdFormat;
 use operator::{Operator, Transport};
 use plan::model::act::{GENERATED, HIDDEN, Verb};
 use plan::predict::placeholder_id;
@@ -25,6 +26,9 @@ const SEEDS: u64 = 60;
 
 /// Virtual time allowed for the operator, enough for back-offs and requeues to finish.
 const RUN: Duration = Duration::from_secs(400);
+
+/// Longer than the sandbox takes to replace the items of a few lists in turn.
+const OPERATIONS_END: Duration = Duration::from_secs(20);
 
 /// Scenario steps that would make the plan and the operator differ legitimately: faults, delays and restarts.
 const APART: &[&str] = &["fault", "crash", "start", "jump", "advance"];
@@ -255,8 +259,7 @@ async fn lived(seed: u64) -> Result<(Runner, Vec<Value>), String> {
     let mut withheld: Vec<Value> = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         if index == cut {
-            runner.world.settle().await;
-            runner.world.crash();
+            stop_when_settled(&mut runner.world).await;
         }
         let manifest =
             step.text.strip_prefix("apply ").and_then(|text| serde_json::from_str::<Value>(text).ok());
@@ -271,12 +274,19 @@ async fn lived(seed: u64) -> Result<(Runner, Vec<Value>), String> {
         }
     }
     if runner.world.is_running() {
-        runner.world.settle().await;
-        runner.world.crash();
+        stop_when_settled(&mut runner.world).await;
     }
     // Namespaces come first in a plan, too.
     withheld.sort_by_key(|object| object["kind"] != "Namespace");
     Ok((runner, withheld))
+}
+
+/// Also waits for asynchronous writes, because a plan cannot see past one that is running.
+async fn stop_when_settled(world: &mut World) {
+    world.settle().await;
+    world.advance(OPERATIONS_END).await;
+    world.settle().await;
+    world.crash();
 }
 
 fn name(object: &Value) -> &str {
@@ -311,10 +321,7 @@ async fn carried_out(world: &World) -> Vec<String> {
     let cloudflare: Transport =
         BoxCloneSyncService::new(tower::service_fn(move |request: Request<Bytes>| {
             if request.method() != http::Method::GET {
-                let mut body: Value = serde_json::from_slice(request.body()).unwrap_or_default();
-                if let Some(secret) = body.get_mut("tunnel_secret") {
-                    *secret = GENERATED.into();
-                }
+                let body = as_planned(request.body());
                 log.lock().unwrap().push(format!("{} {} {body}", request.method(), request.uri()));
             }
             inner.clone().oneshot(request)
@@ -330,6 +337,21 @@ async fn carried_out(world: &World) -> Vec<String> {
     drop(operator);
     let sent = sent.lock().unwrap();
     sent.clone()
+}
+
+/// The JSON body of a request to Cloudflare, or the first part of an upload, with placeholders for its secrets.
+fn as_planned(body: &[u8]) -> Value {
+    let text = String::from_utf8_lossy(body);
+    let json = text.split("\r\n").find_map(|line| serde_json::from_str(line).ok());
+    let mut body: Value = json.unwrap_or_default();
+    if let Some(secret) = body.get_mut("tunnel_secret") {
+        *secret = GENERATED.into();
+    }
+    let bindings = body.get_mut("bindings").and_then(Value::as_array_mut).into_iter().flatten();
+    for binding in bindings.filter(|binding| binding["type"] == "secret_text") {
+        binding["text"] = HIDDEN.into();
+    }
+    body
 }
 
 /// A write without the versions, times and secrets that only the API server, the clock and Cloudflare know.
@@ -406,12 +428,14 @@ fn known(planned: &Findings, world: &World, mut line: String) -> String {
         let namespace = Some(member.key.namespace.as_str()).filter(|namespace| !namespace.is_empty());
         let Some(stored) = world.kubernetes.get(member.kind, namespace, &member.key.name) else { continue };
         let is_new = planned.acts.iter().any(|act| act_names(act, &placeholder_id(member)));
-        let made = object.has(|deed| matches!(deed, finding::Action::Create(_)));
+        let made = object.has(|deed| matches!(deed, finding::Action::Create(..)));
         let resource: kinds::Resource = serde_json::from_value(stored).unwrap_or_default();
         if is_new {
             line = line.replace(&resource.metadata.uid, &placeholder_id(member));
         }
-        if let Some(id) = kind.external_id(&resource).filter(|_| made) {
+        if let Some(id) =
+            kind.external_id(&resource).filter(|_| made && kind.identity.format != IdFormat::Name)
+        {
             line = line.replace(id, &placeholder_id(member));
         }
     }

@@ -1,0 +1,83 @@
+//! Formats the fields of a created or changed Cloudflare object for the text output of a plan.
+
+use kinds::Kind;
+use plan::FieldDiff;
+use plan::predict::{KNOWN_AFTER_APPLY, shown_value};
+use serde_json::Value;
+
+use crate::output::terminal::harmless;
+
+/// The most added, and the most removed, entries of one set that are printed. JSON output has all of them.
+const ENTRIES_SHOWN: usize = 50;
+
+/// The field of an upload whose difference holds only the entries that differ, like that of a separate set.
+const BINDINGS: &str = "bindings";
+
+/// Returns one line per field of a new object: those in the request body, and then `more`.
+pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> Vec<String> {
+    let mut lines = Vec::new();
+    flatten(&mut lines, "", body);
+    for diff in more {
+        match is_set(kind, diff) {
+            true => lines.extend(entries(diff)),
+            false => lines.push(format!("{}: {}", diff.field, value(&diff.to))),
+        }
+    }
+    lines.into_iter().map(|line| format!("  {line}")).collect()
+}
+
+/// Formats a changed field, for example `ttl: 120 -> 300`. A set gets one line per entry that differs.
+pub(super) fn changed(kind: Option<&Kind>, diff: &FieldDiff) -> Vec<String> {
+    match is_set(kind, diff) {
+        true => entries(diff),
+        false => vec![format!("{}: {} -> {}", diff.field, value(&diff.from), value(&diff.to))],
+    }
+}
+
+fn is_set(kind: Option<&Kind>, diff: &FieldDiff) -> bool {
+    kind.is_some_and(|kind| match kind.field(diff.field) {
+        Some(field) => field.is_separate_set(),
+        None => kind.routes.upload.is_some() && diff.field == BINDINGS,
+    })
+}
+
+fn entries(diff: &FieldDiff) -> Vec<String> {
+    let mut lines = vec![format!("{}:", diff.field)];
+    for (sign, entries) in [('-', &diff.from), ('+', &diff.to)] {
+        let entries = entries.as_array().map_or(&[][..], Vec::as_slice);
+        lines.extend(entries.iter().take(ENTRIES_SHOWN).map(|entry| format!("  {sign} {}", value(entry))));
+        if entries.len() > ENTRIES_SHOWN {
+            lines.push(format!("  {sign} and {} more", with_commas(entries.len() - ENTRIES_SHOWN)));
+        }
+    }
+    lines
+}
+
+fn with_commas(number: usize) -> String {
+    match number / 1_000 {
+        0 => number.to_string(),
+        thousands => format!("{},{:03}", with_commas(thousands), number % 1_000),
+    }
+}
+
+fn value(value: &Value) -> String {
+    harmless(&match shown_value(value) {
+        Value::Null => "(not set)".to_owned(),
+        Value::String(text) if text == KNOWN_AFTER_APPLY => text,
+        other => other.to_string(),
+    })
+    .into_owned()
+}
+
+/// Appends one line per field of a request body, for example `data.port: 5060`.
+fn flatten(lines: &mut Vec<String>, path: &str, body: &Value) {
+    match body {
+        Value::Object(members) if !members.is_empty() => {
+            for (name, member) in members {
+                let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
+                flatten(lines, &path, member);
+            }
+        }
+        other => lines.push(format!("{}: {}", harmless(path), value(other))),
+    }
+}

@@ -1,0 +1,272 @@
+//! Tests plans of Workers, storage and IP lists, with the Secrets and ConfigMaps that Workers read.
+
+use std::time::Duration;
+
+use expect_test::expect;
+use serde_json::{Value, json};
+
+use super::output::account;
+use super::*;
+
+/// The value of the sample Worker's secret binding.
+const SECRET: &str = "replace-with-a-random-key";
+
+/// A part of the sample Worker's code.
+const CODE: &str = "x-api-key";
+
+fn sample(name: &str) -> &'static str {
+    manifest::SAMPLES.iter().find(|(file, _)| file.strip_suffix(".yaml") == Some(name)).unwrap().1
+}
+
+fn samples() -> String {
+    let storage = ["d1_database", "kv_namespace", "queue", "r2_bucket"];
+    let others = ["ip_list", "worker_script", "zone", "worker_route"];
+    storage.into_iter().chain(others).map(sample).collect::<Vec<_>>().join("---\n")
+}
+
+/// The sample Worker's ConfigMap (0) or Secret (1).
+fn input(document: usize) -> &'static str {
+    sample("worker_script").split("---\n").nth(document).unwrap()
+}
+
+async fn deploy(world: &mut World, manifests: &str) {
+    apply(world, manifests);
+    world.start();
+    world.advance(Duration::from_secs(60)).await;
+    world.crash();
+}
+
+async fn changes(world: &World, question: Ask<'_>) -> String {
+    text::changes(&ask(world, question).await.unwrap(), Style::default())
+}
+
+fn action(findings: &Findings, name: &str) -> Value {
+    let plan = json::render(findings);
+    plan["objects"].as_array().unwrap().iter().find(|it| it["name"] == name).unwrap()["actions"].clone()
+}
+
+#[test]
+fn the_samples_are_one_creation_each_and_need_no_change_once_applied() {
+    in_world(Options::default(), async |world| {
+        let with_account = format!("{}{}", account(), samples());
+        let alone = ask(world, Ask { no_cluster: true, ..Ask::apply(&with_account) }).await.unwrap();
+        let findings = ask(world, Ask::apply(&samples())).await.unwrap();
+        for counts in [alone.counts(), findings.counts()] {
+            assert_eq!((counts.create, counts.change, counts.held), (9, 0, 0));
+        }
+        let delay = json!({ "field": "deliveryDelay", "from": 0, "to": 5 });
+        let created = json!([{ "action": "create", "object": { "queue_name": "jobs" }, "fields": [delay] }]);
+        assert_eq!(action(&findings, "jobs"), created);
+        let before = world.cloudflare.log().writes();
+        deploy(world, &samples()).await;
+        assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64);
+        assert_eq!(changes(world, Ask::apply(&samples())).await, "No changes.\n");
+    });
+}
+
+#[test]
+fn requests_name_their_headers_and_files() {
+    in_world(Options::default(), async |world| {
+        let plan = json::render(&ask(world, Ask::apply(&samples())).await.unwrap());
+        let requests = plan["requests"].as_array().unwrap();
+        let to =
+            |end: &str| requests.iter().find(|it| it["path"].as_str().is_some_and(|it| it.ends_with(end)));
+        assert_eq!(to("/r2/buckets").unwrap()["headers"], json!({ "cf-r2-jurisdiction": "default" }));
+        let file = json!({ "name": "banner.txt", "type": "text/plain", "size": 13 });
+        assert_eq!(to("/scripts/counter").unwrap()["files"][1], file);
+        assert_eq!(to("/zones").map(|it| (it.get("headers"), it.get("files"))), Some((None, None)));
+    });
+}
+
+#[test]
+fn a_config_map_or_secret_alone_plans_the_workers_that_use_it() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &samples()).await;
+        let edited = input(0).replace("Visits today", "Visits");
+        expect![[r#"
+            ~ WorkerScript default/counter
+                  script: "sha256:a9a0f50a62f325c9 (2 files, 457 bytes)" -> "sha256:2bf6161db5e298b3 (2 files, 451 bytes)"
+
+            Plan: 0 to create, 1 to change, 0 to delete.
+        "#]].assert_eq(&changes(world, Ask::apply(&edited)).await);
+        expect![[r#"
+            ~ WorkerScript default/counter
+                  bindings:
+                    - {"name":"API_KEY","text":"(hidden)","type":"secret_text"}
+                    + {"name":"API_KEY","text":"(new value, hidden)","type":"secret_text"}
+
+            Plan: 0 to create, 1 to change, 0 to delete.
+        "#]]
+        .assert_eq(&changes(world, Ask::apply(&input(1).replace(SECRET, "rotated"))).await);
+        expect![[r#"
+            ! WorkerScript default/counter
+                  ScriptConfigMapNotFound: ConfigMap default/counter does not exist: create it, or correct spec.scriptConfigMapRef
+
+            Plan: 0 to create, 0 to change, 0 to delete, 1 blocked.
+        "#]].assert_eq(&changes(world, Ask::delete(input(0))).await);
+        let unused = edited.replace("name: counter", "name: unused");
+        expect![[r#"
+            Note: skipped 1 object of an unrelated kind: ConfigMap default/unused.
+            No changes.
+        "#]]
+        .assert_eq(&changes(world, Ask::apply(&unused)).await);
+    });
+}
+
+#[test]
+fn keys_that_another_tool_added_are_kept_and_those_of_the_last_apply_are_removed() {
+    in_world(Options::default(), async |world| {
+        let bare = "apiVersion: v1\nkind: Secret\nmetadata: {name: counter}\nstringData: {other: x}\n";
+        apply(world, &samples().replace(input(1), bare));
+        let patch = json!({ "stringData": { "api-key": SECRET } });
+        world.kubernetes.patch("Secret", None, "counter", patch).unwrap();
+        deploy(world, "").await;
+        assert_eq!(changes(world, Ask::apply(bare)).await, "No changes.\n");
+        let without = input(0).replace("  banner.txt: \"Visits today:\"\n", "");
+        let text = changes(world, Ask::apply(&without)).await;
+        assert!(text.contains("ScriptKeyMissing"), "{text}");
+    });
+}
+
+#[test]
+fn no_output_contains_a_secret_value_or_the_code() {
+    in_world(Options::default(), async |world| {
+        use base64::Engine as _;
+        let rotated = "another-key-entirely";
+        let mut plans = vec![ask(world, Ask::apply(&samples())).await.unwrap()];
+        deploy(world, &samples()).await;
+        plans.push(ask(world, Ask::apply(&samples().replace(SECRET, rotated))).await.unwrap());
+        for findings in plans {
+            let json = json::render(&findings);
+            let text = text::render(&findings, Style { verbose: true, ..Style::default() });
+            for output in [text, format::json(&json), format::yaml(&json).unwrap()] {
+                assert!(output.contains("API_KEY"), "{output}");
+                for hidden in [SECRET, rotated, CODE, "env.GREETING"] {
+                    let encoded = base64::engine::general_purpose::STANDARD.encode(hidden);
+                    assert!(!output.contains(hidden) && !output.contains(&encoded), "{hidden}: {output}");
+                }
+            }
+        }
+    });
+}
+
+#[test]
+fn edits_of_sets_show_only_the_entries_that_differ() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &samples()).await;
+        let edits = [
+            ("2001:db8::/48", "198.51.100.7"),
+            ("0 0 * * *", "0 6 * * *"),
+            ("Hello from kflare", "Hi"),
+            ("title: sessions", "title: logins"),
+            ("deliveryDelay: 5", "deliveryDelay: 9"),
+            ("locationHint: weur", "locationHint: weur\n  storageClass: InfrequentAccess"),
+        ];
+        let edited = edits.into_iter().fold(samples(), |text, (old, new)| text.replace(old, new));
+        expect![[r#"
+            ~ IPList default/office  a.yaml:50
+                  items:
+                    - {"ip":"2001:db8::/48"}
+                    + {"ip":"198.51.100.7"}
+            ~ KVNamespace default/sessions  a.yaml:14
+                  title: "sessions" -> "logins"
+            ~ Queue default/jobs  a.yaml:25
+                  deliveryDelay: 5 -> 9
+            ~ R2Bucket default/media  a.yaml:37
+                  storageClass: "Standard" -> "InfrequentAccess"
+            ~ WorkerScript default/counter  a.yaml:95
+                  crons:
+                    - {"cron":"0 0 * * *"}
+                    + {"cron":"0 6 * * *"}
+            ~ WorkerScript default/hello  a.yaml:130
+                  bindings:
+                    - {"name":"GREETING","text":"Hello from kflare","type":"plain_text"}
+                    + {"name":"GREETING","text":"Hi","type":"plain_text"}
+
+            Plan: 0 to create, 6 to change, 0 to delete.
+        "#]]
+        .assert_eq(&changes(world, Ask::apply(&edited)).await);
+    });
+}
+
+#[test]
+fn a_deletion_names_the_object_and_says_what_is_lost() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &samples()).await;
+        expect![[r#"
+            ! KVNamespace default/sessions  a.yaml:2
+                  InUse: waiting for WorkerScript default/counter
+            ! WorkerScript default/counter
+                  KVNamespaceNotReady: KVNamespace default/sessions is being deleted
+
+            Plan: 0 to create, 0 to change, 0 to delete, 2 blocked.
+        "#]]
+        .assert_eq(&changes(world, Ask::delete(sample("kv_namespace"))).await);
+        let findings = ask(world, Ask::delete(&samples())).await.unwrap();
+        let mut text = text::changes(&findings, Style::default());
+        for object in world.cloudflare.objects().iter().filter(|object| object.id != object.key) {
+            text = text.replace(&object.id, "ID");
+        }
+        expect![[r#"
+            - D1Database default/orders  a.yaml:2
+                  will delete orders (ID) from Cloudflare
+                  Deleting it destroys its data: every table and row in the database.
+            - IPList default/office  a.yaml:49
+                  will delete office (ID) from Cloudflare
+            - KVNamespace default/sessions  a.yaml:14
+                  will delete sessions (ID) from Cloudflare
+                  Deleting it destroys its data: every key and value in the namespace.
+            - Queue default/jobs  a.yaml:25
+                  will delete jobs (ID) from Cloudflare
+                  Deleting it destroys its data: every message that has not been consumed.
+            - R2Bucket default/media  a.yaml:37
+                  will delete media from Cloudflare
+                  Deleting it destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one.
+            - WorkerScript default/counter  a.yaml:94
+                  will delete counter from Cloudflare
+                  Deleting it also deletes its routes and any secrets that were set outside kflare.
+            - WorkerScript default/hello  a.yaml:129
+                  will delete hello from Cloudflare
+                  Deleting it also deletes its routes and any secrets that were set outside kflare.
+            - Zone default/example-com  a.yaml:145
+                  will delete ID from Cloudflare
+            - WorkerRoute default/hello  a.yaml:156
+                  will delete hello.example.com/* (ID) from Cloudflare
+
+            Note: skipped 2 objects of unrelated kinds: ConfigMap default/counter, Secret default/counter.
+            Plan: 0 to create, 0 to change, 9 to delete.
+        "#]].assert_eq(&text);
+        let deleted = &action(&findings, "orders")[0];
+        let warning = "Deleting it destroys its data: every table and row in the database.";
+        assert_eq!((&deleted["name"], &deleted["warning"]), (&json!("orders"), &json!(warning)));
+    });
+}
+
+#[test]
+fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
+    in_world(Options::default(), async |world| {
+        let list = |first: u32| {
+            let item = |n: u32| json!({ "ip": format!("10.0.{}.{}", n >> 8, n & 255), "comment": "blocked" });
+            let items: Value = (first..first + 10_000).map(item).collect();
+            json!({
+                "apiVersion": kinds::names::API_VERSION, "kind": "IPList", "metadata": { "name": "long" },
+                "spec": { "accountRef": { "name": "main" }, "name": "long", "items": items },
+            })
+        };
+        let text = changes(world, Ask::apply(&list(0).to_string())).await;
+        assert!(text.contains("+ and 9,950 more\n") && text.lines().count() < 70, "{text}");
+        manifest::apply::of_any_size(&world.kubernetes, list(0), sandbox::kubernetes::ApiServer::apply)
+            .unwrap();
+        deploy(world, "").await;
+        expect![[r#"
+            ~ IPList default/long  a.yaml:1
+                  items:
+                    - {"comment":"blocked","ip":"10.0.0.0"}
+                    + {"comment":"blocked","ip":"10.0.39.16"}
+
+            Note: IPList default/long is too large for a client-side apply; use `kubectl apply --server-side`.
+            Plan: 0 to create, 1 to change, 0 to delete.
+        "#]]
+        .assert_eq(&changes(world, Ask::apply(&list(1).to_string())).await);
+    });
+}

@@ -1,0 +1,60 @@
+//! Summarizes the simulated Cloudflare's Workers, storage and other products for the inventory.
+//!
+//! A summary is built from selected fields, because the whole object includes a Worker's code and secret values.
+
+use sandbox::cloudflare::{CloudObject, Cloudflare, PRODUCTS};
+use serde::Serialize;
+use serde_json::Value;
+
+/// The products that have their own table in the inventory.
+const WITH_OWN_TABLE: [&str; 4] = ["zone", "record", "tunnel", "tunnel-configuration"];
+
+/// One Cloudflare object, in a form that is safe to print.
+#[derive(Debug, Serialize)]
+pub(super) struct Summary {
+    pub(super) product: &'static str,
+    /// The ID of its account or zone.
+    scope: String,
+    id: String,
+    /// Its name, title or pattern.
+    pub(super) name: String,
+    pub(super) details: String,
+}
+
+/// Returns the objects of every product that has no table of its own.
+pub(super) fn summaries(cloudflare: &Cloudflare) -> Vec<Summary> {
+    let products = PRODUCTS.iter().filter(|product| !WITH_OWN_TABLE.contains(product));
+    let summary = |object: CloudObject| Summary {
+        details: details(&object),
+        product: object.product,
+        scope: object.scope,
+        id: object.id,
+        name: object.key,
+    };
+    products.flat_map(|product| cloudflare.objects_of(product)).map(summary).collect()
+}
+
+fn details(CloudObject { product, id, json, .. }: &CloudObject) -> String {
+    let text = |field: &str| json[field].as_str().unwrap_or_default();
+    let entries = |field: &str| json[field].as_array().map_or(&[][..], Vec::as_slice);
+    match *product {
+        "r2" => format!("{} in {}", text("storage_class"), text("location")),
+        "list" => format!("items: {}", entries("items").len()),
+        "worker-route" => format!("Worker: {}", json["script"].as_str().unwrap_or("none")),
+        "worker" => {
+            let modules = json["modules"].as_object().into_iter().flatten().map(|(name, _)| name.as_str());
+            let parts = [
+                labelled("modules", modules),
+                labelled("bindings", entries("bindings").iter().filter_map(|it| it["name"].as_str())),
+                labelled("crons", entries("schedules").iter().filter_map(Value::as_str)),
+            ];
+            parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
+        }
+        _ => format!("ID: {id}"),
+    }
+}
+
+fn labelled<'w>(label: &str, words: impl Iterator<Item = &'w str>) -> Option<String> {
+    let words: Vec<&str> = words.collect();
+    (!words.is_empty()).then(|| format!("{label}: {}", words.join(", ")))
+}

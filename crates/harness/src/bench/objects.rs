@@ -1,0 +1,139 @@
+//! The benchmark targets for the API calls of Workers, storage and IP lists.
+//!
+//! These rows run the operator inside this process, in virtual time. They measure only calls, and the rate limit would
+//! stretch each of them to minutes of real time.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+use tokio::time::Instant;
+
+use super::BenchError;
+use super::counts::Counts;
+use super::process::is_ready;
+use super::rows::ACCOUNT_READS;
+use super::table::Row;
+use crate::scenario::simulate;
+use crate::world::{Options, World};
+
+/// The names of these rows.
+pub(super) const ROWS: [&str; 5] = ["drift-kv", "drift-d1", "drift-workers", "drift-r2", "ip-list"];
+
+/// The number of objects of one kind in the account. Cloudflare allows an account this many Workers.
+const OBJECTS: u64 = 500;
+
+/// The number of items in the list, which is the most that an IPList accepts.
+const ITEMS: u64 = 10_000;
+
+/// Cloudflare's largest page of list items.
+const ITEMS_PER_PAGE: u64 = 500;
+
+/// The calls that creating the list may take besides reading its items back: lookups, two writes and polls.
+const LIST_CREATE_CALLS: u64 = 10;
+
+/// The drift check interval. It is so long that all objects are created well before the first check.
+const INTERVAL: Duration = Duration::from_secs(3_600);
+
+/// The time for creating the objects. The rate limit allows 1,500 calls in half of it.
+const CREATE_TIME: Duration = Duration::from_secs(1_200);
+
+/// Measures one of [`ROWS`]. Must not be called on a runtime's thread.
+pub(super) fn measure(name: &'static str) -> Result<Row, BenchError> {
+    let row = async {
+        match name {
+            "drift-kv" => drift(name, "KVNamespace", 1, |name| json!({ "title": name })).await,
+            "drift-d1" => drift(name, "D1Database", 1, |name| json!({ "name": name })).await,
+            "drift-r2" => drift(name, "R2Bucket", OBJECTS, |name| json!({ "name": name })).await,
+            "drift-workers" => {
+                drift(name, "WorkerScript", 1, |name| json!({ "name": name, "script": WORKER_CODE })).await
+            }
+            _ => ip_list(name).await,
+        }
+    };
+    simulate(row).map_err(BenchError::Runtime)?
+}
+
+/// The smallest useful Worker.
+pub(super) const WORKER_CODE: &str = "export default { fetch: () => new Response('ok') };";
+
+/// Returns a resource of the account `main`.
+pub(super) fn resource(kind: &str, name: &str, mut spec: Value) -> Value {
+    spec["accountRef"] = json!({ "name": "main" });
+    json!({
+        "apiVersion": kinds::names::API_VERSION,
+        "kind": kind,
+        "metadata": { "name": name, "namespace": "default" },
+        "spec": spec,
+    })
+}
+
+async fn drift(
+    name: &'static str,
+    kind: &str,
+    reads: u64,
+    spec: fn(&str) -> Value,
+) -> Result<Row, BenchError> {
+    let names = (0..OBJECTS).map(|number| format!("object-{number}"));
+    let (_, checked) = create_and_check(kind, names.map(|name| resource(kind, &name, spec(&name)))).await?;
+    Ok(Row {
+        name,
+        what: format!("drift check of {OBJECTS} {kind}s in one account"),
+        counts: format!("reads: {}, writes: {}", checked.reads, checked.all_writes()),
+        cost: String::new(),
+        target: format!("reads: {reads}, writes: 0"),
+        before: "",
+        met: checked.reads == reads && checked.all_writes() == 0,
+        in_time: true,
+    })
+}
+
+async fn ip_list(name: &'static str) -> Result<Row, BenchError> {
+    let items: Value = (0..ITEMS).map(|n| json!({ "ip": format!("10.0.{}.{}", n >> 8, n & 255) })).collect();
+    let list = resource("IPList", "long", json!({ "name": "long", "items": items }));
+    let (created, checked) = create_and_check("IPList", [list].into_iter()).await?;
+    let pages = ITEMS.div_ceil(ITEMS_PER_PAGE);
+    let (calls, reads) = (pages + LIST_CREATE_CALLS, pages + 1);
+    Ok(Row {
+        name,
+        what: format!("an IPList with {ITEMS} items"),
+        counts: format!(
+            "create: {} calls, {} of them writes; drift check: {} reads, {} writes",
+            created.calls(),
+            created.writes,
+            checked.reads,
+            checked.all_writes()
+        ),
+        cost: String::new(),
+        target: format!("create: <= {calls} calls, 2 writes; drift check: {reads} reads, 0 writes"),
+        before: "",
+        met: created.calls() <= calls
+            && created.writes == 2
+            && checked.reads == reads
+            && checked.all_writes() == 0,
+        in_time: true,
+    })
+}
+
+/// Returns the requests for creating the resources, and those of one drift check. The account's own reads are excluded.
+async fn create_and_check(
+    kind: &str,
+    mut resources: impl Iterator<Item = Value>,
+) -> Result<(Counts, Counts), BenchError> {
+    let mut world = World::new(Options { drift_interval: Some(INTERVAL), ..Options::default() })?;
+    let counts = |world: &World| {
+        Counts::cloudflare(&world.cloudflare.log().counts()).and_sandbox(&world.kubernetes.log().counts())
+    };
+    resources.try_for_each(|resource| world.kubernetes.apply(resource).map(drop))?;
+    let since = Instant::now();
+    world.start();
+    world.advance(CREATE_TIME).await;
+    if let Some(unready) = world.kubernetes.list(kind).iter().find(|object| !is_ready(object)) {
+        let state = format!("a {kind} is not Ready: {}", unready["status"]["conditions"]);
+        return Err(BenchError::Restless { seconds: CREATE_TIME.as_secs(), state });
+    }
+    let created = counts(&world);
+    // By then each object's first check is over, and no second one has begun.
+    world.advance((INTERVAL * 3 / 2).saturating_sub(since.elapsed())).await;
+    let own = |counts: Counts| Counts { reads: counts.reads.saturating_sub(ACCOUNT_READS), ..counts };
+    Ok((own(created), own(counts(&world) - created)))
+}
