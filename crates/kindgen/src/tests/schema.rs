@@ -234,3 +234,20 @@ fn names_of_zones() {
         assert!(!pattern.is_match(name), "{name}");
     }
 }
+
+#[test]
+fn an_immutable_field_cannot_be_changed_added_or_removed() {
+    let has_rule = |schema: &Value, rule: &str| {
+        schema["x-kubernetes-validations"].as_array().into_iter().flatten().any(|it| it["rule"] == rule)
+    };
+    for table in real().kinds.iter().map(|kind| &kind.table) {
+        let spec = &schema(&table.plural)["properties"]["spec"];
+        for field in table.spec.iter().filter(|field| field.immutable) {
+            let name = &field.name;
+            assert!(has_rule(&spec["properties"][name], "self == oldSelf"), "{}: {name}", table.kind);
+            let is_always_set = field.required || field.default.is_some();
+            let stays = format!("has(self.{name}) == has(oldSelf.{name})");
+            assert!(is_always_set || has_rule(spec, &stays), "{}: {name}", table.kind);
+        }
+    }
+}

@@ -1,5 +1,5 @@
 //! Rewrites parts of an OpenAPI 3.0 or 3.1 document as the valid 3.1 that `oas3` requires. A keyword with a value of
-//! the wrong type, such as `required: true` on a property, is dropped, and so is any keyword that kind tables do not use.
+//! the wrong type, such as `required: true` on a property, is dropped, and so is any keyword that tables do not use.
 
 use serde_json::{Map, Value, json};
 
