@@ -1,0 +1,4 @@
+export default {
+  fetch: (request, env) => Response.json({ code: "Wrangler", ...env }),
+  scheduled() {},
+};
