@@ -14,16 +14,18 @@ const TEXT_MAX: u64 = 20_000;
 
 /// All sequences, one for each field that has a schema.
 pub(crate) fn sequences(root: &Path) -> anyhow::Result<Vec<Sequence>> {
-    let mut all = Vec::new();
+    let (mut all, samples) = (Vec::new(), pair::manifests(&root.join("deploy/samples"))?);
     for definition in pair::definitions(root)? {
-        let plural = definition["spec"]["names"]["plural"].as_str().unwrap_or_default();
-        let path = root.join(format!("testing/differential/samples/{plural}.yaml"));
-        let text =
-            std::fs::read_to_string(&path).with_context(|| format!("could not read {}", path.display()))?;
-        let sample: Value = serde_saphyr::from_str(&text)?;
+        let names = &definition["spec"]["names"];
+        let plural = names["plural"].as_str().unwrap_or_default();
+        let sample = samples.iter().find(|sample| sample["kind"] == names["kind"]);
+        let sample = sample.with_context(|| format!("deploy/samples has no {}", names["kind"]))?;
+        let api = sample["apiVersion"].as_str().unwrap_or_default();
+        let scope = if definition["spec"]["scope"] == "Namespaced" { "namespaces/{ns}/" } else { "" };
+        let collection = &format!("/apis/{api}/{scope}{plural}");
         let schema = &definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
         for part in ["spec", "status"] {
-            let mut walk = Walk { plural, sample: &sample, all: &mut all };
+            let mut walk = Walk { plural, collection, sample, all: &mut all };
             walk.field(&[part.to_owned()], &schema["properties"][part]);
         }
     }
@@ -32,6 +34,7 @@ pub(crate) fn sequences(root: &Path) -> anyhow::Result<Vec<Sequence>> {
 
 struct Walk<'a> {
     plural: &'a str,
+    collection: &'a str,
     sample: &'a Value,
     all: &'a mut Vec<Sequence>,
 }
@@ -57,21 +60,24 @@ impl Walk<'_> {
     fn tries(&self, path: &[String], value: &Value) -> Vec<Step> {
         let mut object = self.sample.clone();
         object["metadata"] = json!({ "name": "{ns}" });
+        let made = object.clone();
         put(&mut object, path, value.clone());
-        let plural = self.plural;
+        let collection = self.collection;
         if path.first().is_some_and(|part| part == "status") {
             let status = object["status"].clone();
-            let made = json!({ "metadata": { "name": "{ns}" }, "spec": self.sample["spec"] });
             // The first of them makes the object; the others are told that it exists.
             return vec![
-                step(&format!("POST {plural}"), made),
+                step(&format!("POST {collection}"), made),
                 Step {
                     media: Some("merge".to_owned()),
-                    ..step(&format!("PATCH {plural}/{{ns}}/status?dryRun=All"), json!({ "status": status }))
+                    ..step(
+                        &format!("PATCH {collection}/{{ns}}/status?dryRun=All"),
+                        json!({ "status": status }),
+                    )
                 },
             ];
         }
-        vec![step(&format!("POST {plural}?dryRun=All&fieldValidation=Strict"), object)]
+        vec![step(&format!("POST {collection}?dryRun=All&fieldValidation=Strict"), object)]
     }
 }
 

@@ -174,19 +174,22 @@ async fn install(root: &Path, server: &Server) -> anyhow::Result<()> {
 
 /// The definitions of our kinds, by the names of their files.
 pub(crate) fn definitions(root: &Path) -> anyhow::Result<Vec<Value>> {
-    let home = root.join("deploy/crds");
+    manifests(&root.join("deploy/crds"))
+}
+
+/// Every document of the YAML files in a folder, in the order of the files' names.
+pub(crate) fn manifests(home: &Path) -> anyhow::Result<Vec<Value>> {
     let mut paths = Vec::new();
-    for entry in std::fs::read_dir(&home).with_context(|| format!("could not list {}", home.display()))? {
+    for entry in std::fs::read_dir(home).with_context(|| format!("could not list {}", home.display()))? {
         paths.push(entry?.path());
     }
     paths.sort();
-    paths
-        .iter()
-        .map(|path| {
-            let text = std::fs::read_to_string(path)?;
-            serde_saphyr::from_str(&text).with_context(|| format!("could not read {}", path.display()))
-        })
-        .collect()
+    let mut all = Vec::new();
+    for path in paths {
+        let documents = serde_saphyr::from_multiple::<Value>(&std::fs::read_to_string(&path)?);
+        all.extend(documents.with_context(|| format!("could not read {}", path.display()))?);
+    }
+    Ok(all)
 }
 
 impl Pair {

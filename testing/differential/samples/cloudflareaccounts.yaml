@@ -1,5 +1,0 @@
-spec:
-  accountID: "0123456789abcdef0123456789abcdef"
-  tokenSecretRef:
-    name: cloudflare-token
-    namespace: kflare-system

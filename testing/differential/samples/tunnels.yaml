@@ -1,6 +1,0 @@
-spec:
-  name: edge
-  accountRef:
-    name: main
-  credentialsSecretRef:
-    name: edge-token

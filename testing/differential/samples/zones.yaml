@@ -1,4 +1,0 @@
-spec:
-  name: example.com
-  accountRef:
-    name: main
