@@ -142,7 +142,7 @@ fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     let message = shortened(&one_line(&message, limits::MESSAGE_BYTES_MAX), limits::MESSAGE_BYTES_MAX);
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
     // An upload or an operation must be recorded even if a later step failed, or it would be repeated.
-    if hold.is_none() || member.progress.uploaded || member.progress.operation.is_some() {
+    if hold.is_none() || upload::is_complete(member) || member.progress.operation.is_some() {
         mirror_object(member, &mut status);
         upload::record_receipt(member, &mut status);
     }

@@ -35,7 +35,9 @@ pub struct Form {
 
 impl Form {
     /// Creates a form. Each secret is a JSON pointer into the body, and the value to put there when it is sent.
-    pub fn new(files: Vec<File>, secrets: Vec<(String, String)>) -> Self {
+    pub fn new(files: Vec<File>, mut secrets: Vec<(String, String)>) -> Self {
+        // Erasing a secret that is part of another one first would leave the rest of the longer one readable.
+        secrets.sort_by_key(|(_, value)| std::cmp::Reverse(value.len()));
         Self { files, secrets }
     }
 

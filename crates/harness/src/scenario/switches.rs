@@ -48,6 +48,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("list-operation-fails", "off") => switches.list_operation_error = None,
         ("list-operation-fails", text) => switches.list_operation_error = Some(text.to_owned()),
         ("list-operations-exclusive", "on" | "off") => switches.list_operations_exclusive = on,
+        ("upload-keeps-secrets", "on" | "off") => switches.upload_keeps_secrets = on,
         ("lag", seconds) => {
             let lag = seconds_of(name, seconds)?;
             switches.lag.list_after_create = lag;
@@ -61,7 +62,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
                  initializing (on, off), culprit=pointer, identical=81057, coexistence=specific, \
                  private-proxied=unproxied, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
                  lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, \
-                 list-operation-fails=TEXT, list-operations-exclusive=on|off, \
+                 list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
                  tunnel-unconfigured=version-0|version-1, \
                  tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
                  tunnel-tells-connections and tunnel-connections-linger (on, off)"

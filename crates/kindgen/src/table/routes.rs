@@ -152,6 +152,8 @@ pub enum ReadBy {
 pub struct Upload {
     /// Path template of its settings.
     pub settings: String,
+    /// Path template for deleting one of its secrets.
+    pub secret: String,
     /// JSON pointer to its modification time.
     pub modified: String,
 }

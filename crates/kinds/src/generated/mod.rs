@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 d34ecc4335f1137bd28e1f9fe6fed74b5133926ff8999c8c0bd991d74436cb5f) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 b6085936443fac2e2b213541ef54d4482619f1027eba5504ba4ba207d31d79df) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod cloudflare_account;

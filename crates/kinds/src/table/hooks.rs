@@ -64,6 +64,9 @@ pub struct Hooks {
     /// For a kind with [`super::Routes::upload`]: adds what must be preserved of an existing object to the upload, and
     /// returns what the upload changes. The result is never empty and contains no secret.
     pub replace: fn(upload: &mut Upload, resource: &Resource, wire: &Value, settings: &Value) -> Vec<Change>,
+    /// For a kind with [`super::Routes::upload`]: returns the secrets that an earlier upload set and this one omits. If
+    /// `settings` are given, only those that the object still has.
+    pub leftovers: fn(upload: &Upload, resource: &Resource, settings: Option<&Value>) -> Vec<String>,
 }
 
 impl Hooks {
@@ -83,6 +86,7 @@ impl Hooks {
         incompatible: |_| None,
         upload: |_, _, _| Ok(Upload::default()),
         replace: |_, _, _, _| Vec::new(),
+        leftovers: |_, _, _| Vec::new(),
     };
 }
 

@@ -142,6 +142,8 @@ impl Paging {
 pub struct UploadRoute {
     /// Path template of the GET request for the settings, which an upload may have to preserve.
     pub settings: &'static str,
+    /// Path template of the DELETE request for a secret. Its placeholders are the parent, the ID and the secret's name.
+    pub secret: &'static str,
     /// JSON pointer to the modification time in Cloudflare's object. A status field must copy it.
     pub modified: &'static str,
 }

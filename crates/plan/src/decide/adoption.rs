@@ -102,6 +102,14 @@ pub(crate) fn take_over(
     Ok(step)
 }
 
+/// Handles an object that someone else created under the name of the member's own, after that one was deleted.
+pub(crate) fn adopt_replacement(member: &Member, external: &str) -> Result<Step, Hold> {
+    match policy::adoption(&member.object)? {
+        Adoption::Never => Err(already_exists(member, external, Some("deleted and recreated".to_owned()))),
+        Adoption::Adopt | Adoption::AdoptOrCreate => Ok(adopt(member, external)),
+    }
+}
+
 /// Explains an update that Cloudflare rejected because another object already has the new key.
 pub(crate) fn rejected_rename(
     snapshot: &Snapshot,

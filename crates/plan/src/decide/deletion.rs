@@ -25,7 +25,7 @@ use crate::model::unit::MemberId;
 use crate::ownership::claim::proof_of;
 use crate::ownership::sharing::{self, DeletionOwner};
 use crate::ownership::{claim, protection};
-use crate::shape::document;
+use crate::shape::{document, upload};
 
 /// Returns the next step for a member that is being deleted.
 pub(crate) fn step(
@@ -202,7 +202,8 @@ fn is_last(member: &Member, context: &Context<'_>, mark: &CreateIntent, owned: O
         && context::desired(member, context).is_ok_and(|desired| mark.is_harmless(desired))
 }
 
-/// Plans the delete of the member's object. If another resource holds the claim on it, only removes the finalizer.
+/// Plans the delete of the member's object. If another resource holds the claim on it, or someone else has replaced it,
+/// only removes the finalizer.
 fn delete_owned(
     snapshot: &Snapshot,
     id: &MemberId,
@@ -212,6 +213,9 @@ fn delete_owned(
 ) -> Step {
     let claims = snapshot.claims.get(external).filter(|_| member.kind.identity.claims);
     if claims.and_then(|claims| holder(claims)).is_some_and(|other| other != id) {
+        return release(member);
+    }
+    if member.live.seen().or(member.recorded.seen()).is_some_and(|live| upload::is_replaced(member, live)) {
         return release(member);
     }
     if member.kind.routes.absent_is_forbidden && member.object.annotation(names::DELETING) != Some(external) {

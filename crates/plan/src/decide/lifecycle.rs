@@ -9,7 +9,7 @@ use kinds::table::Lifecycle;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use crate::decide::adoption::{recorded, rejected_rename, take_over};
+use crate::decide::adoption::{adopt_replacement, recorded, rejected_rename, take_over};
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::difference::{create_body, differences, request_body};
 use crate::decide::patches::{claim, clear_create_intent, prepare, renew_create_intent};
@@ -26,7 +26,7 @@ use crate::model::step::{Planned, Step};
 use crate::model::unit::MemberId;
 use crate::observe::lag::{no_create_in_flight, recently_written};
 use crate::observe::read::{guarded, is_named};
-use crate::ownership::claim::{ensure_owned, is_recorded, named, proof_of};
+use crate::ownership::claim::{ensure_owned, named, proof_of};
 use crate::ownership::fingerprint::{fingerprint, fingerprint_of_create};
 use crate::ownership::{claim, issued_secret, protection, sharing};
 use crate::shape::{document, singleton, sub_resource, upload};
@@ -39,13 +39,10 @@ pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp)
         return Step::Ended;
     }
     if let Some(hold) = &progress.hold {
-        // Cloudflare rejected the only create sent under this creating annotation. Remove the annotation, or it would
-        // delay the next edit of the resource.
-        let made_nothing = progress.create_rejected && progress.marked == Some(IntentOrigin::First);
-        if made_nothing && CreateIntent::of(&member.object).is_some() {
-            return clear_create_intent(member);
+        if let Some(step) = withdraw_create_intent(member) {
+            return step;
         }
-        // Likewise, remove the deleting annotation if the only delete it covers was rejected or not sent.
+        // Remove the deleting annotation if the only delete it covers was rejected or not sent.
         let sent_nothing = progress.delete_rejected && progress.annotated_deleting;
         if sent_nothing && member.object.annotation(names::DELETING).is_some() {
             return deletion::unmark_deleting(member);
@@ -65,6 +62,21 @@ pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp)
         apply(snapshot, id, member, now)
     };
     next.unwrap_or_else(Step::Held)
+}
+
+/// Takes back this reconcile's creating annotation if its create had no effect. Otherwise it would delay the next edit,
+/// and constant retries would keep it valid for an object that someone else creates.
+fn withdraw_create_intent(member: &Member) -> Option<Step> {
+    let progress = &member.progress;
+    let current = CreateIntent::of(&member.object).filter(|_| progress.create_rejected)?;
+    match (progress.marked?, &progress.earlier_intent) {
+        // An earlier create may have produced the object that Cloudflare reports.
+        (IntentOrigin::Again, _) if progress.exists.is_some() => None,
+        (IntentOrigin::Again, Some(earlier)) => {
+            (*earlier != current).then(|| renew_create_intent(member, earlier))
+        }
+        _ => Some(clear_create_intent(member)),
+    }
 }
 
 fn paused(member: &Member) -> Hold {
@@ -169,6 +181,9 @@ fn owned(
     let desired = context::desired(member, context)?;
     let label = member.kind.identity.label;
     ensure_owned(member, context, desired, live, external)?;
+    if upload::is_replaced(member, live) {
+        return adopt_replacement(member, external);
+    }
     let claimed = label.is_none_or(|label| member.object.label(label) == Some(external));
     if !member.object.has_finalizer() || !claimed {
         return Ok(claim(member, desired, external));
@@ -187,6 +202,9 @@ fn owned(
     }
     let proof = &proof_of(member, external);
     if let Some(step) = upload::replace(member, context, desired, live, external, proof)? {
+        return Ok(step);
+    }
+    if let Some(step) = upload::remove_leftovers(member, context, external, proof)? {
         return Ok(step);
     }
     let Some(live) = &sub_resource::merged(member, live)? else { return Ok(Step::Reading) };
@@ -221,12 +239,11 @@ fn resolve_create_intent(
     now: Timestamp,
 ) -> Result<Option<Step>, Hold> {
     let Some(mark) = CreateIntent::of(&member.object) else { return Ok(None) };
-    // A kind without an ID label records the ID only in status, which is written last. Until then, the annotation is
-    // the only proof of ownership.
-    if member.kind.identity.label.is_none() && !is_recorded(member, external) {
+    if claim::awaits_status(member, external) {
         return Ok(None);
     }
-    if mark.is_harmless(desired) {
+    // Where keys are unique and rename in place, the annotation has only been waiting for the status.
+    if mark.is_harmless(desired) || member.kind.identity.renames && desired.rejects_duplicates {
         return Ok(Some(clear_create_intent(member)));
     }
     let began = match &member.found {

@@ -12,6 +12,7 @@ use crate::model::create_intent::CreateIntent;
 use crate::model::policy;
 use crate::model::snapshot::{IntentOrigin, Member};
 use crate::model::step::Step;
+use crate::ownership::claim::awaits_status;
 
 /// Builds the conditional patch that precedes a create: adds the finalizer and sets the given annotations, and the
 /// label if the resource already has it.
@@ -51,7 +52,8 @@ pub(crate) fn adopt(member: &Member, external: &str) -> Step {
 pub(crate) fn claim(member: &Member, desired: &Desired, external: &str) -> Step {
     // Keep the creating annotation if an earlier attempt could still produce a duplicate. That is ruled out if
     // Cloudflare rejects duplicates, or if this reconcile sent the first attempt and got a response.
-    let keeps_mark = !desired.rejects_duplicates && member.progress.marked != Some(IntentOrigin::First);
+    let may_duplicate = !desired.rejects_duplicates && member.progress.marked != Some(IntentOrigin::First);
+    let keeps_mark = may_duplicate || member.kind.identity.label.is_some() && awaits_status(member, external);
     let mut body = json!({"metadata": {}});
     if CreateIntent::of(&member.object).is_some() && !keeps_mark {
         body["metadata"]["annotations"][names::CREATING] = Value::Null;
@@ -70,7 +72,7 @@ pub(crate) fn claim(member: &Member, desired: &Desired, external: &str) -> Step 
     Step::Kubernetes(Write::Claim, patch(member, body))
 }
 
-/// Builds the patch that rewrites the creating annotation with a new expiry time, after the clock was set back.
+/// Builds the patch that rewrites the creating annotation, to correct its expiry time.
 pub(crate) fn renew_create_intent(member: &Member, mark: &CreateIntent) -> Step {
     let body = json!({"metadata": {
         "resourceVersion": member.object.metadata.resource_version,

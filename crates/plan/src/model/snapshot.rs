@@ -295,6 +295,8 @@ pub struct Progress {
     pub answered: bool,
     /// Set when the creating annotation was written in this reconcile, which allows a create to follow.
     pub marked: Option<IntentOrigin>,
+    /// The creating annotation that this reconcile replaced, if its create may still take effect.
+    pub earlier_intent: Option<CreateIntent>,
     /// This reconcile's create definitely had no effect: Cloudflare rejected it, or it was not sent.
     pub create_rejected: bool,
     /// This reconcile's delete definitely had no effect: Cloudflare rejected it, or it was not sent.
@@ -321,6 +323,8 @@ pub struct Progress {
     pub created: bool,
     /// This reconcile uploaded the member's object.
     pub uploaded: bool,
+    /// The secrets that this reconcile removed from the uploaded object.
+    pub removed_secrets: BTreeSet<String>,
     /// The ID of the asynchronous write that this reconcile started.
     pub operation: Option<String>,
     /// Cloudflare did not find the object for an update, although it had been read.

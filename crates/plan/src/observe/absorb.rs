@@ -17,7 +17,7 @@ use crate::model::unit::MemberId;
 use crate::observe::lag;
 use crate::observe::rejection::refused;
 use crate::ownership::issued_secret;
-use crate::shape::{document, sub_resource};
+use crate::shape::{document, sub_resource, upload};
 
 /// Updates the snapshot with the outcome of an act.
 pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
@@ -147,6 +147,10 @@ fn patched(snapshot: &mut Snapshot, part: &Part, object: &Resource, now: Timesta
         Write::Prepare if CreateIntent::of(object).is_some() => {
             member.progress.marked =
                 Some(if mark.is_some() { IntentOrigin::Again } else { IntentOrigin::First });
+            member.progress.earlier_intent = mark.clone().filter(|mark| match member.found {
+                Observed::Seen(_, began) | Observed::Absent(began) => !mark.is_over(began),
+                Observed::Unread | Observed::Failed(_) => true,
+            });
         }
         _ => {}
     }
@@ -224,7 +228,9 @@ fn done(snapshot: &mut Snapshot, part: &Part, result: Value, now: Timestamp) {
         },
         Write::Update(..) => {
             member.progress.updated.extend(part.why.iter().map(|diff| diff.field));
-            member.progress.uploaded |= is_upload;
+            if is_upload {
+                upload::written(member, part);
+            }
             if let Some(call) = own_list {
                 return sub_resource::written(member, &call, &result);
             }

@@ -275,7 +275,8 @@ fn detail_need(
     let is_owned = live.pointer(identity.wire).and_then(Value::as_str) == Some(external)
         && identity.label.is_none_or(|label| member.object.label(label) == Some(external))
         && ensure_no_conflict(snapshot, &MemberId::new(member.kind, member.object.key()), external).is_ok()
-        && claim::ensure_owned(member, context, desired, live, external).is_ok();
+        && claim::ensure_owned(member, context, desired, live, external).is_ok()
+        && !upload::is_replaced(member, live);
     is_owned.then_some(need)
 }
 

@@ -8,9 +8,11 @@ use serde_json::Value;
 
 use crate::model::act::Proof;
 use crate::model::context::{self, Context, Desired};
+use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::request::{is_below, is_id_of, loose_key, reading_context};
 use crate::model::snapshot::Member;
+use crate::shape::upload;
 
 /// Checks that the object `external` belongs to the member.
 ///
@@ -41,10 +43,19 @@ pub(crate) fn ensure_owned(
     Err(Hold::new(Reason::AdoptionMismatch, message))
 }
 
-/// Returns whether the object has the immutable part of the spec's key. A key that renames in place has no such part:
-/// the spec may have been edited before the status was first written.
+/// Returns whether the object has the spec's key, or the key that the spec had when kflare created the object.
 fn has_key(member: &Member, context: &Context<'_>, desired: &Desired, live: &Value) -> bool {
-    member.kind.identity.renames || loose_key(member, live, &context.parents) == desired.loose_key
+    let key = loose_key(member, live, &context.parents);
+    key == desired.loose_key || Some(key) == CreateIntent::former_key(member, desired)
+}
+
+/// Returns whether the creating annotation must stay until the status describes the member's object. That is the case if
+/// there is no ID label, if the spec can be given another key in the meantime, or if the status still describes an
+/// earlier upload of the same name.
+pub(crate) fn awaits_status(member: &Member, external: &str) -> bool {
+    let identity = &member.kind.identity;
+    (identity.label.is_none() || identity.renames) && !is_recorded(member, external)
+        || member.live.seen().is_some_and(|live| upload::is_newer_than_status(member, live))
 }
 
 /// Builds the hold for an ID in the status that refers to an object whose key does not match the spec.

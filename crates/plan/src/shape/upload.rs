@@ -5,22 +5,27 @@
 
 use std::collections::BTreeSet;
 
-use cf_api::request::{File, Form, Method};
+use cf_api::request::{File, Form, Method, Request as Call};
 use jiff::Timestamp;
 use kinds::table::UploadRoute;
 use kinds::upload::{APPLIED_REFERENCES, Upload};
-use kinds::{Reason, Resource};
+use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::lifecycle::unusable_id;
-use crate::model::act::{FieldDiff, Proof, Write};
+use crate::model::act::{FieldDiff, Part, Proof, Write};
 use crate::model::context::{Context, Desired};
+use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
+use crate::model::policy::{self, Adoption};
 use crate::model::request::request;
 use crate::model::snapshot::{Member, Observed};
 use crate::model::step::{Planned, Step};
 use crate::observe::read::Need;
+
+/// The field name under which the removal of a secret appears in plans and logs.
+const LEFTOVER: &str = "secret";
 
 /// Returns the upload that the object needs, unless it is in sync.
 fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(UploadRoute, &'d Upload)> {
@@ -30,25 +35,118 @@ fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(
     (!is_current).then_some((route, upload))
 }
 
+/// Returns the modification time of kflare's last upload, from the status.
+fn recorded_time(member: &Member) -> Option<&str> {
+    let route = member.kind.routes.upload?;
+    member.object.status_str(member.kind.status.iter().find(|field| field.wire == route.modified)?.status)
+}
+
+fn time(text: Option<&str>) -> Option<Timestamp> {
+    text?.parse().ok()
+}
+
 /// Whether the object was modified after kflare's last upload. An earlier time comes from a read that lags behind.
 fn is_modified(member: &Member, route: &UploadRoute, live: &Value) -> bool {
-    let field = member.kind.status.iter().find(|field| field.wire == route.modified);
-    let recorded = field.and_then(|field| member.object.status_str(field.status));
-    let observed = live.pointer(route.modified).and_then(Value::as_str);
-    let time = |text: Option<&str>| text?.parse::<Timestamp>().ok();
+    let (observed, recorded) = (live.pointer(route.modified).and_then(Value::as_str), recorded_time(member));
     time(observed)
         .zip(time(recorded))
         .map_or(observed != recorded, |(observed, recorded)| observed > recorded)
 }
 
-/// Returns the read of the object's settings if an upload is due, and nothing once they are known. Returns `None` if no
-/// upload is due.
+/// Whether the object was created after the upload that the status records, so that it only has the same name.
+pub(crate) fn is_newer_than_status(member: &Member, live: &Value) -> bool {
+    let created = || time(live.pointer(member.kind.identity.created)?.as_str());
+    time(recorded_time(member)).is_some_and(|recorded| created().is_some_and(|created| created > recorded))
+}
+
+/// Whether someone else deleted the member's object and created another with the same name, which the member has not
+/// adopted.
+pub(crate) fn is_replaced(member: &Member, live: &Value) -> bool {
+    let is_own = |mark: CreateIntent| mark.may_have_created(live, member.kind.identity.created);
+    let is_adopted = || {
+        member.object.annotation(names::ADOPTED) == Some("true")
+            && policy::adoption(&member.object).is_ok_and(|policy| policy != Adoption::Never)
+    };
+    is_newer_than_status(member, live)
+        && !CreateIntent::of(&member.object).is_some_and(is_own)
+        && !is_adopted()
+}
+
+/// Returns the read of the object's settings if an upload or the check after it needs them, and nothing once they are
+/// known. Returns `None` if neither is due.
 pub(crate) fn need(member: &Member, desired: &Desired, live: &Value, external: &str) -> Option<Need> {
-    let (route, _) = outdated(member, desired, live)?;
-    Some(match member.detail(route.settings) {
+    let route = member.kind.routes.upload?;
+    let is_due = outdated(member, desired, live).is_some() || !leftovers(member).is_empty();
+    is_due.then(|| match member.detail(route.settings) {
         Observed::Unread => Need::Detail(route.settings, external.to_owned(), None),
         _ => Need::Nothing,
     })
+}
+
+/// Returns the object's settings, or `None` if they must be read first.
+fn settings<'m>(member: &'m Member, route: &UploadRoute) -> Result<Option<&'m Value>, Hold> {
+    match member.detail(route.settings) {
+        Observed::Unread => Ok(None),
+        Observed::Seen(settings, _) => Ok(Some(settings)),
+        Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the object's settings")),
+        Observed::Absent(_) => {
+            let message = "Cloudflare did not find the object's settings; it may have just been deleted";
+            Err(Hold::new(Reason::APIError, message))
+        }
+    }
+}
+
+/// Applies a successful upload to an existing object, or the removal of one of its secrets.
+pub(crate) fn written(member: &mut Member, part: &Part) {
+    match part.why.first().filter(|diff| diff.field == LEFTOVER).and_then(|diff| diff.from.as_str()) {
+        Some(name) => drop(member.progress.removed_secrets.insert(name.to_owned())),
+        None => {
+            member.progress.uploaded = true;
+            member
+                .details
+                .retain(|path, _| member.kind.routes.upload.is_none_or(|route| route.settings != *path));
+        }
+    }
+}
+
+/// Returns the secrets that this reconcile's upload omitted and that the object may still have.
+fn leftovers(member: &Member) -> Vec<String> {
+    let is_update = member.progress.uploaded && !member.progress.created;
+    let Some((route, upload)) = member.kind.routes.upload.zip(member.upload()).filter(|_| is_update) else {
+        return Vec::new();
+    };
+    let mut names =
+        (member.kind.hooks.leftovers)(upload, &member.object, member.detail(route.settings).seen());
+    names.retain(|name| !member.progress.removed_secrets.contains(name));
+    names
+}
+
+/// Whether this reconcile has made an upload and everything that must follow it.
+pub(crate) fn is_complete(member: &Member) -> bool {
+    member.progress.uploaded && leftovers(member).is_empty()
+}
+
+/// Plans the delete of a secret that outlived an upload without it. This follows the upload, because the previous
+/// version may need the secret and keeps running if the upload is rejected.
+pub(crate) fn remove_leftovers(
+    member: &Member,
+    context: &Context<'_>,
+    external: &str,
+    proof: &Proof,
+) -> Result<Option<Step>, Hold> {
+    let Some((route, name)) = member.kind.routes.upload.zip(leftovers(member).pop()) else { return Ok(None) };
+    if settings(member, &route)?.is_none() {
+        return Ok(Some(Step::Reading));
+    }
+    let call = Call::new(Method::Delete, route.secret, &[context.parent, external, &name]);
+    let planned = Planned {
+        write: Write::Update(external.to_owned(), Value::Null),
+        call: call.map_err(|_| unusable_id(&name))?,
+        batchable: false,
+        why: vec![FieldDiff { field: LEFTOVER, from: json!(name), to: Value::Null }],
+        proof: proof.clone(),
+    };
+    Ok(Some(Step::Cloudflare(context.cred.clone(), vec![planned])))
 }
 
 /// Plans the upload that replaces an object that the member owns. Returns `None` if the object is in sync.
@@ -61,15 +159,7 @@ pub(crate) fn replace(
     proof: &Proof,
 ) -> Result<Option<Step>, Hold> {
     let Some((route, upload)) = outdated(member, desired, live) else { return Ok(None) };
-    let settings = match member.detail(route.settings) {
-        Observed::Unread => return Ok(Some(Step::Reading)),
-        Observed::Failed(fault) => return Err(hold_from_fault(member, fault, "read the object's settings")),
-        Observed::Absent(_) => {
-            let message = "Cloudflare did not find the object's settings; it may have just been deleted";
-            return Err(Hold::new(Reason::APIError, message));
-        }
-        Observed::Seen(settings, _) => settings,
-    };
+    let Some(settings) = settings(member, &route)? else { return Ok(Some(Step::Reading)) };
     let mut upload = upload.clone();
     let why = changes(member, &mut upload, &member.object, live, settings);
     let write = Write::Update(external.to_owned(), upload.metadata.clone());

@@ -181,7 +181,14 @@ fn routes(routes: &Routes) -> Code {
     });
     let upload = routes.upload.as_ref().map(|upload| {
         let settings = Code::text(&upload.settings);
-        Code::Struct("UploadRoute", vec![("settings", settings), ("modified", Code::text(&upload.modified))])
+        Code::Struct(
+            "UploadRoute",
+            vec![
+                ("settings", settings),
+                ("secret", Code::text(&upload.secret)),
+                ("modified", Code::text(&upload.modified)),
+            ],
+        )
     });
     let pairs = |pairs: &[(String, String)]| {
         Code::Slice(pairs.iter().map(|(name, value)| Code::atom(format!("({name:?}, {value:?})"))).collect())

@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
 
+use self::replace::{leftovers, replace};
 use super::derived::derived_hooks;
 use super::json_field::{items, present, text};
 use crate::generated::worker_script::KIND;
@@ -19,8 +20,7 @@ use crate::table::{Hooks, Parents, SpecError};
 use crate::upload::{Inputs, Upload};
 
 /// The hooks for WorkerScript.
-pub static HOOKS: Hooks =
-    Hooks { body, canonical, upload, replace: replace::replace, ..derived_hooks!(KIND) };
+pub static HOOKS: Hooks = Hooks { body, canonical, upload, replace, leftovers, ..derived_hooks!(KIND) };
 
 /// The status field with the hash of the whole upload.
 const APPLIED_HASH: &str = "appliedHash";

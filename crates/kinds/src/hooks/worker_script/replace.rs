@@ -56,6 +56,14 @@ pub(super) fn replace(
     changes
 }
 
+pub(super) fn leftovers(upload: &Upload, resource: &Resource, settings: Option<&Value>) -> Vec<String> {
+    let has =
+        |of: &Value, name: &str| items(of, "bindings").iter().any(|binding| text(binding, "name") == name);
+    let applied = resource.status[APPLIED_SECRETS].as_object().into_iter().flat_map(Map::keys);
+    let omitted = applied.filter(|name| !has(&upload.metadata, name));
+    omitted.filter(|name| settings.is_none_or(|settings| has(settings, name))).cloned().collect()
+}
+
 fn preserve(metadata: &mut Value, wire: &Value, settings: &Value) {
     let is_set = |value: &&Value| ![json!(false), json!([]), json!({})].contains(value);
     for name in PRESERVED {
