@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      95245140649371a49962f0529604c3701d2d53c59d4a12d7fa5cff9ee2a8a17b) by kindgen,
+      47fa77cd8baf390ba2fec6705a17400c62994b8d3f46ffbe7d82418ae33f4e7b) by kindgen,
       do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -18,6 +18,7 @@ spec:
   names:
     categories:
     - cloudflare
+    - kflare
     kind: CloudflareAccount
     listKind: CloudflareAccountList
     plural: cloudflareaccounts
@@ -258,7 +259,234 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a833586838be4236efad24c0c49e535b065a07b9374955e96bea4cc2156f8b13)
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 de123a21e6a314c99c256e146fe1c95fe35b4df6009979878bef7d2ccd2e0000)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: d1databases.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: D1Database
+    listKind: D1DatabaseList
+    plural: d1databases
+    shortNames:
+    - cfd1
+    singular: d1database
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Name
+      type: string
+    - jsonPath: .status.cloudflareMetadata.databaseID
+      name: Database ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A D1Database is a SQL database that Workers can bind. kflare
+          manages the database, but not its tables or rows. `Ready` is true when the
+          database exists.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`D1Database`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the D1Database.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the database
+                  belongs to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              jurisdiction:
+                description: The jurisdiction in which the data is stored and processed.
+                enum:
+                - eu
+                - fedramp
+                - us
+                type: string
+                x-kubernetes-validations:
+                - message: 'jurisdiction: is immutable; delete and recreate the resource
+                    to change it'
+                  rule: self == oldSelf
+              name:
+                description: 'Name of the database, unique in the account: letters,
+                  digits, `_` and `-`.'
+                pattern: ^[a-zA-Z0-9][a-zA-Z0-9_-]*$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it'
+                  rule: self == oldSelf
+              primaryLocationHint:
+                description: The region in which to create the database. A jurisdiction
+                  takes precedence.
+                enum:
+                - wnam
+                - enam
+                - weur
+                - eeur
+                - apac
+                - oc
+                type: string
+                x-kubernetes-validations:
+                - message: 'primaryLocationHint: is immutable; delete and recreate
+                    the resource to change it'
+                  rule: self == oldSelf
+              readReplication:
+                description: Whether Cloudflare keeps read replicas in other regions.
+                  Setting it adds one API call to each drift check.
+                enum:
+                - auto
+                - disabled
+                type: string
+            required:
+            - accountRef
+            - name
+            type: object
+            x-kubernetes-validations:
+            - message: 'jurisdiction: is immutable; delete and recreate the resource
+                to add or remove it'
+              rule: has(self.jurisdiction) == has(oldSelf.jurisdiction)
+            - message: 'primaryLocationHint: is immutable; delete and recreate the
+                resource to add or remove it'
+              rule: has(self.primaryLocationHint) == has(oldSelf.primaryLocationHint)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the D1Database.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The database as last seen in Cloudflare.
+                properties:
+                  databaseID:
+                    description: ID of the database.
+                    type: string
+                  version:
+                    description: Version of the database's storage system.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -271,6 +499,7 @@ spec:
   names:
     categories:
     - cloudflare
+    - kflare
     kind: DNSRecord
     listKind: DNSRecordList
     plural: dnsrecords
@@ -640,8 +869,856 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 f56a09882c2d50034e8e1cee18f37458d36d66eb390601c3158c705fe4fc25dc)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: iplists.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: IPList
+    listKind: IPListList
+    plural: iplists
+    shortNames:
+    - cfiplist
+    singular: iplist
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Name
+      type: string
+    - jsonPath: .status.cloudflareMetadata.listID
+      name: List ID
+      type: string
+    - jsonPath: .status.cloudflareMetadata.numItems
+      name: Items
+      type: integer
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An IPList is a list of IP addresses and ranges that rule expressions
+          can use as `$name`. Cloudflare replaces the items asynchronously and all
+          at once. `Ready` is true when the list holds exactly the items in the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`IPList`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the IPList.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the list belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              description:
+                description: A description, shown in the dashboard.
+                maxLength: 500
+                type: string
+              items:
+                description: The addresses and ranges. kflare removes any other item,
+                  so omitting this field empties the list. Order and notation do not
+                  matter, and an address may appear only once in any notation.
+                items:
+                  properties:
+                    comment:
+                      description: A comment, shown in the dashboard.
+                      maxLength: 500
+                      type: string
+                    ip:
+                      description: 'An IP address, or a range in CIDR notation: from
+                        /8 for IPv4 and from /12 for IPv6.'
+                      maxLength: 49
+                      pattern: ^[0-9a-fA-F:.]+(/[0-9]{1,3})?$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'ip: must be an IP address such as 192.0.2.1, or
+                          a range without host bits such as 192.0.2.0/24'
+                        rule: 'self.contains(''/'') ? isCIDR(self) && cidr(self) ==
+                          cidr(self).masked() : isIP(self)'
+                  required:
+                  - ip
+                  type: object
+                maxItems: 10000
+                type: array
+                x-kubernetes-list-map-keys:
+                - ip
+                x-kubernetes-list-type: map
+              name:
+                description: 'Name of the list, unique in the account: lowercase letters,
+                  digits and `_`.'
+                maxLength: 50
+                pattern: ^[a-z0-9_]{1,50}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it'
+                  rule: self == oldSelf
+            required:
+            - accountRef
+            - name
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the IPList.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The list as last seen in Cloudflare.
+                properties:
+                  listID:
+                    description: ID of the list.
+                    type: string
+                  numItems:
+                    description: The number of items.
+                    format: int64
+                    type: integer
+                  operationID:
+                    description: ID of the operation that is replacing the items,
+                      while it runs.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              operationGeneration:
+                description: The generation whose items the running operation writes.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 752c3bbc0cd25c0d02d07077227bd3cbc55f83198abea91206f80252d161b161)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kvnamespaces.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: KVNamespace
+    listKind: KVNamespaceList
+    plural: kvnamespaces
+    shortNames:
+    - cfkv
+    singular: kvnamespace
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.title
+      name: Title
+      type: string
+    - jsonPath: .status.cloudflareMetadata.namespaceID
+      name: Namespace ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A KVNamespace is a key-value store that Workers can bind. kflare
+          manages the namespace, and never reads or writes the keys in it. `Ready`
+          is true when the namespace exists and has the title in the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`KVNamespace`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the KVNamespace.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the namespace
+                  belongs to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              title:
+                description: Title of the namespace, unique in the account. Changing
+                  it renames the namespace and keeps its data.
+                maxLength: 512
+                minLength: 1
+                type: string
+            required:
+            - accountRef
+            - title
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the KVNamespace.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The namespace as last seen in Cloudflare.
+                properties:
+                  namespaceID:
+                    description: ID of the namespace.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 f8a151c3b38ea59876b3f5554669942b71a1a441a22085399ba5d2eb4607b550)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: queues.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: Queue
+    listKind: QueueList
+    plural: queues
+    shortNames:
+    - cfqueue
+    singular: queue
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Name
+      type: string
+    - jsonPath: .status.cloudflareMetadata.queueID
+      name: Queue ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A Queue holds messages that Workers send and consume. kflare
+          manages the queue and its settings, but not its consumers. `Ready` is true
+          when the queue exists and has the settings in the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`Queue`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the Queue.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the queue belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              deliveryDelay:
+                description: Seconds to wait before a new message is delivered.
+                format: int32
+                maximum: 86400
+                minimum: 0
+                type: integer
+              messageRetentionPeriod:
+                description: Seconds for which a message is kept if it is not consumed.
+                  The default depends on the account's plan.
+                format: int32
+                maximum: 1209600
+                minimum: 60
+                type: integer
+              name:
+                description: 'Name of the queue, unique in the account: lowercase
+                  letters, digits and hyphens.'
+                maxLength: 63
+                pattern: ^[a-z0-9]([a-z0-9-]*[a-z0-9])?$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it'
+                  rule: self == oldSelf
+            required:
+            - accountRef
+            - name
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the Queue.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The queue as last seen in Cloudflare.
+                properties:
+                  queueID:
+                    description: ID of the queue.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 ae1abc5f44b886b229ccba5ba9976beeabda1a2db003e56fcc8b5d970991dd94)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: r2buckets.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: R2Bucket
+    listKind: R2BucketList
+    plural: r2buckets
+    shortNames:
+    - cfr2
+    singular: r2bucket
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.jurisdiction
+      name: Jurisdiction
+      type: string
+    - jsonPath: .status.cloudflareMetadata.bucketName
+      name: Bucket
+      type: string
+    - jsonPath: .status.cloudflareMetadata.location
+      name: Location
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An R2Bucket is a bucket in Cloudflare's object storage. kflare
+          manages the bucket, and never reads, writes or deletes the objects in it.
+          `Ready` is true when the bucket exists and has the storage class in the
+          spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`R2Bucket`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the R2Bucket.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the bucket belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              jurisdiction:
+                default: default
+                description: The jurisdiction in which the bucket's objects are stored
+                  and processed.
+                enum:
+                - default
+                - eu
+                - us
+                - fedramp
+                - fedramp-high
+                type: string
+                x-kubernetes-validations:
+                - message: 'jurisdiction: is immutable; delete and recreate the resource
+                    to change it'
+                  rule: self == oldSelf
+              locationHint:
+                description: The region in which to create the bucket. A jurisdiction
+                  takes precedence.
+                enum:
+                - apac
+                - eeur
+                - enam
+                - weur
+                - wnam
+                - oc
+                type: string
+                x-kubernetes-validations:
+                - message: 'locationHint: is immutable; delete and recreate the resource
+                    to change it'
+                  rule: self == oldSelf
+              name:
+                description: 'Name of the bucket, unique in the account and jurisdiction:
+                  3 to 63 lowercase letters, digits and hyphens.'
+                maxLength: 63
+                pattern: ^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it'
+                  rule: self == oldSelf
+              storageClass:
+                default: Standard
+                description: The storage class of new objects.
+                enum:
+                - Standard
+                - InfrequentAccess
+                type: string
+            required:
+            - accountRef
+            - name
+            type: object
+            x-kubernetes-validations:
+            - message: 'locationHint: is immutable; delete and recreate the resource
+                to add or remove it'
+              rule: has(self.locationHint) == has(oldSelf.locationHint)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the R2Bucket.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The bucket as last seen in Cloudflare.
+                properties:
+                  bucketName:
+                    description: Name of the bucket.
+                    type: string
+                  creationDate:
+                    description: The time at which the bucket was created.
+                    type: string
+                  location:
+                    description: The region that stores the bucket.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      dceac0ab888181d1a8a25bb69d255a7e9fa08e7860754b4e39016936c4b3f4d8) by kindgen,
+      1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen,
       do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -654,6 +1731,7 @@ spec:
   names:
     categories:
     - cloudflare
+    - kflare
     kind: TunnelConfiguration
     listKind: TunnelConfigurationList
     plural: tunnelconfigurations
@@ -971,7 +2049,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 e306867997e12147f889cd575d7e7f68989be59e06dfcb3f601e08eb5ac52e3a)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 6252a835729f5b00a3a2394b8fe8f62b285ca428e78206f188390d7147907505)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -984,6 +2062,7 @@ spec:
   names:
     categories:
     - cloudflare
+    - kflare
     kind: Tunnel
     listKind: TunnelList
     plural: tunnels
@@ -1184,7 +2263,697 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 e7a2558e7ea8fede0057e1291b7643c993e5cb2530cfae33e9bea490bb34df23)
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 be4e813c33e59f454a4b1b6170007882fd22b14d13be6ffe265aea214d59835a)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: workerroutes.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: WorkerRoute
+    listKind: WorkerRouteList
+    plural: workerroutes
+    shortNames:
+    - cfroute
+    singular: workerroute
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.pattern
+      name: Pattern
+      type: string
+    - jsonPath: .status.cloudflareMetadata.script
+      name: Worker
+      type: string
+    - jsonPath: .status.cloudflareMetadata.routeID
+      name: Route ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A WorkerRoute sends the requests that match a URL pattern to
+          a Worker. It applies only to hostnames that have a proxied DNS record. `Ready`
+          is true when the route exists and has the pattern and the Worker in the
+          spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`WorkerRoute`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the WorkerRoute.
+            properties:
+              pattern:
+                description: The URLs to match, without a scheme or port, such as
+                  `api.example.com/v1/*`. The host must be in the zone. `*` is allowed
+                  at the start of the host and at the end of the path.
+                maxLength: 1024
+                pattern: ^\*?[A-Za-z0-9.-]+(/\S*)?$
+                type: string
+              workerScriptRef:
+                description: Reference to the WorkerScript to run. If unset, no Worker
+                  runs for the pattern, even if a broader route matches.
+                properties:
+                  name:
+                    description: Name of the WorkerScript.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              zoneRef:
+                description: Reference to the Zone that the route belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - pattern
+            - zoneRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the WorkerRoute.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The route as last seen in Cloudflare.
+                properties:
+                  routeID:
+                    description: ID of the route.
+                    type: string
+                  script:
+                    description: Name of the Worker that the route runs.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 8675e0a732bbaeacedc41e676c061e43cc37918de3cf54f30b3863ae9ef702ae)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: workerscripts.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: WorkerScript
+    listKind: WorkerScriptList
+    plural: workerscripts
+    shortNames:
+    - cfworker
+    singular: workerscript
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Script
+      type: string
+    - jsonPath: .status.cloudflareMetadata.modifiedOn
+      name: Modified
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A WorkerScript uploads a Worker from inline code or from a ConfigMap,
+          and binds it to values, Secrets and storage. Use a WorkerRoute to send requests
+          to it. `Ready` is true when the deployed Worker is the one that kflare last
+          uploaded from the current spec, ConfigMap and Secrets.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`WorkerScript`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the WorkerScript.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the Worker belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              bindings:
+                description: The values and services that the code can use. Each has
+                  a name and exactly one source. An upload removes every other binding,
+                  except secrets and static assets that were added outside kflare.
+                items:
+                  properties:
+                    d1DatabaseID:
+                      description: Binds the D1 database with this Cloudflare ID.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    d1DatabaseRef:
+                      description: Binds the D1Database with this name in the same
+                        namespace.
+                      properties:
+                        name:
+                          description: Name of the D1Database.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    json:
+                      description: Binds a JSON object.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    kvNamespaceID:
+                      description: Binds the KV namespace with this Cloudflare ID.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    kvNamespaceRef:
+                      description: Binds the KVNamespace with this name in the same
+                        namespace.
+                      properties:
+                        name:
+                          description: Name of the KVNamespace.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    name:
+                      description: The name under which the code sees the binding,
+                        such as `env.NAME`.
+                      maxLength: 256
+                      pattern: ^[A-Za-z_$][A-Za-z0-9_$]*$
+                      type: string
+                    plainText:
+                      description: Binds a string.
+                      minLength: 1
+                      type: string
+                    queueName:
+                      description: Binds the queue with this name in Cloudflare, to
+                        send messages to it.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    queueRef:
+                      description: Binds the Queue with this name in the same namespace.
+                      properties:
+                        name:
+                          description: Name of the Queue.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    r2BucketName:
+                      description: Binds the R2 bucket with this name in Cloudflare.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    r2BucketRef:
+                      description: Binds the R2Bucket with this name in the same namespace.
+                      properties:
+                        name:
+                          description: Name of the R2Bucket.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    r2Jurisdiction:
+                      description: The jurisdiction of the bucket in `r2BucketName`.
+                      enum:
+                      - default
+                      - eu
+                      - us
+                      - fedramp
+                      - fedramp-high
+                      type: string
+                    secretKeyRef:
+                      description: Binds a value from a Secret in the same namespace.
+                        kflare uploads the Worker again when the value changes.
+                      properties:
+                        key:
+                          description: The key that holds the value, which must be
+                            UTF-8 text.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        name:
+                          description: Name of the Secret.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - key
+                      - name
+                      type: object
+                    service:
+                      description: Binds another Worker of the account.
+                      properties:
+                        entrypoint:
+                          description: The exported class to call, instead of the
+                            default export.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        name:
+                          description: Name of the Worker in Cloudflare.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'bindings: set exactly one of plainText, json, secretKeyRef,
+                      kvNamespaceRef, kvNamespaceID, r2BucketRef, r2BucketName, d1DatabaseRef,
+                      d1DatabaseID, queueRef, queueName and service'
+                    rule: '(has(self.plainText) ? 1 : 0) + (has(self.json) ? 1 : 0)
+                      + (has(self.secretKeyRef) ? 1 : 0) + (has(self.kvNamespaceRef)
+                      ? 1 : 0) + (has(self.kvNamespaceID) ? 1 : 0) + (has(self.r2BucketRef)
+                      ? 1 : 0) + (has(self.r2BucketName) ? 1 : 0) + (has(self.d1DatabaseRef)
+                      ? 1 : 0) + (has(self.d1DatabaseID) ? 1 : 0) + (has(self.queueRef)
+                      ? 1 : 0) + (has(self.queueName) ? 1 : 0) + (has(self.service)
+                      ? 1 : 0) == 1'
+                  - message: 'r2Jurisdiction: applies only to r2BucketName; remove
+                      it'
+                    rule: '!has(self.r2Jurisdiction) || has(self.r2BucketName)'
+                maxItems: 64
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              compatibilityDate:
+                description: The version of the Workers runtime's behaviour, as YYYY-MM-DD.
+                  If unset, Cloudflare uses the oldest.
+                maxLength: 10
+                pattern: ^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$
+                type: string
+              compatibilityFlags:
+                description: Flags that turn single runtime features on or off, such
+                  as `nodejs_compat`.
+                items:
+                  maxLength: 256
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
+              crons:
+                description: Cron triggers in UTC, such as `*/5 * * * *`. They call
+                  the Worker's `scheduled` handler. An empty list removes all triggers.
+                items:
+                  maxLength: 256
+                  pattern: ^\S+( \S+){4}$
+                  type: string
+                maxItems: 250
+                type: array
+                x-kubernetes-list-type: set
+              format:
+                default: module
+                description: '`module` for code with `export default`, or `serviceWorker`
+                  for code with `addEventListener`.'
+                enum:
+                - module
+                - serviceWorker
+                type: string
+              modules:
+                description: Further modules that the code imports, from the `data`
+                  or `binaryData` of the same ConfigMap.
+                items:
+                  properties:
+                    key:
+                      description: The ConfigMap key that holds the module.
+                      maxLength: 253
+                      pattern: ^[-._a-zA-Z0-9]+$
+                      type: string
+                    name:
+                      description: The path under which the module is imported, such
+                        as `lib/math.js`. Defaults to the key.
+                      maxLength: 253
+                      pattern: ^[-._a-zA-Z0-9@]+(/[-._a-zA-Z0-9@]+)*$
+                      type: string
+                    type:
+                      description: 'Defaults by extension: `esm` for `.js` and `.mjs`,
+                        `commonjs` for `.cjs`, `wasm` for `.wasm`, `data` for `.bin`,
+                        and otherwise `text`.'
+                      enum:
+                      - esm
+                      - commonjs
+                      - wasm
+                      - text
+                      - data
+                      type: string
+                  required:
+                  - key
+                  type: object
+                maxItems: 256
+                type: array
+                x-kubernetes-list-map-keys:
+                - key
+                x-kubernetes-list-type: map
+              name:
+                description: 'Name of the Worker, unique in the account: lowercase
+                  letters, digits, `_` and `-`.'
+                maxLength: 63
+                pattern: ^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it'
+                  rule: self == oldSelf
+              observability:
+                description: Settings of Workers Logs. If unset, kflare keeps the
+                  settings that the Worker has.
+                properties:
+                  enabled:
+                    description: Whether Cloudflare stores the Worker's logs.
+                    type: boolean
+                  samplingPercent:
+                    description: The percentage of requests that are logged. Defaults
+                      to 100.
+                    format: int32
+                    maximum: 100
+                    minimum: 0
+                    type: integer
+                required:
+                - enabled
+                type: object
+              script:
+                description: The Worker's JavaScript code. kflare does not bundle
+                  or compile it.
+                minLength: 1
+                type: string
+              scriptConfigMapRef:
+                description: A ConfigMap in the same namespace that holds the code.
+                  kflare uploads the Worker again when the code changes.
+                properties:
+                  key:
+                    description: The key that holds the code, or the main module if
+                      there are several.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  name:
+                    description: Name of the ConfigMap.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - key
+                - name
+                type: object
+            required:
+            - accountRef
+            - name
+            type: object
+            x-kubernetes-validations:
+            - message: 'script: set exactly one of script and scriptConfigMapRef'
+              rule: has(self.script) != has(self.scriptConfigMapRef)
+            - message: 'modules: are read from the script''s ConfigMap; set scriptConfigMapRef
+                and use the format module'
+              rule: '!has(self.modules) || size(self.modules) == 0 || (has(self.scriptConfigMapRef)
+                && self.format == ''module'')'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the WorkerScript.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedCode:
+                description: A short hash and the size of the code that kflare last
+                  uploaded.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedHash:
+                description: A hash of everything that kflare last uploaded.
+                type: string
+              appliedReferences:
+                description: The resources that the last upload binds, as `Kind/name`.
+                  Their deletion waits until an upload without them succeeds.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedSecrets:
+                additionalProperties:
+                  type: string
+                description: The secret bindings that kflare last uploaded, each with
+                  a hash of its value that is keyed with the Secret's UID.
+                type: object
+              cloudflareMetadata:
+                description: The Worker as last seen in Cloudflare.
+                properties:
+                  createdOn:
+                    description: The time at which the Worker was created.
+                    type: string
+                  etag:
+                    description: Cloudflare's hash of the code.
+                    type: string
+                  modifiedOn:
+                    description: The time of kflare's last upload. A later time in
+                      Cloudflare is drift.
+                    type: string
+                  scriptName:
+                    description: Name of the Worker.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -1197,6 +2966,7 @@ spec:
   names:
     categories:
     - cloudflare
+    - kflare
     kind: Zone
     listKind: ZoneList
     plural: zones
@@ -1461,10 +3231,17 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts
+    - d1databases
+    - iplists
+    - kvnamespaces
+    - queues
+    - r2buckets
     - tunnels
     - tunnelconfigurations
+    - workerscripts
     - zones
     - dnsrecords
+    - workerroutes
     verbs:
     - list
     - watch
@@ -1473,10 +3250,17 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts/status
+    - d1databases/status
+    - iplists/status
+    - kvnamespaces/status
+    - queues/status
+    - r2buckets/status
     - tunnels/status
     - tunnelconfigurations/status
+    - workerscripts/status
     - zones/status
     - dnsrecords/status
+    - workerroutes/status
     verbs:
     - patch
   - apiGroups:
@@ -1495,6 +3279,14 @@ rules:
     - list
     - watch
     - patch
+  - apiGroups:
+    - ""
+    resources:
+    - configmaps
+    verbs:
+    - get
+    - list
+    - watch
   - apiGroups:
     - ""
     resources:
@@ -1590,10 +3382,17 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts
+    - d1databases
+    - iplists
+    - kvnamespaces
+    - queues
+    - r2buckets
     - tunnels
     - tunnelconfigurations
+    - workerscripts
     - zones
     - dnsrecords
+    - workerroutes
     verbs:
     - get
     - list
@@ -1614,10 +3413,17 @@ rules:
   - apiGroups:
     - kflare.dev
     resources:
+    - d1databases
+    - iplists
+    - kvnamespaces
+    - queues
+    - r2buckets
     - tunnels
     - tunnelconfigurations
+    - workerscripts
     - zones
     - dnsrecords
+    - workerroutes
     verbs:
     - create
     - delete

@@ -48,10 +48,17 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts
+    - d1databases
+    - iplists
+    - kvnamespaces
+    - queues
+    - r2buckets
     - tunnels
     - tunnelconfigurations
+    - workerscripts
     - zones
     - dnsrecords
+    - workerroutes
     verbs:
     - list
     - watch
@@ -60,10 +67,17 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts/status
+    - d1databases/status
+    - iplists/status
+    - kvnamespaces/status
+    - queues/status
+    - r2buckets/status
     - tunnels/status
     - tunnelconfigurations/status
+    - workerscripts/status
     - zones/status
     - dnsrecords/status
+    - workerroutes/status
     verbs:
     - patch
   - apiGroups:
@@ -82,6 +96,14 @@ rules:
     - list
     - watch
     - patch
+  - apiGroups:
+    - ""
+    resources:
+    - configmaps
+    verbs:
+    - get
+    - list
+    - watch
   - apiGroups:
     - ""
     resources:
@@ -177,10 +199,17 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts
+    - d1databases
+    - iplists
+    - kvnamespaces
+    - queues
+    - r2buckets
     - tunnels
     - tunnelconfigurations
+    - workerscripts
     - zones
     - dnsrecords
+    - workerroutes
     verbs:
     - get
     - list
@@ -201,10 +230,17 @@ rules:
   - apiGroups:
     - kflare.dev
     resources:
+    - d1databases
+    - iplists
+    - kvnamespaces
+    - queues
+    - r2buckets
     - tunnels
     - tunnelconfigurations
+    - workerscripts
     - zones
     - dnsrecords
+    - workerroutes
     verbs:
     - create
     - delete

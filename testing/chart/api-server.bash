@@ -77,7 +77,7 @@ go_release_is_upgraded() {
     local uid deployment=(-n kflare-system deployment/kflare) release=(kflare "$CHART" --namespace kflare-system)
     helm_does install kflare "$PREDECESSORS/go-kflare" --namespace kflare-system --server-side=false
     eventually "the CRDs are established" k wait --for=condition=Established --timeout=0 crd --all
-    quietly create -f - <<<'{"apiVersion": "kflare.dev/v1alpha1", "kind": "WorkerScript", "metadata": {"name": "worker"}}'
+    quietly create -f - <<<'{"apiVersion": "kflare.dev/v1alpha1", "kind": "CacheRule", "metadata": {"name": "rule"}}'
     uid=$(k get "${deployment[@]}" -o 'jsonpath={.metadata.uid}')
     # The guards must also work if the old container relies on its image's entrypoint.
     quietly patch "${deployment[@]}" --type json --patch '[{"op": "remove", "path": "/spec/template/spec/containers/0/command"}]'
@@ -85,19 +85,31 @@ go_release_is_upgraded() {
     blocks_upgrade dnsrecord/www '{"spec": {"zoneRef": {"namespace": %s}}}' '"other"' "default/www has spec.zoneRef.namespace"
     blocks_upgrade cloudflareaccount/main '{"spec": {"allowedNamespaces": %s}}' '{"from": "All"}' "main has spec.allowedNamespaces"
     blocks_upgrade cloudflareaccount/main '{"spec": {"rateLimit": %s}}' '{"requestsPerFiveMinutes": 100}' "main has spec.rateLimit"
-    quietly annotate crd/workerscripts.kflare.dev helm.sh/resource-policy-
-    helm_refuses "would delete the CRD workerscripts.kflare.dev" upgrade "${release[@]}"
-    quietly annotate crd/workerscripts.kflare.dev helm.sh/resource-policy=keep
+    quietly annotate crd/cacherules.kflare.dev helm.sh/resource-policy-
+    helm_refuses "would delete the CRD cacherules.kflare.dev" upgrade "${release[@]}"
+    quietly annotate crd/cacherules.kflare.dev helm.sh/resource-policy=keep
     helm_does upgrade "${release[@]}" --set renameGracePeriod=1m
-    helm_said "does not manage these resources: WorkerScript (1)"
+    helm_said "does not manage these resources: CacheRule (1). They"
     helm_said "renameGracePeriod is ignored"
-    quietly get workerscript/worker
+    quietly get cacherule/rule
+    field_is '{.spec.names.shortNames[0]}' cfworker crd/workerscripts.kflare.dev || fail "the Go kflare's CRD was not upgraded"
     quietly get -n kflare-system horizontalpodautoscaler/kflare
     field_is '{.metadata.uid} {..containers[0].args}' "$uid [\"run\"]" "${deployment[@]}" || fail "$(k get "${deployment[@]}" -o yaml)"
     holds "a release of the Go kflare keeps its Deployment, its autoscaler and its other kinds"
+}
+
+# An earlier upgrade leaves the Go kflare's CRD of a kind that the chart did not have yet.
+leftover_crd_is_checked_and_upgraded() {
+    quietly patch crd/workerroutes.kflare.dev --type json --patch '[
+        {"op": "remove", "path": "/metadata/annotations/kflare.dev~1generated-from"}]'
+    blocks_upgrade workerroute/hello '{"metadata": {"annotations": {"kflare.dev/management-policy": %s}}}' '"observe"' "would write"
+    helm_does upgrade kflare "$CHART" --namespace kflare-system
+    k get crd/workerroutes.kflare.dev -o yaml | grep -F 'kflare.dev/generated-from:' >/dev/null || fail "the CRD was not upgraded"
+    holds "the resources of a CRD that the Go kflare left are checked before the chart takes it over"
 }
 
 chart_is_admitted
 chart_takes_over_from_kubectl
 strrl_release_is_upgraded
 go_release_is_upgraded
+leftover_crd_is_checked_and_upgraded

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: kflare
-description: A Kubernetes operator for Cloudflare zones, DNS records, tunnels and Ingresses
+description: A Kubernetes operator for Cloudflare zones, DNS records, tunnels, Ingresses, Workers and storage
 type: application
 version: 0.1.0
 appVersion: "0.1.0"

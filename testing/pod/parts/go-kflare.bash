@@ -13,6 +13,7 @@ imitate_controller() {
     tunnel=$(add_tunnel edge)
     record=$(control POST "zones/$zone/dns_records" --data '{"type": "A", "name": "www.example.com", "content": "192.0.2.1", "ttl": 1}' |
         jq --exit-status --raw-output .id)
+    control POST objects/worker --data "{\"scope\": \"$ACCOUNT\", \"json\": {\"id\": \"worker\"}}" >/dev/null
     apply_samples cloudflare_account
     quietly k create -f - <<MANIFEST
 $api
@@ -32,13 +33,18 @@ spec: {name: edge, accountRef: {name: main}, credentialsSecretRef: {name: edge-t
 ---
 $api
 kind: WorkerScript
-metadata: {name: worker}
-spec: {name: worker, accountRef: {name: main}, script: "export default {}"}
+metadata: {name: worker, $finalizers, labels: {kflare.dev/worker-name: worker}}
+spec: {name: worker, accountRef: {name: main}, script: "export default { fetch() {} }"}
+---
+$api
+kind: CacheRule
+metadata: {name: rule}
 MANIFEST
     set_status cloudflareaccount/main '"tokenStatus": "active",'
     set_status zone/main "\"cloudflareMetadata\": {\"zoneID\": \"$zone\"},"
     set_status dnsrecord/www "\"cloudflareMetadata\": {\"zoneID\": \"$zone\", \"recordID\": \"$record\"},"
     set_status tunnel/edge "\"cloudflareMetadata\": {\"tunnelID\": \"$tunnel\"}, \"credentialsSecretName\": \"edge-token\","
+    set_status workerscript/worker '"cloudflareMetadata": {"scriptName": "worker"}, "appliedHash": "of-the-go-kflare",'
     quietly k create --field-manager manager -f - <<MANIFEST
 apiVersion: v1
 kind: Secret
@@ -92,15 +98,15 @@ secret=$(field '{.metadata.uid} {.data}' secret/edge-token)
 ids=$(cloudflare_ids)
 
 deploy upgrade --values "$scratch/values.yaml"
-for object in cloudflareaccount/main zone/main dnsrecord/www tunnel/edge; do
+for object in cloudflareaccount/main zone/main dnsrecord/www tunnel/edge workerscript/worker; do
     eventually "kflare reconciles $object" is_reconciled "$object"
 done
 quietly k patch dnsrecord/www --type merge --patch '{"spec": {"content": "192.0.2.2"}}'
 eventually "an edit reaches Cloudflare" cloudflare 'any(.dns_records | ..; . == "192.0.2.2")'
 [ "$(cloudflare_ids)" = "$ids" ] || fail "objects were created or deleted in Cloudflare: $(control GET history)"
-holds "after the upgrade, kflare manages the same zone, record and tunnel"
+holds "after the upgrade, kflare manages the same zone, record, tunnel and Worker"
 
 [ "$(pod_instances app=cloudflared)" = "$cloudflared" ] || fail "cloudflared was restarted"
 field_is '{.metadata.uid} {.data}' "$secret" secret/edge-token || fail "the tunnel's Secret was replaced or changed"
-quietly k get workerscript/worker
+quietly k get cacherule/rule
 holds "cloudflared, its Secret and the resources of other kinds are untouched"

@@ -20,7 +20,7 @@ eventually "the Tunnel's connector is available" has_rolled_out -n default deplo
 holds "the connector of a Tunnel is available in a restricted namespace"
 
 uninstall
-cloudflare '[.zones, .dns_records | .. | objects] - [{}] | length == 0' >/dev/null || fail "Cloudflare still has: $(control GET state)"
+[ "$(control GET objects)" = "[]" ] || fail "Cloudflare still has: $(control GET objects)"
 cloudflare '[.. | objects | select(has("deleted_at")) | .deleted_at] | length == 2 and all' >/dev/null || fail "a tunnel was not deleted"
-holds "the zone, the records and the tunnels are deleted in Cloudflare"
+holds "the objects of all samples are deleted in Cloudflare"
 fits

@@ -13,6 +13,10 @@
 {{- end }}
 {{- end }}
 {{- end }}
+{{- /* An earlier upgrade may have left the Go kflare's CRD of this kind, with resources that were never checked. */}}
+{{- if and $owner (not (hasKey $owner "kflare.dev/generated-from")) }}
+{{- range (lookup "kflare.dev/v1alpha1" $crd.spec.names.kind "" "").items }}{{ include "kflare.checkGoResource" . }}{{ end }}
+{{- end }}
 {{- $_ := set $crd.metadata "labels" (include "kflare.commonLabels" $ | fromYaml) }}
 {{- if $.Values.crds.keep }}
 {{- $_ = set $crd.metadata.annotations "helm.sh/resource-policy" "keep" }}
