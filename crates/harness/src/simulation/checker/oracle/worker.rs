@@ -10,8 +10,8 @@ use super::super::account::decoded;
 use super::super::leaks::SECRET_MARKER;
 use super::Subject;
 use super::model::{Draw, Field, Model, same};
-use crate::simulation::history::named_ids;
-use crate::simulation::object::{is_going, items, key, path, text};
+use crate::simulation::history::{Versions, named_ids};
+use crate::simulation::object::{is_going, items, key, path, ready, text};
 
 /// The name of the ConfigMap and the Secret that the drawn Workers of a namespace share.
 pub(in crate::simulation) const INPUT_NAME: &str = "worker";
@@ -240,15 +240,20 @@ fn is_dangling(subject: &Subject<'_>, wire: &Value) -> bool {
     })
 }
 
-/// Whether the resource is being deleted while a WorkerScript references it.
+/// Whether the resource is being deleted while a WorkerScript references it, or did so and has not been uploaded since.
 pub(super) fn is_bound(subject: &Subject<'_>) -> bool {
     let (namespace, name) = key(subject.object);
     let references = |binding: &Value| {
         REFERENCES.iter().any(|(field, kind)| *kind == subject.kind && binding[field]["name"] == name)
     };
-    let workers = subject.world.kubernetes.list(WORKER_SCRIPT.kind);
-    let mut near = workers.iter().filter(|worker| key(worker).0 == namespace);
-    is_going(subject.object) && near.any(|worker| items(worker, "/spec/bindings").iter().any(references))
+    let binds = |worker: &Value| items(worker, "/spec/bindings").iter().any(references);
+    let now = subject.world.clock.now();
+    let holds = |life: &Versions| {
+        let Some(worker) = life.at(now).filter(|worker| key(worker).0 == namespace) else { return false };
+        let is_uploaded = ready(worker).1 == "Synced";
+        binds(worker) || !is_uploaded && life.versions.iter().any(|version| binds(&version.object))
+    };
+    is_going(subject.object) && subject.facts.of_kind(WORKER_SCRIPT.kind).any(holds)
 }
 
 /// Whether another Worker in Cloudflare has a binding whose `field` names this object.
