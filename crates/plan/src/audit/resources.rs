@@ -165,7 +165,12 @@ fn describe(member: &Member, canonical: Option<&Value>, parents: &Parents<'_>) -
         .unwrap_or_default();
     let part = |name: &str| key.get(name).map(String::as_str).filter(|part| !part.is_empty());
     let parent = || parents.get(kind.parent()?.field)?.spec_str("/name");
-    let only_part = || key.keys().next().filter(|_| key.len() == 1).and_then(|name| part(name));
+    let only_part = || {
+        key.keys()
+            .next()
+            .filter(|_| key.len() == 1 && kind.routes.whole.is_none())
+            .and_then(|name| part(name))
+    };
     let name = part("name").or_else(only_part);
     let name = name.or_else(|| object.status_str("/name")).or_else(|| object.spec_str("/name"));
     (
