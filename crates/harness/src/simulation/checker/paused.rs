@@ -92,5 +92,7 @@ fn may_write(facts: &History, object: &Value, at: Timestamp, change: &Change) ->
     let Some(account) = zone.and_then(account) else { return true };
     let cleans_up =
         change.kind == ChangeKind::Delete && named_ids(kind, object).contains(&change.id.as_str());
-    cleans_up || tenants::is_allowed(facts, account, namespace, at)
+    // The Ingress controller writes the default tunnel's rules with its own token, whichever Tunnel also names it.
+    let is_of_ingresses = kind == "Tunnel" && change.object == ObjectKind::TunnelConfiguration;
+    cleans_up || is_of_ingresses || tenants::is_allowed(facts, account, namespace, at)
 }

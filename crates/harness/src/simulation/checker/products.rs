@@ -110,9 +110,14 @@ pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
 }
 
 fn may_change(world: &World, facts: &History, model: &Model, made: &Change, change: &Change) -> bool {
-    // An object whose name is its ID stays with the resource that has the name, whoever creates it again.
-    let kept_the_name =
-        |claim: &Claim<'_>| model.is_named && claim.first.at <= made.at && claim.life.at(made.at).is_some();
+    // A bucket stays with the resource that has its name, whoever creates it again. A Worker must be adopted again, unless
+    // kflare could not see that it was replaced.
+    let kept_the_name = |claim: &Claim<'_>| {
+        let mut versions = claim.life.between(made.at, change.at);
+        let adopts = versions.any(|version| !annotation(&version.object, names::ADOPTION_POLICY).is_empty());
+        let had_it = model.is_named && claim.first.at <= made.at && claim.life.at(made.at).is_some();
+        had_it && (model.product != "worker" || adopts || !has_exact_reads(world))
+    };
     // Nothing tells an object that others made while kflare's own create was open from the result of that create.
     let was_creating = |until| {
         let mut versions = facts.of_kind(model.kind).flat_map(|life| life.between(made.at, until));

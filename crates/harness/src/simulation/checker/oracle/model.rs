@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::{MODELS, Subject};
 use crate::random::Random;
-use crate::simulation::history::named_ids;
+use crate::simulation::history::{Versions, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, key, path, text};
 
 /// What the simulation knows about a kind. [`Model::PLAIN`] has the defaults.
@@ -216,7 +216,10 @@ impl Model {
             // An adoption policy does not help a resource that already has another object.
             "AlreadyExists" => at_key.is_some() && at_key != own && (policy.is_empty() || own.is_some()),
             "NotFound" => adopts_by_id || policy == "adopt" && own.is_none() && at_key.is_none(),
-            "AdoptionMismatch" | "InvalidSpec" => adopts_by_id,
+            "AdoptionMismatch" => {
+                adopts_by_id || own.is_some() && own != at_key && subject.has_only_a_label()
+            }
+            "InvalidSpec" => adopts_by_id,
             _ => reason == self.conflict && self.has_rival(subject),
         };
         is_generic || self.refusal(subject) == Some(reason) || (self.explains)(subject, reason)
@@ -258,6 +261,13 @@ impl Subject<'_> {
         let found = self.referenced(kind, reference).ok_or_else(|| format!("{kind}NotFound"))?;
         let is_usable = is_ready(&found) && !named_ids(kind, &found).is_empty();
         if is_usable { Ok(found) } else { Err(format!("{kind}NotReady")) }
+    }
+
+    /// Whether a person removed the ID from the status. The label alone does not prove that an object with another key is
+    /// the resource's.
+    fn has_only_a_label(&self) -> bool {
+        let life = self.facts.lives.get(text(self.object, "/metadata/uid"));
+        named_ids(self.kind, self.object).len() == 1 && life.is_some_and(Versions::was_tampered_with)
     }
 
     fn parent(&self, is_zone: bool) -> Option<Value> {

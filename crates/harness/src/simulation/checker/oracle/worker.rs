@@ -3,7 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use sandbox::cloudflare::CloudObject;
+use kinds::names;
+use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
 use serde_json::{Value, json};
 
 use super::super::account::decoded;
@@ -11,7 +12,7 @@ use super::super::leaks::SECRET_MARKER;
 use super::Subject;
 use super::model::{Draw, Field, Model, same};
 use crate::simulation::history::{Versions, named_ids};
-use crate::simulation::object::{is_going, items, key, path, ready, text};
+use crate::simulation::object::{annotation, is_going, items, key, path, ready, text};
 
 /// The name of the ConfigMap and the Secret that the drawn Workers of a namespace share.
 pub(in crate::simulation) const INPUT_NAME: &str = "worker";
@@ -223,6 +224,9 @@ fn explains(subject: &Subject<'_>, reason: &str) -> bool {
     let files =
         items(subject.object, "/spec/modules").iter().map(|module| file(subject, text(module, "/key")));
     match reason {
+        "AlreadyExists" => {
+            is_replaced(subject) && annotation(subject.object, names::ADOPTION_POLICY).is_empty()
+        }
         "TerminalError" => code(subject).is_ok_and(|code| code == BROKEN_CODE),
         "APIError" => bindings.flatten().any(|wire| is_dangling(subject, &wire)),
         _ => {
@@ -230,6 +234,16 @@ fn explains(subject: &Subject<'_>, reason: &str) -> bool {
             causes.chain(bindings.filter_map(Result::err)).any(|cause| cause == reason)
         }
     }
+}
+
+/// Whether somebody else created the resource's Worker again.
+fn is_replaced(subject: &Subject<'_>) -> bool {
+    let created = WORKER_SCRIPT.own(subject).and_then(|live| {
+        let is_it =
+            |change: &&Change| change.object == ObjectKind::Product(live.product) && change.id == live.id;
+        subject.facts.changes.iter().filter(is_it).rfind(|change| change.kind == ChangeKind::Create)
+    });
+    created.is_some_and(|create| create.who == OUT_OF_BAND)
 }
 
 /// Whether a binding names an object that does not exist.
