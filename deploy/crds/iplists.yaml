@@ -1,9 +1,9 @@
-# Generated from kinds/ip_list.toml (sha256 f56a09882c2d50034e8e1cee18f37458d36d66eb390601c3158c705fe4fc25dc) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 10c76210e1b04b95a8cb692e4d8e646584566787d1234b2910fd9780ec32e49b) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 f56a09882c2d50034e8e1cee18f37458d36d66eb390601c3158c705fe4fc25dc) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 10c76210e1b04b95a8cb692e4d8e646584566787d1234b2910fd9780ec32e49b) by kindgen, do not edit.
   name: iplists.kflare.dev
 spec:
   group: kflare.dev

@@ -1,9 +1,9 @@
-# Generated from kinds/worker_script.toml (sha256 226699135988d9d805a68af7e1f7144c333762d1d246c93d9630f7012f35629b) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 8675e0a732bbaeacedc41e676c061e43cc37918de3cf54f30b3863ae9ef702ae) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 226699135988d9d805a68af7e1f7144c333762d1d246c93d9630f7012f35629b) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 8675e0a732bbaeacedc41e676c061e43cc37918de3cf54f30b3863ae9ef702ae) by kindgen, do not edit.
   name: workerscripts.kflare.dev
 spec:
   group: kflare.dev

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 d34ecc4335f1137bd28e1f9fe6fed74b5133926ff8999c8c0bd991d74436cb5f) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 f3575c5fff362cebd78df5e0f6c6d5fe63667a8ccdcdfa9c6c8919cf08e810d8) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 226699135988d9d805a68af7e1f7144c333762d1d246c93d9630f7012f35629b) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 8675e0a732bbaeacedc41e676c061e43cc37918de3cf54f30b3863ae9ef702ae) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

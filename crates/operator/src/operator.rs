@@ -61,6 +61,8 @@ pub struct Config {
     pub leader: Option<LeaderConfig>,
     /// The kinds to reconcile. Empty when only Ingresses are served.
     pub kinds: &'static [&'static Kind],
+    /// Installed kinds that may not be listed. A resource that they could reference is not deleted.
+    pub unlisted: Vec<&'static Kind>,
     /// The maximum number of concurrent reconciles.
     pub concurrency: usize,
     /// Limits on how many members of a large unit a reconcile loads at a time.
@@ -84,6 +86,7 @@ impl Config {
             reconcile_timeout: Duration::from_secs(300),
             leader: None,
             kinds: kinds::KINDS,
+            unlisted: Vec::new(),
             concurrency: CONCURRENCY,
             portions: Portions::default(),
             ingress: None,
@@ -149,6 +152,7 @@ impl Operator {
             config.ingress.clone().map(Index::new),
             metrics,
         ));
+        shared.lock().cache.unlisted.clone_from(&config.unlisted);
         let mut others = JoinSet::new();
         let leadership =
             config.leader.clone().map(|leader| campaign(&kube, leader, &config, &shared, &mut others));

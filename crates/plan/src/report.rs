@@ -26,7 +26,7 @@ use crate::model::snapshot::{Member, Snapshot};
 use crate::model::step::Step;
 use crate::model::unit::MemberId;
 use crate::observe::read::is_readable;
-use crate::ownership::{issued_secret, protection};
+use crate::ownership::{claim, issued_secret, protection};
 use crate::shape::{sub_resource, upload};
 
 /// The result of a reconcile for one member.
@@ -199,8 +199,11 @@ fn synced(member: &Member, remark: Option<&str>) -> String {
 fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
     use kinds::reason::Retry;
     let Some(hold) = hold else {
-        // If a creating annotation remains, reconcile again after it has expired.
+        // A creating annotation that remains is removed once this status is written, or else after it has expired.
+        let is_labelled = |id: &str| member.kind.identity.label.is_some() && claim::awaits_status(member, id);
+        let awaits_status = member.kind.external_id(&member.object).is_some_and(is_labelled);
         return match crate::model::create_intent::CreateIntent::of(&member.object) {
+            Some(_) if awaits_status => NextCheck::Now(member.class),
             Some(_) => NextCheck::After(limits::CREATE_INTENT_LIFETIME, Class::Drift),
             None => match member.live.seen().and_then(member.kind.hooks.recheck) {
                 Some(after) => NextCheck::Unsettled(after),

@@ -147,6 +147,7 @@ impl Witness {
         let canonical = self.canonical(body);
         let key_parts = (self.hooks.key)(&canonical);
         let desired = Desired {
+            upload: None,
             body: body.clone(),
             rejects_duplicates: (self.hooks.rejects_duplicates)(&canonical),
             canonical,

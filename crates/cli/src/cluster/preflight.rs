@@ -40,15 +40,16 @@ pub(crate) struct Installed {
     pub(crate) kinds: Vec<&'static Kind>,
     /// The names of the CRDs that are missing.
     pub(crate) missing: Vec<String>,
+    /// The optional kinds that are installed but may not be listed.
+    pub(crate) forbidden: Vec<&'static Kind>,
 }
 
 /// Lists one object of each of kflare's kinds, one Secret and one Namespace.
 ///
 /// Missing CRDs are an error only if all are missing. During an uninstall, one CRD may already be deleted while
-/// resources of another kind still need the operator. An installed kind that may not be listed is an error, because
-/// the deletion of a parent could not wait for its resources.
+/// resources of another kind still need the operator.
 pub(crate) async fn check(client: &Client, server: &str) -> Result<Installed, ClusterError> {
-    let mut installed = Installed { kinds: kinds::KINDS.to_vec(), missing: Vec::new() };
+    let mut installed = Installed { kinds: kinds::KINDS.to_vec(), ..Installed::default() };
     for kind in kinds::KINDS {
         let api: Api<DynamicObject> = Api::all_with(client.clone(), &api_resource(kind));
         let name = optional::crd_name(kind);
@@ -56,6 +57,11 @@ pub(crate) async fn check(client: &Client, server: &str) -> Result<Installed, Cl
             Ok(_) => continue,
             Err(error) if optional::is_not_installed(client, kind, &error).await => {
                 installed.kinds.retain(|other| !optional::needs(other.name, kind));
+            }
+            Err(ClusterError::Forbidden { .. }) if !optional::is_core(kind.name) => {
+                installed.kinds.retain(|other| !optional::needs(other.name, kind));
+                installed.forbidden.push(kind);
+                continue;
             }
             Err(ClusterError::MissingCrds(_)) => {}
             Err(error) => return Err(error),

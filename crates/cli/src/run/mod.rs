@@ -183,6 +183,7 @@ fn config(arguments: &RunArguments, namespace: String, duties: EnabledController
     config.default_deletion = arguments.default_deletion_policy.into();
     config.reconcile_timeout = arguments.reconcile_timeout;
     (config.kinds, config.ingress) = (duties.kinds, duties.ingress);
+    config.unlisted = duties.unlisted;
     config.leader = Some(LeaderConfig { namespace, name: kinds::names::LEASE, identity });
     config
 }

@@ -23,7 +23,8 @@ pub(super) async fn check(
 ) -> Result<(), ClusterError> {
     if !duties.kinds.is_empty() {
         // The operator borrows the list for as long as it runs. It is leaked once, and again only if a CRD is added.
-        duties.kinds = check_crds(client, server).await?.leak();
+        let installed = check_crds(client, server).await?;
+        (duties.kinds, duties.unlisted) = (installed.kinds.leak(), installed.forbidden);
     }
     if duties.ingress.is_some() {
         cluster::check_ingresses(client, server).await?;
@@ -31,8 +32,16 @@ pub(super) async fn check(
     cluster::check_namespace(client, server, namespace).await
 }
 
-async fn check_crds(client: &Client, server: &str) -> Result<Vec<&'static Kind>, ClusterError> {
-    let Installed { kinds, missing } = cluster::check(client, server).await?;
+async fn check_crds(client: &Client, server: &str) -> Result<Installed, ClusterError> {
+    let installed = cluster::check(client, server).await?;
+    let Installed { missing, forbidden, .. } = &installed;
+    if !forbidden.is_empty() {
+        tracing::warn!(
+            forbidden = forbidden.iter().map(|kind| kind.plural).collect::<Vec<_>>().join(", "),
+            "some kinds may not be listed, so they are not reconciled, and deletions of their parents wait; \
+             upgrade the chart, or apply deploy/rbac/manager.yaml"
+        );
+    }
     if !missing.is_empty() {
         tracing::warn!(
             missing = missing.join(", "),
@@ -51,7 +60,7 @@ async fn check_crds(client: &Client, server: &str) -> Result<Vec<&'static Kind>,
              with `kflare crds | kubectl apply -f -`"
         );
     }
-    Ok(kinds)
+    Ok(installed)
 }
 
 /// Completes when a kind that was left out at the start can be reconciled.
@@ -61,7 +70,6 @@ pub(super) async fn kind_added(client: &Client, server: &str, running: &[&'stati
     if running.is_empty() || left_out.is_empty() {
         return std::future::pending().await;
     }
-    let mut has_warned = false;
     loop {
         tokio::time::sleep(CRD_POLL_INTERVAL).await;
         // Discovery comes first, because denied lists would fill the cluster's audit log.
@@ -70,13 +78,8 @@ pub(super) async fn kind_added(client: &Client, server: &str, running: &[&'stati
         if !absences.is_ok_and(|absences| absences.contains(&false)) {
             continue;
         }
-        match cluster::check(client, server).await {
-            Ok(installed) if installed.kinds.len() > running.len() => return,
-            Err(error @ ClusterError::Forbidden { .. }) if !has_warned => {
-                has_warned = true;
-                tracing::warn!(%error, "a new CRD is installed but cannot be used; apply deploy/rbac/manager.yaml");
-            }
-            Ok(_) | Err(_) => {}
+        if cluster::check(client, server).await.is_ok_and(|installed| installed.kinds.len() > running.len()) {
+            return;
         }
     }
 }
@@ -96,7 +99,7 @@ mod tests {
             let world = World::new(Options::default()).unwrap();
             let (client, denied) = (world.ways().0, denying_optional_kinds(&world));
             uninstall_optional_kinds(&world);
-            let running = check_crds(&client, "http://x").await.unwrap();
+            let running = check_crds(&client, "http://x").await.unwrap().kinds;
             let is_noticed = async |client| {
                 timeout(CRD_POLL_INTERVAL * 3, kind_added(client, "http://x", &running)).await.is_ok()
             };

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 b6085936443fac2e2b213541ef54d4482619f1027eba5504ba4ba207d31d79df) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 f3575c5fff362cebd78df5e0f6c6d5fe63667a8ccdcdfa9c6c8919cf08e810d8) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod cloudflare_account;

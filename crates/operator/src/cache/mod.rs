@@ -74,6 +74,8 @@ struct Store {
 /// The cached objects of all kflare kinds, and the metadata of Secrets, ConfigMaps and Namespaces.
 #[derive(Debug, Default)]
 pub struct Cache {
+    /// Installed kinds that may not be listed, so that their objects are unknown.
+    pub(crate) unlisted: Vec<&'static Kind>,
     stores: BTreeMap<&'static str, Store>,
     children: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,
     /// The subset of `children` that is not Ready.

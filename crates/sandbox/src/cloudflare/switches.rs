@@ -263,7 +263,7 @@ impl Default for Switches {
             tunnel_connections_linger: false,
             route_after_upload: Duration::ZERO,
             worker_size_max: WORKER_SIZE_MAX,
-            upload_keeps_secrets: false,
+            upload_keeps_secrets: true,
             list_quota: LIST_QUOTA,
             list_operation_error: None,
             list_operations_exclusive: false,

@@ -66,8 +66,8 @@ fn kinds_that_reference_a_missing_kind_are_left_out_too() {
 fn an_installed_kind_that_may_not_be_listed_is_not_taken_for_empty() {
     simulate(async {
         let world = World::new(Options::default()).unwrap();
-        let error = check(&denying_optional_kinds(&world), "http://x").await.unwrap_err();
-        assert!(matches!(error, ClusterError::Forbidden { .. }), "{error}");
+        let installed = check(&denying_optional_kinds(&world), "http://x").await.unwrap();
+        assert_eq!((installed.kinds.len(), installed.forbidden.len()), (CORE.len(), optional().count()));
     })
     .unwrap();
 }

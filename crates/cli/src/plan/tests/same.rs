@@ -226,9 +226,6 @@ async fn agree(world: &World, planned: Findings) -> Result<Compared, String> {
     let sent = sent.map(|line| id.as_ref().map_or_else(|| line.clone(), |id| line.replace(id, &tunnel)));
     let mut found: Vec<String> = sent.map(|line| known(&planned, world, line)).collect();
     expected.iter_mut().chain(&mut found).for_each(drop_queue_defaults);
-    for lines in [&mut expected, &mut found] {
-        lines.retain(|line| !is_late_cleanup(line));
-    }
     expected.sort();
     found.sort();
     if expected != found {
@@ -245,13 +242,6 @@ async fn agree(world: &World, planned: Findings) -> Result<Compared, String> {
     } else {
         Err(text::render(&again, Style { colour: false, verbose: true, columns: None }))
     }
-}
-
-/// A kind that renames in place removes its creating annotation minutes later, and a plan does not wait for timers.
-fn is_late_cleanup(line: &str) -> bool {
-    let mut renaming = kinds::KINDS.iter().filter(|kind| kind.identity.renames);
-    renaming.any(|kind| line.starts_with(&format!("PATCH {} ", kind.plural)))
-        && line.contains(r#""metadata":{"annotations":{"kflare.dev/creating":null},"uid""#)
 }
 
 /// The update of a new Queue repeats the default settings that Cloudflare returned, which a plan does not know.

@@ -29,11 +29,11 @@ fn input(document: usize) -> &'static str {
     sample("worker_script").split("---\n").nth(document).unwrap()
 }
 
-/// Applies the manifests and runs the operator until the creating annotations have expired.
+/// Applies the manifests and runs the operator until the list operations have ended.
 async fn deploy(world: &mut World, manifests: &str) {
     apply(world, manifests);
     world.start();
-    world.advance(Duration::from_secs(400)).await;
+    world.advance(Duration::from_secs(10)).await;
     world.crash();
 }
 

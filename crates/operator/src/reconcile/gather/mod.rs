@@ -214,6 +214,10 @@ impl CacheView<'_> {
             };
             member.dependents =
                 self.cache.children(kind, &key).filter(blocks).map(ToString::to_string).collect();
+            let may_block =
+                |other: &&&Kind| other.references.iter().any(|it| it.kind == kind && it.blocks_deletion);
+            let unknown = self.cache.unlisted.iter().filter(may_block);
+            member.dependents.extend(unknown.map(|other| format!("permission to list {}", other.plural)));
         }
     }
 
