@@ -259,7 +259,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 de123a21e6a314c99c256e146fe1c95fe35b4df6009979878bef7d2ccd2e0000)
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 80e9fca72081566534254595d0086b8bc07ad11b4d254434695b48ea49cd5403)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -356,6 +356,9 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
+                - message: must be letters, digits, _ and -, starting with a letter
+                    or digit
+                  rule: self.matches("^[a-zA-Z0-9][a-zA-Z0-9_-]*$")
               primaryLocationHint:
                 description: The region in which to create the database. A jurisdiction
                   takes precedence.
@@ -869,7 +872,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 10c76210e1b04b95a8cb692e4d8e646584566787d1234b2910fd9780ec32e49b)
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 837995e49531831edcc6b2c033c4df7ead652708cb1d2034e05bed30335e28e4)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -992,6 +995,8 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
+                - message: must be 1 to 50 lowercase letters, digits and _
+                  rule: self.matches("^[a-z0-9_]{1,50}$")
             required:
             - accountRef
             - name
@@ -1283,7 +1288,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 f8a151c3b38ea59876b3f5554669942b71a1a441a22085399ba5d2eb4607b550)
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 1e93c17a40c4d47012aecb70604fc4914aa988425daff512417a42615733a046)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -1383,6 +1388,9 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
+                - message: must be lowercase letters, digits and -, starting and ending
+                    with a letter or digit
+                  rule: self.matches("^[a-z0-9]([a-z0-9-]*[a-z0-9])?$")
             required:
             - accountRef
             - name
@@ -1481,7 +1489,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 ae1abc5f44b886b229ccba5ba9976beeabda1a2db003e56fcc8b5d970991dd94)
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 24b414db0618c2737edef091263ed27062e21fb91523e9f02b932f38ed46175d)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -1602,6 +1610,9 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
+                - message: must be 3 to 63 lowercase letters, digits and -, starting
+                    and ending with a letter or digit
+                  rule: self.matches("^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$")
               storageClass:
                 default: Standard
                 description: The storage class of new objects.
@@ -2263,7 +2274,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 be4e813c33e59f454a4b1b6170007882fd22b14d13be6ffe265aea214d59835a)
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -2335,6 +2346,13 @@ spec:
                 maxLength: 1024
                 pattern: ^\*?[A-Za-z0-9.-]+(/\S*)?$
                 type: string
+                x-kubernetes-validations:
+                - message: must be a hostname and a path without a scheme or port,
+                    such as api.example.com/v1/*
+                  rule: self.matches("^\\*?[A-Za-z0-9.-]+(/\\S*)?$")
+                - message: 'pattern: has a * inside its path; use * only at the start
+                    of the hostname and at the end of the path'
+                  rule: '!self.matches(''/.*[*].'')'
               workerScriptRef:
                 description: Reference to the WorkerScript to run. If unset, no Worker
                   runs for the pattern, even if a broader route matches.
@@ -2466,7 +2484,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 8675e0a732bbaeacedc41e676c061e43cc37918de3cf54f30b3863ae9ef702ae)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 84f487a6cb905f4421935f7f2266bcd6c5cb95d7a12d6fd8eb3d0a4d32351527)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -2594,6 +2612,9 @@ spec:
                       maxLength: 256
                       pattern: ^[A-Za-z_$][A-Za-z0-9_$]*$
                       type: string
+                      x-kubernetes-validations:
+                      - message: must be a JavaScript identifier, such as API_KEY
+                        rule: self.matches("^[A-Za-z_$][A-Za-z0-9_$]*$")
                     plainText:
                       description: Binds a string.
                       minLength: 1
@@ -2704,6 +2725,9 @@ spec:
                 maxLength: 10
                 pattern: ^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$
                 type: string
+                x-kubernetes-validations:
+                - message: must be a date as YYYY-MM-DD, such as 2025-09-01
+                  rule: self.matches("^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$")
               compatibilityFlags:
                 description: Flags that turn single runtime features on or off, such
                   as `nodejs_compat`.
@@ -2721,6 +2745,10 @@ spec:
                   maxLength: 256
                   pattern: ^\S+( \S+){4}$
                   type: string
+                  x-kubernetes-validations:
+                  - message: must be five fields separated by single spaces, such
+                      as 0 0 * * *
+                    rule: self.matches("^\\S+( \\S+){4}$")
                 maxItems: 250
                 type: array
                 x-kubernetes-list-type: set
@@ -2777,6 +2805,9 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
+                - message: must be lowercase letters, digits, _ and -, starting and
+                    ending with a letter or digit
+                  rule: self.matches("^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$")
               observability:
                 description: Settings of Workers Logs. If unset, kflare keeps the
                   settings that the Worker has.

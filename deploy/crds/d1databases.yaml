@@ -1,9 +1,9 @@
-# Generated from kinds/d1_database.toml (sha256 de123a21e6a314c99c256e146fe1c95fe35b4df6009979878bef7d2ccd2e0000) by kindgen, do not edit.
+# Generated from kinds/d1_database.toml (sha256 80e9fca72081566534254595d0086b8bc07ad11b4d254434695b48ea49cd5403) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 de123a21e6a314c99c256e146fe1c95fe35b4df6009979878bef7d2ccd2e0000) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 80e9fca72081566534254595d0086b8bc07ad11b4d254434695b48ea49cd5403) by kindgen, do not edit.
   name: d1databases.kflare.dev
 spec:
   group: kflare.dev
@@ -87,6 +87,8 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
+                - message: must be letters, digits, _ and -, starting with a letter or digit
+                  rule: self.matches("^[a-zA-Z0-9][a-zA-Z0-9_-]*$")
               primaryLocationHint:
                 description: The region in which to create the database. A jurisdiction takes precedence.
                 enum:

@@ -1,9 +1,9 @@
-# Generated from kinds/ip_list.toml (sha256 10c76210e1b04b95a8cb692e4d8e646584566787d1234b2910fd9780ec32e49b) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 837995e49531831edcc6b2c033c4df7ead652708cb1d2034e05bed30335e28e4) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 10c76210e1b04b95a8cb692e4d8e646584566787d1234b2910fd9780ec32e49b) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 837995e49531831edcc6b2c033c4df7ead652708cb1d2034e05bed30335e28e4) by kindgen, do not edit.
   name: iplists.kflare.dev
 spec:
   group: kflare.dev
@@ -109,6 +109,8 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
+                - message: must be 1 to 50 lowercase letters, digits and _
+                  rule: self.matches("^[a-z0-9_]{1,50}$")
             required:
             - accountRef
             - name

@@ -1,9 +1,9 @@
-# Generated from kinds/queue.toml (sha256 f8a151c3b38ea59876b3f5554669942b71a1a441a22085399ba5d2eb4607b550) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 1e93c17a40c4d47012aecb70604fc4914aa988425daff512417a42615733a046) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 f8a151c3b38ea59876b3f5554669942b71a1a441a22085399ba5d2eb4607b550) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 1e93c17a40c4d47012aecb70604fc4914aa988425daff512417a42615733a046) by kindgen, do not edit.
   name: queues.kflare.dev
 spec:
   group: kflare.dev
@@ -90,6 +90,8 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
+                - message: must be lowercase letters, digits and -, starting and ending with a letter or digit
+                  rule: self.matches("^[a-z0-9]([a-z0-9-]*[a-z0-9])?$")
             required:
             - accountRef
             - name

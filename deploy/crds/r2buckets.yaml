@@ -1,9 +1,9 @@
-# Generated from kinds/r2_bucket.toml (sha256 ae1abc5f44b886b229ccba5ba9976beeabda1a2db003e56fcc8b5d970991dd94) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 24b414db0618c2737edef091263ed27062e21fb91523e9f02b932f38ed46175d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 ae1abc5f44b886b229ccba5ba9976beeabda1a2db003e56fcc8b5d970991dd94) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 24b414db0618c2737edef091263ed27062e21fb91523e9f02b932f38ed46175d) by kindgen, do not edit.
   name: r2buckets.kflare.dev
 spec:
   group: kflare.dev
@@ -107,6 +107,8 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
+                - message: must be 3 to 63 lowercase letters, digits and -, starting and ending with a letter or digit
+                  rule: self.matches("^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$")
               storageClass:
                 default: Standard
                 description: The storage class of new objects.

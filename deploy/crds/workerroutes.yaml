@@ -1,9 +1,9 @@
-# Generated from kinds/worker_route.toml (sha256 be4e813c33e59f454a4b1b6170007882fd22b14d13be6ffe265aea214d59835a) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 be4e813c33e59f454a4b1b6170007882fd22b14d13be6ffe265aea214d59835a) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96) by kindgen, do not edit.
   name: workerroutes.kflare.dev
 spec:
   group: kflare.dev
@@ -64,6 +64,11 @@ spec:
                 maxLength: 1024
                 pattern: "^\\*?[A-Za-z0-9.-]+(/\\S*)?$"
                 type: string
+                x-kubernetes-validations:
+                - message: must be a hostname and a path without a scheme or port, such as api.example.com/v1/*
+                  rule: self.matches("^\\*?[A-Za-z0-9.-]+(/\\S*)?$")
+                - message: "pattern: has a * inside its path; use * only at the start of the hostname and at the end of the path"
+                  rule: "!self.matches('/.*[*].')"
               workerScriptRef:
                 description: Reference to the WorkerScript to run. If unset, no Worker runs for the pattern, even if a broader route matches.
                 properties:

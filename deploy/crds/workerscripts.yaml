@@ -1,9 +1,9 @@
-# Generated from kinds/worker_script.toml (sha256 8675e0a732bbaeacedc41e676c061e43cc37918de3cf54f30b3863ae9ef702ae) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 84f487a6cb905f4421935f7f2266bcd6c5cb95d7a12d6fd8eb3d0a4d32351527) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 8675e0a732bbaeacedc41e676c061e43cc37918de3cf54f30b3863ae9ef702ae) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 84f487a6cb905f4421935f7f2266bcd6c5cb95d7a12d6fd8eb3d0a4d32351527) by kindgen, do not edit.
   name: workerscripts.kflare.dev
 spec:
   group: kflare.dev
@@ -115,6 +115,9 @@ spec:
                       maxLength: 256
                       pattern: "^[A-Za-z_$][A-Za-z0-9_$]*$"
                       type: string
+                      x-kubernetes-validations:
+                      - message: must be a JavaScript identifier, such as API_KEY
+                        rule: self.matches("^[A-Za-z_$][A-Za-z0-9_$]*$")
                     plainText:
                       description: Binds a string.
                       minLength: 1
@@ -211,6 +214,9 @@ spec:
                 maxLength: 10
                 pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
                 type: string
+                x-kubernetes-validations:
+                - message: must be a date as YYYY-MM-DD, such as 2025-09-01
+                  rule: self.matches("^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$")
               compatibilityFlags:
                 description: Flags that turn single runtime features on or off, such as `nodejs_compat`.
                 items:
@@ -226,6 +232,9 @@ spec:
                   maxLength: 256
                   pattern: "^\\S+( \\S+){4}$"
                   type: string
+                  x-kubernetes-validations:
+                  - message: must be five fields separated by single spaces, such as 0 0 * * *
+                    rule: self.matches("^\\S+( \\S+){4}$")
                 maxItems: 250
                 type: array
                 x-kubernetes-list-type: set
@@ -275,6 +284,8 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
+                - message: must be lowercase letters, digits, _ and -, starting and ending with a letter or digit
+                  rule: self.matches("^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$")
               observability:
                 description: Settings of Workers Logs. If unset, kflare keeps the settings that the Worker has.
                 properties:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 f3575c5fff362cebd78df5e0f6c6d5fe63667a8ccdcdfa9c6c8919cf08e810d8) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 0b6c0281c9530956ecda26f15319c02624b5a7d10bbfbe0c9afbe7be492a0894) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

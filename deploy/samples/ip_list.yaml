@@ -1,4 +1,4 @@
-# Generated from kinds/ip_list.toml (sha256 10c76210e1b04b95a8cb692e4d8e646584566787d1234b2910fd9780ec32e49b) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 837995e49531831edcc6b2c033c4df7ead652708cb1d2034e05bed30335e28e4) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: IPList
 metadata:

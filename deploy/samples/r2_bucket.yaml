@@ -1,4 +1,4 @@
-# Generated from kinds/r2_bucket.toml (sha256 ae1abc5f44b886b229ccba5ba9976beeabda1a2db003e56fcc8b5d970991dd94) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 24b414db0618c2737edef091263ed27062e21fb91523e9f02b932f38ed46175d) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: R2Bucket
 metadata:

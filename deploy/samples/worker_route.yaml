@@ -1,4 +1,4 @@
-# Generated from kinds/worker_route.toml (sha256 be4e813c33e59f454a4b1b6170007882fd22b14d13be6ffe265aea214d59835a) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerRoute
 metadata:

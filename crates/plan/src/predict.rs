@@ -152,6 +152,7 @@ fn answer(member: &Member, id: &MemberId, write: &Write, why: &[FieldDiff], call
         }
         Write::Create(body) if member.kind.identity.format == IdFormat::Name => made(member, body),
         Write::Create(body) => with_id(made(member, body), &placeholder_id(id)),
+        Write::Update(_, list) if list.is_array() => list.clone(),
         Write::Update(external, body) => {
             let mut object = before(member, external);
             if !has_own_call(member, why) && member.kind.routes.upload.is_none() {

@@ -25,6 +25,7 @@ use crate::model::request::reading_context;
 use crate::model::snapshot::{Member, Snapshot};
 use crate::model::step::Step;
 use crate::model::unit::MemberId;
+use crate::observe::lag;
 use crate::observe::read::is_readable;
 use crate::ownership::{claim, issued_secret, protection};
 use crate::shape::{sub_resource, upload};
@@ -111,7 +112,13 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Times
         return silent(NextCheck::Now(member.class));
     }
     match step(snapshot, id, member, now) {
-        Step::Done => tell(member, None, now),
+        Step::Done => {
+            let mut report = tell(member, None, now);
+            if report.next == NextCheck::Drift && lag::may_hide_revert(snapshot, id, member) {
+                report.next = NextCheck::Unsettled(limits::READS_MAY_LAG);
+            }
+            report
+        }
         Step::Held(hold) => tell(member, Some(hold), now),
         Step::Ended => silent(NextCheck::Forget),
         Step::Reading if !is_readable(snapshot, member) => {

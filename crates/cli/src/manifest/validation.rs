@@ -77,6 +77,9 @@ impl ValidationError {
             );
             return Self::of_field(manifest, &["metadata", "namespace"], &complaint);
         }
+        if manifest.object["kind"] == "Secret" {
+            return Self::of_secret(manifest, status);
+        }
         let causes = &status.details.causes;
         if status.reason != Reason::Invalid || causes.iter().all(|cause| cause.field == NO_FIELD) {
             return Self::of(manifest, &status.message);
@@ -87,6 +90,34 @@ impl ValidationError {
         };
         // Drop the unhelpful cause that only says that some rules were skipped because of another error.
         Self(causes.iter().filter(|cause| cause.field != NO_FIELD).map(of_cause).collect())
+    }
+
+    /// The error for a rejected Secret. It names fields only, because the API server's message can quote the whole
+    /// Secret, including values that are only in the cluster.
+    fn of_secret(manifest: &Manifest, status: &Status) -> Self {
+        use base64::Engine as _;
+        let is_base64 = |text: &str| {
+            base64::engine::general_purpose::STANDARD.decode(text.replace(['\r', '\n'], "")).is_ok()
+        };
+        let mut errors = Vec::new();
+        for field in ["data", "stringData"] {
+            for (key, value) in manifest.object[field].as_object().into_iter().flatten() {
+                let problem = match value.as_str() {
+                    None => "is not a string: put the value in quotes",
+                    Some(text) if field == "data" && !is_base64(text) => {
+                        "is not base64: encode it, or move it to stringData"
+                    }
+                    Some(_) => continue,
+                };
+                errors.extend(Self::of_field(manifest, &[field, key], &format!("{field}.{key} {problem}")).0);
+            }
+        }
+        if !errors.is_empty() {
+            return Self(errors);
+        }
+        let fields: Vec<&str> = status.details.causes.iter().map(|cause| cause.field.as_str()).collect();
+        let what = if fields.is_empty() { "the manifest".to_owned() } else { fields.join(", ") };
+        Self::of(manifest, &format!("{what} is invalid; `kubectl apply --dry-run=server` shows the details"))
     }
 }
 

@@ -5,6 +5,7 @@ use plan::FieldDiff;
 use plan::predict::{KNOWN_AFTER_APPLY, shown_value};
 use serde_json::Value;
 
+use crate::cluster::optional::is_core;
 use crate::output::terminal::harmless;
 
 /// The most added, and the most removed, entries of one set that are printed. JSON output has all of them.
@@ -16,7 +17,18 @@ const BINDINGS: &str = "bindings";
 /// Returns one line per field of a new object: those in the request body, and then `more`.
 pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> Vec<String> {
     let mut lines = Vec::new();
-    flatten(&mut lines, "", body);
+    let mut body = body.clone();
+    // The output for the kinds of the first release keeps the names of Cloudflare's API.
+    for field in kind.filter(|kind| !is_core(kind.name)).map_or(&[][..], |kind| kind.fields) {
+        let top = field.wire.split('/').nth(1).unwrap_or_default();
+        if let Some(given) = body.pointer(field.wire).cloned() {
+            lines.push(format!("{}: {}", field.name, value(&given)));
+            body.as_object_mut().and_then(|members| members.remove(top));
+        }
+    }
+    if body.as_object().is_none_or(|members| !members.is_empty()) {
+        flatten(&mut lines, "", &body);
+    }
     for diff in more {
         match is_set(kind, diff) {
             true => lines.extend(entries(diff)),

@@ -274,12 +274,27 @@ fn object_name(member: &MemberId, resource: &kinds::Resource) -> Option<String> 
     resource.spec[field].as_str().map(str::to_owned)
 }
 
+/// Returns the spec fields that a request sends as headers, such as a bucket's jurisdiction.
+fn header_fields<'a>(act: &'a Act, part: &Part) -> impl Iterator<Item = FieldDiff> + use<'a> {
+    let sent = match &act.request {
+        Request::Cloudflare { call, .. } => call.headers.as_slice(),
+        Request::Kubernetes(_) => &[],
+    };
+    let headers = kinds::kind(part.member.kind).map_or(&[][..], |kind| kind.routes.headers);
+    headers.iter().filter_map(|(header, field)| {
+        let (_, value) = sent.iter().find(|(name, _)| name == header)?;
+        Some(FieldDiff { field, from: Value::Null, to: value.as_str().into() })
+    })
+}
+
 /// Adds the action for one resource's part of a planned write.
 fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &Overlay) {
     let made = actions.iter().any(|deed| matches!(deed, Action::Create(..)));
     let deleted = actions.iter().any(|deed| matches!(deed, Action::Delete(_)));
     let deed = match &part.write {
-        Write::Create(body) => Action::Create(body.clone(), part.why.clone()),
+        Write::Create(body) => {
+            Action::Create(body.clone(), header_fields(act, part).chain(part.why.clone()).collect())
+        }
         Write::Update(..) => {
             // Scripts may rely on the separate change that sets a new zone's plan.
             let known = actions.iter_mut().find_map(|deed| match deed {

@@ -76,6 +76,7 @@ fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
         ("min_length", field.min_length.is_some(), is(&[String]), "only strings have it"),
         ("max_length", field.max_length.is_some(), is(&[String]), "only strings have it"),
         ("pattern", field.pattern.is_some(), is(&[String]), "only strings have it"),
+        ("expected", field.expected.is_some(), field.pattern.is_some(), "it explains a `pattern`"),
         ("format", field.format.is_some(), is(&[String]), "only strings have it"),
         ("enum", !field.values.is_empty(), is(&[String]), "only strings have it"),
         ("fields", !field.fields.is_empty(), is(&[Object]), "only objects have it"),

@@ -173,6 +173,11 @@ fn property(field: &Field) -> Value {
         let message = format!("{}: is immutable; delete and recreate the resource to change it", field.name);
         rules(&mut schema, &[Rule { rule: "self == oldSelf".to_owned(), message }]);
     }
+    // The API server's own message for a pattern shows only the regular expression.
+    if let Some((pattern, expected)) = field.pattern.as_ref().zip(field.expected.as_ref()) {
+        let rule = format!("self.matches({})", json!(pattern));
+        rules(&mut schema, &[Rule { rule, message: format!("must be {expected}") }]);
+    }
     rules(&mut schema, &field.rules);
     Value::Object(schema)
 }

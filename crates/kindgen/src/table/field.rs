@@ -85,6 +85,8 @@ pub struct Field {
     pub max_length: Option<u64>,
     /// Regular expression (RE2).
     pub pattern: Option<String>,
+    /// The pattern in words, for the error message. It follows "must be".
+    pub expected: Option<String>,
     /// A format that the API server checks.
     pub format: Option<String>,
     /// The only values.

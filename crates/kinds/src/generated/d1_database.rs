@@ -1,4 +1,4 @@
-// Generated from kinds/d1_database.toml (sha256 de123a21e6a314c99c256e146fe1c95fe35b4df6009979878bef7d2ccd2e0000) by kindgen, do not edit.
+// Generated from kinds/d1_database.toml (sha256 80e9fca72081566534254595d0086b8bc07ad11b4d254434695b48ea49cd5403) by kindgen, do not edit.
 //! The metadata of D1Database.
 
 use crate::Reason;

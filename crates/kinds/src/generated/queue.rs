@@ -1,4 +1,4 @@
-// Generated from kinds/queue.toml (sha256 f8a151c3b38ea59876b3f5554669942b71a1a441a22085399ba5d2eb4607b550) by kindgen, do not edit.
+// Generated from kinds/queue.toml (sha256 1e93c17a40c4d47012aecb70604fc4914aa988425daff512417a42615733a046) by kindgen, do not edit.
 //! The metadata of Queue.
 
 use crate::Reason;

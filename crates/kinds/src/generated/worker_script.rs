@@ -1,4 +1,4 @@
-// Generated from kinds/worker_script.toml (sha256 8675e0a732bbaeacedc41e676c061e43cc37918de3cf54f30b3863ae9ef702ae) by kindgen, do not edit.
+// Generated from kinds/worker_script.toml (sha256 84f487a6cb905f4421935f7f2266bcd6c5cb95d7a12d6fd8eb3d0a4d32351527) by kindgen, do not edit.
 //! The metadata of WorkerScript.
 
 use crate::Reason;
@@ -166,6 +166,14 @@ pub(crate) static KIND: Kind = Kind {
             code: Some(10144),
             reason: Reason::APIError,
             advice: Some("the Worker of a binding may not exist yet, so kflare will retry"),
+            recheck: None,
+        },
+        ErrorRule {
+            on: &[Call::Create, Call::Update],
+            status: None,
+            code: Some(10021),
+            reason: Reason::TerminalError,
+            advice: Some("check the code, that spec.format matches it, and that spec.modules lists every file that it imports"),
             recheck: None,
         },
         ErrorRule {

@@ -198,6 +198,13 @@ impl Kind {
         of_spec.chain(applied).collect()
     }
 
+    /// Returns the ID that the spec determines, for a kind whose name is its ID.
+    #[must_use]
+    pub fn name_id<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
+        let field = self.identity.key.first().filter(|_| self.identity.format == IdFormat::Name)?;
+        resource.spec.get(field)?.as_str()
+    }
+
     /// Looks up a field by its name in the spec.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<&'static Field> {

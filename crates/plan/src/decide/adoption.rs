@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::lifecycle::{conflict, ensure_no_conflict};
 use crate::decide::patches::adopt;
-use crate::model::context::{Context, Desired};
+use crate::model::context::{self, Context, Desired};
 use crate::model::hold::Hold;
 use crate::model::policy::{self, Adoption};
 use crate::model::request::{full_key, is_below, is_id_of, loose_key};
@@ -110,23 +110,40 @@ pub(crate) fn adopt_replacement(member: &Member, external: &str) -> Result<Step,
     }
 }
 
-/// Explains an update that Cloudflare rejected because another object already has the new key.
-pub(crate) fn rejected_rename(
+/// Returns true if the spec gives the member's object another key, which must be looked up first.
+pub(crate) fn is_renaming(member: &Member, context: &Context<'_>, live: &Value) -> bool {
+    let differs = |desired: &Desired| loose_key(member, live, &context.parents) != desired.loose_key;
+    member.kind.identity.renames && context::desired(member, context).is_ok_and(differs)
+}
+
+/// Holds a rename while another object has the new key, so that no update is sent that Cloudflare would reject.
+pub(crate) fn check_rename(
     snapshot: &Snapshot,
     id: &MemberId,
     member: &Member,
+    context: &Context<'_>,
     desired: &Desired,
-    error: &str,
-) -> Result<Step, Hold> {
-    if member.found == Observed::Unread {
-        return Ok(Step::Reading);
-    }
-    for object in member.found.seen().into_iter().flatten() {
-        let external = object.pointer(member.kind.identity.wire).and_then(Value::as_str).unwrap_or_default();
-        ensure_no_conflict(snapshot, id, external)?;
-    }
+    live: &Value,
+) -> Result<Option<Step>, Hold> {
+    let found = match &member.found {
+        _ if !is_renaming(member, context, live) => return Ok(None),
+        Observed::Unread => return Ok(Some(Step::Reading)),
+        Observed::Failed(fault) => return Err(hold_from_fault(member, fault, "look up the new name")),
+        Observed::Seen(found, _) => found.as_slice(),
+        Observed::Absent(_) => &[],
+    };
+    let wire = member.kind.identity.wire;
+    let mut others = found.iter().filter(|object| object.pointer(wire) != live.pointer(wire));
+    let taken = others.find(|object| loose_key(member, object, &context.parents) == desired.loose_key);
+    let cause = match taken.and_then(|object| object.pointer(wire)?.as_str()) {
+        Some(other) => ensure_no_conflict(snapshot, id, other).map(|()| format!("its ID is {other}"))?,
+        None => match &member.progress.rename_rejected {
+            Some(error) => error.clone(),
+            None => return Ok(None),
+        },
+    };
     let message =
-        format!("another object already has {}; delete it, or change the spec: {error}", desired.key);
+        format!("another object already has {}; delete it, or change the spec: {cause}", desired.key);
     Err(Hold { may_clear: true, ..Hold::new(Reason::AlreadyExists, message) })
 }
 

@@ -9,7 +9,7 @@ use kinds::table::Lifecycle;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use crate::decide::adoption::{adopt_replacement, recorded, rejected_rename, take_over};
+use crate::decide::adoption::{adopt_replacement, check_rename, recorded, take_over};
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::difference::{create_body, differences, request_body};
 use crate::decide::patches::{claim, clear_create_intent, prepare, renew_create_intent};
@@ -94,6 +94,8 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     }
     let context = context::for_apply(member)?;
     singleton::ensure_may_manage(snapshot, member, &context)?;
+    // A claim on a name also holds while its object is missing, or another resource could take the name over.
+    member.kind.name_id(&member.object).map_or(Ok(()), |name| ensure_no_conflict(snapshot, id, name))?;
     let desired = context::desired(member, &context)?;
     if let Some(document) = member.kind.routes.document {
         return document::entry_step(snapshot, id, member, &context, &document, Some(&desired.body));
@@ -197,8 +199,8 @@ fn owned(
     if let Some(why) = (member.kind.hooks.incompatible)(live) {
         return Err(Hold::new(member.kind.identity.conflict, why));
     }
-    if let Some(error) = &member.progress.rename_rejected {
-        return rejected_rename(snapshot, id, member, desired, error);
+    if let Some(step) = check_rename(snapshot, id, member, context, desired, live)? {
+        return Ok(step);
     }
     let proof = &proof_of(member, external);
     if let Some(step) = upload::replace(member, context, desired, live, external, proof)? {

@@ -232,7 +232,7 @@ fn done(snapshot: &mut Snapshot, part: &Part, result: Value, now: Timestamp) {
                 upload::written(member, part);
             }
             if let Some(call) = own_list {
-                return sub_resource::written(member, &call, &result);
+                return sub_resource::written(member, &call, result, now);
             }
             // The response from a separate route, such as a zone's subscription, lacks the object, so it is read again.
             let shows = result.pointer(member.kind.identity.wire).and_then(Value::as_str)

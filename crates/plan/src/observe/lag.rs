@@ -41,6 +41,18 @@ pub(crate) fn may_lag(memory: &Memory, id: &MemberId, began: Timestamp) -> bool 
     written.is_some_and(|written| began < *written + lag && *written < began + lag)
 }
 
+/// Returns true if a changed spec looked in sync in a read that may predate kflare's last write. If the change undid the
+/// previous one, that read hides the need to write again.
+pub(crate) fn may_hide_revert(snapshot: &Snapshot, id: &MemberId, member: &Member) -> bool {
+    let Observed::Seen(_, began) = member.live else { return false };
+    let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
+    let has_written = member.progress.created || !member.progress.updated.is_empty();
+    let memory = &snapshot.memory;
+    // An entry with the start time only stands for what the previous process may have written.
+    let is_own_write = memory.written.get(id).is_some_and(|at| Some(*at) > memory.since);
+    is_edited && !has_written && is_own_write && may_lag(memory, id, began)
+}
+
 /// Records a create with an unknown outcome. It may have taken effect, or may still do so.
 pub(crate) fn record_unknown_create(
     unanswered: &mut BTreeMap<String, (MemberId, CreateIntent)>,

@@ -12,6 +12,7 @@ use jiff::Timestamp;
 use kinds::Kind;
 use serde_json::Value;
 
+use crate::decide::adoption::is_renaming;
 use crate::model::context;
 use crate::model::create_intent::CreateIntent;
 use crate::model::read::{Read, ReadResponse};
@@ -89,10 +90,14 @@ impl List {
         let (one_page, began) = (self.shown.one_page, self.began);
         let external = member.kind.external_id(&member.object);
         if let Some(item) = external.and_then(|id| self.by_id.get(id)).and_then(|at| self.items.get(*at)) {
+            let is_renamed =
+                || reading_context(member).is_ok_and(|context| is_renaming(member, &context, &item));
+            let needs_key =
+                CreateIntent::of(&member.object).is_some() || member.kind.identity.renames && is_renamed();
             if !member.needs_own_read() {
                 member.live = Observed::Seen(item, began);
             }
-            if CreateIntent::of(&member.object).is_none() {
+            if !needs_key {
                 return;
             }
         } else if external.is_some() && one_page && member.kind.routes.read_by_list {

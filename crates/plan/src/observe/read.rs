@@ -8,6 +8,7 @@ use cf_api::request::{Method, Request};
 use kinds::table::{Lifecycle, Paging};
 use serde_json::Value;
 
+use crate::decide::adoption::is_renaming;
 use crate::decide::lifecycle::ensure_no_conflict;
 use crate::decide::{deletion, quota};
 use crate::limits;
@@ -214,6 +215,11 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     if member.kind.secret.is_some() && matches!(member.verified, Observed::Unread) {
         return Need::Verify;
     }
+    let is_taken =
+        |name| ensure_no_conflict(snapshot, &MemberId::new(member.kind, member.object.key()), name).is_err();
+    if member.kind.name_id(&member.object).is_some_and(is_taken) {
+        return Need::Nothing;
+    }
     // Nothing can be uploaded without the content, so reading the object would be wasted.
     if !member.kind.inputs.is_empty() && context::desired(member, context).is_err() {
         return Need::Nothing;
@@ -235,7 +241,9 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
             Observed::Seen(..) if issued_secret::should_fetch(snapshot, member, external) => {
                 return Need::Issued(external.to_owned());
             }
-            Observed::Seen(..) if member.progress.rename_rejected.is_some() => {
+            Observed::Seen(live, _)
+                if member.found == Observed::Unread && is_renaming(member, context, live) =>
+            {
                 return lookup_if_unread(member);
             }
             Observed::Seen(live, _) => {

@@ -53,7 +53,7 @@ pub(crate) fn merged<'l>(member: &Member, live: &'l Value) -> Result<Option<Cow<
                     format!("Cloudflare did not find the {}; the object may be new or deleted", field.name);
                 return Err(Hold::new(Reason::APIError, message));
             }
-            Observed::Seen(result, _) => result.as_array().or_else(|| result.pointer(read.at)?.as_array()),
+            Observed::Seen(result, _) => list_in(result, &read),
         };
         let list = list.ok_or_else(|| hold_from_fault(member, &unexpected_response(), "read a list"))?;
         if let Some(count) = read.count {
@@ -70,13 +70,19 @@ pub(crate) fn created(member: &mut Member, now: Timestamp) {
     member.details.extend(paths.into_iter().map(|path| (path, Observed::Seen(json!([]), now))));
 }
 
-/// Applies the response to the write of a list: either an operation has started, or the list is read again.
-pub(crate) fn written(member: &mut Member, call: &OwnCall, result: &Value) {
-    let started = result["operation_id"].as_str().filter(|id| call.operation.is_some() && can_be_id(id));
-    match started {
-        Some(id) => member.progress.operation = Some(id.to_owned()),
-        None => drop(member.details.remove(call.path)),
+/// Applies the response to the write of a list. It has an operation's ID or the new list; otherwise the list is read.
+pub(crate) fn written(member: &mut Member, call: &OwnCall, result: Value, now: Timestamp) {
+    if let Some(id) = result["operation_id"].as_str().filter(|id| call.operation.is_some() && can_be_id(id)) {
+        member.progress.operation = Some(id.to_owned());
+    } else if call.read.is_some_and(|read| list_in(&result, &read).is_some()) {
+        member.details.insert(call.path, Observed::Seen(result, now));
+    } else {
+        member.details.remove(call.path);
     }
+}
+
+fn list_in<'r>(result: &'r Value, read: &OwnRead) -> Option<&'r Vec<Value>> {
+    result.as_array().or_else(|| result.pointer(read.at)?.as_array())
 }
 
 /// Returns the kind's asynchronous write and its field.

@@ -152,6 +152,22 @@ fn no_output_contains_a_secret_value_or_the_code() {
 }
 
 #[test]
+fn the_error_for_an_invalid_secret_quotes_no_value() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &samples()).await;
+        let head = "apiVersion: v1\nkind: Secret\nmetadata: {name: counter}\n";
+        for (content, problem) in [
+            ("stringData: {port: 5432}", "stringData.port is not a string: put the value in quotes"),
+            ("data: {key: not base64}", "data.key is not base64: encode it, or move it to stringData"),
+            ("stringData: [list]", "is invalid; `kubectl apply --dry-run=server` shows the details"),
+        ] {
+            let error = ask(world, Ask::apply(&format!("{head}{content}"))).await.unwrap_err().to_string();
+            assert!(error.ends_with(problem) && !error.contains('{'), "{error}");
+        }
+    });
+}
+
+#[test]
 fn edits_of_sets_show_only_the_entries_that_differ() {
     in_world(Options::default(), async |world| {
         deploy(world, &samples()).await;

@@ -6,6 +6,7 @@
 
 mod access;
 mod inputs;
+mod name_claims;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -113,23 +114,13 @@ fn add_claims(cache: &Cache, snapshot: &mut Snapshot, claims: BTreeMap<String, V
     // The members of a unit share their parent, so any of them gives the scope.
     let named =
         snapshot.members.values().next().filter(|member| member.kind.identity.format == IdFormat::Name);
-    let scope = named.map(|member| (member.kind, name_scope(cache, member.kind, &member.object)));
+    let scope = named.map(|member| (member.kind, name_claims::scope(cache, member.kind, &member.object)));
     for (id, mut claims) in claims {
         if let Some((kind, scope)) = &scope {
-            claims.retain(|claim| {
-                let other = cache.get(kind.name, &claim.member.key);
-                other.found().is_none_or(|other| name_scope(cache, kind, other) == *scope)
-            });
+            claims.retain(|claim| name_claims::counts(cache, kind, claim, &id, scope.as_deref()));
         }
         snapshot.claims.entry(id).or_insert(claims);
     }
-}
-
-/// Returns the scope in which the name of a resource's object is unique, such as an account and a jurisdiction.
-fn name_scope(cache: &Cache, kind: &Kind, resource: &Resource) -> Option<String> {
-    let parent = kind.parent()?;
-    let (_, key) = parent.targets(resource).next()?;
-    Some(format!("{}{}", cache.external_id(parent.kind, &key)?, kind.partition(resource)))
 }
 
 /// Returns the Cloudflare IDs that a resource refers to in its spec, labels, status or adoption annotation.
@@ -137,7 +128,8 @@ fn named_ids(member: &Member) -> impl Iterator<Item = &str> {
     let (kind, object) = (member.kind, &member.object);
     let label = kind.identity.label.and_then(|label| object.label(label));
     let status = object.status_str(kind.identity.status);
-    [kind.external_id(object), label, status, object.annotation(names::ADOPT_ID)].into_iter().flatten()
+    let adopted = object.annotation(names::ADOPT_ID);
+    [kind.external_id(object), kind.name_id(object), label, status, adopted].into_iter().flatten()
 }
 
 /// Adds the claims on the objects in a response. A resource in another namespace may have claimed one, through a second

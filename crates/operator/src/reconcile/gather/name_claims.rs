@@ -1,0 +1,41 @@
+//! Selects the claims that concern an object whose name is its ID. Unlike an ID that Cloudflare chooses, a name is
+//! unique only within a scope, and anyone can put it into a label before the object exists.
+
+use std::collections::BTreeMap;
+
+use cf_api::budget::Class;
+use kinds::{Kind, Reason, Resource};
+use plan::model::context::account_of;
+use plan::model::snapshot::{Claim, Lookup, Member};
+
+use super::CacheView;
+use crate::cache::Cache;
+
+/// Returns the scope in which the name of a resource's object is unique, such as an account and a jurisdiction.
+pub(super) fn scope(cache: &Cache, kind: &Kind, resource: &Resource) -> Option<String> {
+    let parent = kind.parent()?;
+    let (_, key) = parent.targets(resource).next()?;
+    Some(format!("{}{}", cache.external_id(parent.kind, &key)?, kind.partition(resource)))
+}
+
+/// Returns true if a claim on `name` is in the scope `within`, and is backed by the status or by a spec with that name
+/// in a namespace that may use the account.
+pub(super) fn counts(
+    cache: &Cache,
+    kind: &'static Kind,
+    claim: &Claim,
+    name: &str,
+    within: Option<&str>,
+) -> bool {
+    let Lookup::Found(claimant) = cache.get(kind.name, &claim.member.key) else { return true };
+    if scope(cache, kind, &claimant).as_deref() != within {
+        return false;
+    }
+    if claim.recorded {
+        return true;
+    }
+    let mut member = Member::new(kind, claimant, Class::User);
+    CacheView { cache, objects: BTreeMap::new() }.fill(&mut member);
+    let is_barred = account_of(&member).is_err_and(|hold| hold.reason == Reason::NamespaceNotAllowed);
+    kind.name_id(&member.object) == Some(name) && !is_barred
+}
