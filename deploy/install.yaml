@@ -356,8 +356,8 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
-                - message: must be letters, digits, _ and -, starting with a letter
-                    or digit
+                - message: 'name: must be letters, digits, _ and -, starting with
+                    a letter or digit'
                   rule: self.matches("^[a-zA-Z0-9][a-zA-Z0-9_-]*$")
               primaryLocationHint:
                 description: The region in which to create the database. A jurisdiction
@@ -995,7 +995,7 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
-                - message: must be 1 to 50 lowercase letters, digits and _
+                - message: 'name: must be 1 to 50 lowercase letters, digits and _'
                   rule: self.matches("^[a-z0-9_]{1,50}$")
             required:
             - accountRef
@@ -1388,8 +1388,8 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
-                - message: must be lowercase letters, digits and -, starting and ending
-                    with a letter or digit
+                - message: 'name: must be lowercase letters, digits and -, starting
+                    and ending with a letter or digit'
                   rule: self.matches("^[a-z0-9]([a-z0-9-]*[a-z0-9])?$")
             required:
             - accountRef
@@ -1610,8 +1610,8 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
-                - message: must be 3 to 63 lowercase letters, digits and -, starting
-                    and ending with a letter or digit
+                - message: 'name: must be 3 to 63 lowercase letters, digits and -,
+                    starting and ending with a letter or digit'
                   rule: self.matches("^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$")
               storageClass:
                 default: Standard
@@ -2347,8 +2347,8 @@ spec:
                 pattern: ^\*?[A-Za-z0-9.-]+(/\S*)?$
                 type: string
                 x-kubernetes-validations:
-                - message: must be a hostname and a path without a scheme or port,
-                    such as api.example.com/v1/*
+                - message: 'pattern: must be a hostname and a path without a scheme
+                    or port, such as api.example.com/v1/*'
                   rule: self.matches("^\\*?[A-Za-z0-9.-]+(/\\S*)?$")
                 - message: 'pattern: has a * inside its path; use * only at the start
                     of the hostname and at the end of the path'
@@ -2613,7 +2613,7 @@ spec:
                       pattern: ^[A-Za-z_$][A-Za-z0-9_$]*$
                       type: string
                       x-kubernetes-validations:
-                      - message: must be a JavaScript identifier, such as API_KEY
+                      - message: 'name: must be a JavaScript identifier, such as API_KEY'
                         rule: self.matches("^[A-Za-z_$][A-Za-z0-9_$]*$")
                     plainText:
                       description: Binds a string.
@@ -2726,7 +2726,8 @@ spec:
                 pattern: ^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$
                 type: string
                 x-kubernetes-validations:
-                - message: must be a date as YYYY-MM-DD, such as 2025-09-01
+                - message: 'compatibilityDate: must be a date as YYYY-MM-DD, such
+                    as 2025-09-01'
                   rule: self.matches("^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$")
               compatibilityFlags:
                 description: Flags that turn single runtime features on or off, such
@@ -2746,8 +2747,8 @@ spec:
                   pattern: ^\S+( \S+){4}$
                   type: string
                   x-kubernetes-validations:
-                  - message: must be five fields separated by single spaces, such
-                      as 0 0 * * *
+                  - message: 'crons: must be five fields separated by single spaces,
+                      such as 0 0 * * *'
                     rule: self.matches("^\\S+( \\S+){4}$")
                 maxItems: 250
                 type: array
@@ -2805,8 +2806,8 @@ spec:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it'
                   rule: self == oldSelf
-                - message: must be lowercase letters, digits, _ and -, starting and
-                    ending with a letter or digit
+                - message: 'name: must be lowercase letters, digits, _ and -, starting
+                    and ending with a letter or digit'
                   rule: self.matches("^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$")
               observability:
                 description: Settings of Workers Logs. If unset, kflare keeps the

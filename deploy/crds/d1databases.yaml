@@ -87,7 +87,7 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
-                - message: must be letters, digits, _ and -, starting with a letter or digit
+                - message: "name: must be letters, digits, _ and -, starting with a letter or digit"
                   rule: self.matches("^[a-zA-Z0-9][a-zA-Z0-9_-]*$")
               primaryLocationHint:
                 description: The region in which to create the database. A jurisdiction takes precedence.

@@ -109,7 +109,7 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
-                - message: must be 1 to 50 lowercase letters, digits and _
+                - message: "name: must be 1 to 50 lowercase letters, digits and _"
                   rule: self.matches("^[a-z0-9_]{1,50}$")
             required:
             - accountRef

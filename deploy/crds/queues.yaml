@@ -90,7 +90,7 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
-                - message: must be lowercase letters, digits and -, starting and ending with a letter or digit
+                - message: "name: must be lowercase letters, digits and -, starting and ending with a letter or digit"
                   rule: self.matches("^[a-z0-9]([a-z0-9-]*[a-z0-9])?$")
             required:
             - accountRef

@@ -107,7 +107,7 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
-                - message: must be 3 to 63 lowercase letters, digits and -, starting and ending with a letter or digit
+                - message: "name: must be 3 to 63 lowercase letters, digits and -, starting and ending with a letter or digit"
                   rule: self.matches("^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$")
               storageClass:
                 default: Standard

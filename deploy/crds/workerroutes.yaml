@@ -65,7 +65,7 @@ spec:
                 pattern: "^\\*?[A-Za-z0-9.-]+(/\\S*)?$"
                 type: string
                 x-kubernetes-validations:
-                - message: must be a hostname and a path without a scheme or port, such as api.example.com/v1/*
+                - message: "pattern: must be a hostname and a path without a scheme or port, such as api.example.com/v1/*"
                   rule: self.matches("^\\*?[A-Za-z0-9.-]+(/\\S*)?$")
                 - message: "pattern: has a * inside its path; use * only at the start of the hostname and at the end of the path"
                   rule: "!self.matches('/.*[*].')"

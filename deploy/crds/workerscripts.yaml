@@ -116,7 +116,7 @@ spec:
                       pattern: "^[A-Za-z_$][A-Za-z0-9_$]*$"
                       type: string
                       x-kubernetes-validations:
-                      - message: must be a JavaScript identifier, such as API_KEY
+                      - message: "name: must be a JavaScript identifier, such as API_KEY"
                         rule: self.matches("^[A-Za-z_$][A-Za-z0-9_$]*$")
                     plainText:
                       description: Binds a string.
@@ -215,7 +215,7 @@ spec:
                 pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
                 type: string
                 x-kubernetes-validations:
-                - message: must be a date as YYYY-MM-DD, such as 2025-09-01
+                - message: "compatibilityDate: must be a date as YYYY-MM-DD, such as 2025-09-01"
                   rule: self.matches("^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$")
               compatibilityFlags:
                 description: Flags that turn single runtime features on or off, such as `nodejs_compat`.
@@ -233,7 +233,7 @@ spec:
                   pattern: "^\\S+( \\S+){4}$"
                   type: string
                   x-kubernetes-validations:
-                  - message: must be five fields separated by single spaces, such as 0 0 * * *
+                  - message: "crons: must be five fields separated by single spaces, such as 0 0 * * *"
                     rule: self.matches("^\\S+( \\S+){4}$")
                 maxItems: 250
                 type: array
@@ -284,7 +284,7 @@ spec:
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
-                - message: must be lowercase letters, digits, _ and -, starting and ending with a letter or digit
+                - message: "name: must be lowercase letters, digits, _ and -, starting and ending with a letter or digit"
                   rule: self.matches("^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$")
               observability:
                 description: Settings of Workers Logs. If unset, kflare keeps the settings that the Worker has.

@@ -111,7 +111,7 @@ fn object(fields: &[Field]) -> Map<String, Value> {
     let mut schema = Map::new();
     schema.insert("type".to_owned(), json!("object"));
     let properties: Map<String, Value> =
-        fields.iter().map(|field| (field.name.clone(), property(field))).collect();
+        fields.iter().map(|field| (field.name.clone(), property(field, &field.name))).collect();
     schema.insert("properties".to_owned(), Value::Object(properties));
     let mut required: Vec<&str> =
         fields.iter().filter(|field| field.required).map(|field| field.name.as_str()).collect();
@@ -129,12 +129,13 @@ fn object(fields: &[Field]) -> Map<String, Value> {
     schema
 }
 
-fn property(field: &Field) -> Value {
+/// `name` is the name that messages use. The item of a list or map has none of its own.
+fn property(field: &Field, name: &str) -> Value {
     let mut schema = match field.type_ {
         Type::Object => object(&field.fields),
         _ => Map::new(),
     };
-    let item = || field.item.as_deref().map_or(Value::Null, property);
+    let item = || field.item.as_deref().map_or(Value::Null, |item| property(item, name));
     let mut set = |name: &str, value: Option<Value>| {
         if let Some(value) = value {
             schema.insert(name.to_owned(), value);
@@ -176,7 +177,7 @@ fn property(field: &Field) -> Value {
     // The API server's own message for a pattern shows only the regular expression.
     if let Some((pattern, expected)) = field.pattern.as_ref().zip(field.expected.as_ref()) {
         let rule = format!("self.matches({})", json!(pattern));
-        rules(&mut schema, &[Rule { rule, message: format!("must be {expected}") }]);
+        rules(&mut schema, &[Rule { rule, message: format!("{name}: must be {expected}") }]);
     }
     rules(&mut schema, &field.rules);
     Value::Object(schema)

@@ -68,6 +68,7 @@ pub(crate) fn is_replaced(member: &Member, live: &Value) -> bool {
             && policy::adoption(&member.object).is_ok_and(|policy| policy != Adoption::Never)
     };
     is_newer_than_status(member, live)
+        && !member.progress.created
         && !CreateIntent::of(&member.object).is_some_and(is_own)
         && !is_adopted()
 }
