@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
+use kinds::table::Source;
 use plan::MemberId;
 
 use super::Cache;
@@ -131,6 +132,19 @@ impl Cache {
     pub fn config_maps_listed(&mut self, held: &BTreeSet<Key>) -> BTreeSet<MemberId> {
         let missing = self.config_maps.listed(held);
         missing.iter().flat_map(|key| self.config_maps.users(key)).cloned().collect()
+    }
+
+    /// Returns true if the watch has reported a later resourceVersion of this ConfigMap or Secret.
+    #[must_use]
+    pub fn is_superseded(&self, source: Source, key: &Key, version: &str) -> bool {
+        let in_use = match source {
+            Source::ConfigMap => &self.config_maps,
+            Source::Secret => &self.secrets,
+        };
+        let Some(Used { seen: WatchedVersion::Version(watched), .. }) = in_use.used.get(key) else {
+            return false;
+        };
+        matches!((watched.parse::<u64>(), version.parse::<u64>()), (Ok(watched), Ok(read)) if watched > read)
     }
 
     /// Returns true if any resource uses a ConfigMap.

@@ -94,7 +94,7 @@ impl Reconcile<'_> {
         let (asked, known) = (gather::asked(slice), &self.tokens);
         let tokens =
             gather::credentials(&mut self.snapshot, users, credentials, kubernetes, asked, known).await;
-        gather::inputs(&mut self.snapshot, kubernetes).await;
+        gather::inputs(&mut self.snapshot, kubernetes, &context.shared).await;
         age::note(&mut self.snapshot, &context.shared.lock(), credentials, &tokens, now);
         self.tokens.extend(tokens);
     }

@@ -60,7 +60,8 @@ const READS: [&str; 5] = [
     "/zones/{zone_id}/dns_records/usage",
     "/zones/{zone_id}/dns_records/{record_id}",
 ];
-const LISTS: [&str; 7] = [
+const LISTS: [&str; 8] = [
+    "/api/v1/configmaps",
     "/api/v1/namespaces",
     "/api/v1/secrets",
     "/apis/kflare.dev/v1alpha1/cloudflareaccounts",

@@ -13,12 +13,13 @@ use kube::{Api, Client};
 use plan::model::snapshot::{Credential, Lookup, Member, Snapshot};
 
 use crate::limits::MAX_CONCURRENT_SECRET_READS;
+use crate::state::Shared;
 
 /// Adds the inputs of each member to the snapshot, reading each object once. Call it after the tokens have been read.
-pub async fn inputs(snapshot: &mut Snapshot, client: &Client) {
+pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) {
     let wanted: BTreeSet<(Source, Key)> = snapshot.members.values().flat_map(needed).collect();
     let read = |(source, key): (Source, Key)| async move {
-        let data = read(client, source, &key).await;
+        let data = read(client, shared, source, &key).await;
         ((source, key), data)
     };
     let found: BTreeMap<(Source, Key), Lookup<Arc<Data>>> =
@@ -40,7 +41,7 @@ fn needed(member: &Member) -> Vec<(Source, Key)> {
     inputs.flat_map(|input| input.targets(&member.object).map(|(_, key)| (input.source, key))).collect()
 }
 
-async fn read(client: &Client, source: Source, key: &Key) -> Lookup<Arc<Data>> {
+async fn read(client: &Client, shared: &Shared, source: Source, key: &Key) -> Lookup<Arc<Data>> {
     let (client, namespace, name) = (client.clone(), &key.namespace, &key.name);
     let found = match source {
         Source::ConfigMap => {
@@ -49,7 +50,11 @@ async fn read(client: &Client, source: Source, key: &Key) -> Lookup<Arc<Data>> {
         Source::Secret => Api::namespaced(client, namespace).get_opt(name).await.map(|it| it.map(of_secret)),
     };
     match found {
-        Ok(Some(data)) => Lookup::Found(Arc::new(data)),
+        // Uploading what a lagging proxy or cache returned would roll the object back until its next change.
+        Ok(Some((_, version))) if shared.lock().cache.is_superseded(source, key, &version) => {
+            Lookup::Unknown("it has changed since the version that was read".to_owned())
+        }
+        Ok(Some((data, _))) => Lookup::Found(Arc::new(data)),
         Ok(None) => Lookup::Missing,
         // Pass on only the API server's message, because a decoding error could quote Secret data.
         Err(kube::Error::Api(status)) => Lookup::Unknown(status.message.clone()),
@@ -57,13 +62,18 @@ async fn read(client: &Client, source: Source, key: &Key) -> Lookup<Arc<Data>> {
     }
 }
 
-fn of_config_map(object: ConfigMap) -> Data {
+/// Returns the data and the resourceVersion.
+fn of_config_map(object: ConfigMap) -> (Data, String) {
     let texts = object.data.into_iter().flatten().map(|(key, text)| (key, text.into_bytes().into()));
     let binaries = object.binary_data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into()));
-    Data { uid: object.metadata.uid.unwrap_or_default(), entries: texts.chain(binaries).collect() }
+    let data =
+        Data { uid: object.metadata.uid.unwrap_or_default(), entries: texts.chain(binaries).collect() };
+    (data, object.metadata.resource_version.unwrap_or_default())
 }
 
-fn of_secret(object: Secret) -> Data {
+/// Returns the data and the resourceVersion.
+fn of_secret(object: Secret) -> (Data, String) {
     let entries = object.data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into()));
-    Data { uid: object.metadata.uid.unwrap_or_default(), entries: entries.collect() }
+    let data = Data { uid: object.metadata.uid.unwrap_or_default(), entries: entries.collect() };
+    (data, object.metadata.resource_version.unwrap_or_default())
 }
