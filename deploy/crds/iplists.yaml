@@ -1,9 +1,9 @@
-# Generated from kinds/ip_list.toml (sha256 837995e49531831edcc6b2c033c4df7ead652708cb1d2034e05bed30335e28e4) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 0424f93e204238a3e6b1676059efa620179a792df344fb257261d1fff6a902d5) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 837995e49531831edcc6b2c033c4df7ead652708cb1d2034e05bed30335e28e4) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 0424f93e204238a3e6b1676059efa620179a792df344fb257261d1fff6a902d5) by kindgen, do not edit.
   name: iplists.kflare.dev
 spec:
   group: kflare.dev

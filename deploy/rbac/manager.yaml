@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 0b6c0281c9530956ecda26f15319c02624b5a7d10bbfbe0c9afbe7be492a0894) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 d2121f1023337237194adae9d7e4b85d83901a39cae106867791842dfd8fb5d3) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -168,6 +168,14 @@ reasons! {
     /// Another TunnelConfiguration manages the tunnel, or the tunnel serves Ingresses. As an Event on an Ingress: a
     /// TunnelConfiguration manages the tunnel, so nothing is written. Remove one of the two, or use separate tunnels.
     TunnelAlreadyConfigured => Wait,
+    /// Another rule already deploys this managed ruleset in the zone, and a zone can deploy it only once. Remove one of
+    /// the two.
+    RulesetConflict => Wait,
+    /// Another ManagedTransform already manages this zone's managed transforms. Merge the two, and remove one.
+    AlreadyConfigured => Wait,
+    /// The rule named in `spec.position` does not exist in the phase, so nothing is written. Correct the ref or ID, or
+    /// remove `spec.position`.
+    PositionNotFound => Look,
     /// The adoption policy is `adopt`, but no matching object exists in Cloudflare. Check the spec, or use
     /// `adopt-or-create` to create the object.
     NotFound => Look,

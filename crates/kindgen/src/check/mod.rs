@@ -1,6 +1,7 @@
 //! Validates the constraints within and across kind tables that serde cannot check: references resolve, names are
 //! unique, and the fields that a table refers to exist. Checks on a single field are in `check::field`.
 
+mod document;
 mod field;
 mod routes;
 mod scenarios;
@@ -13,7 +14,7 @@ pub(crate) use self::scenarios::scenarios;
 use crate::TableError;
 use crate::project::{Kind, MANAGER};
 use crate::reasons::{self, Reason};
-use crate::table::{Field, Grouping, Lifecycle, Manager, Purpose, Rule, Type};
+use crate::table::{Field, Lifecycle, Manager, Purpose, Rule, Type};
 
 /// Checks all kinds.
 pub(crate) fn kinds(kinds: &[Kind], manager: &Manager, known: &[Reason]) -> Result<(), TableError> {
@@ -23,6 +24,7 @@ pub(crate) fn kinds(kinds: &[Kind], manager: &Manager, known: &[Reason]) -> Resu
         references(kind, kinds)?;
         reasons(kind, known)?;
         identity(kind, manager)?;
+        document::all(kind)?;
         places(kind)?;
         routes::all(kind)?;
         permissions(kind)?;
@@ -117,7 +119,8 @@ fn identity(kind: &Kind, manager: &Manager) -> Result<(), TableError> {
         let problem = format!("the label {label} is not ours; begin it with {prefix}");
         return Err(TableError::BadValue { file: kind.path.clone(), place, problem });
     }
-    if kind.table.lifecycle == Lifecycle::Managed && identity.key.is_empty() {
+    let is_rule = kind.table.routes.ruleset.is_some();
+    if kind.table.lifecycle == Lifecycle::Managed && identity.key.is_empty() && !is_rule {
         let fix = "list the spec fields by which an existing object is found";
         return Err(TableError::Missing { file: kind.path.clone(), place, missing: "key", fix });
     }
@@ -129,33 +132,8 @@ fn identity(kind: &Kind, manager: &Manager) -> Result<(), TableError> {
 
 fn places(kind: &Kind) -> Result<(), TableError> {
     let table = &kind.table;
-    let (file, place) = (kind.path.clone(), "routes".to_owned());
-    match (table.grouping, &table.routes.document, &table.routes.whole) {
-        (Grouping::ParentDocument, None, None) => {
-            let fix = "say where the document lists its `entries` and which member is an entry's `mark`; or use `whole`, \
-                       where one resource decides it";
-            return Err(TableError::Missing { file, place, missing: "document", fix });
-        }
-        (Grouping::ParentDocument, Some(_), Some(_)) => {
-            let fix = "many resources make up a document, or one decides it; drop one of the two";
-            return Err(TableError::Misplaced { file, place, extra: "whole", fix });
-        }
-        (Grouping::Object | Grouping::ParentList, document, whole)
-            if document.is_some() || whole.is_some() =>
-        {
-            let fix = "it is for kinds with grouping = \"parent-document\"";
-            let extra = if document.is_some() { "document" } else { "whole" };
-            return Err(TableError::Misplaced { file, place, extra, fix });
-        }
-        _ => {}
-    }
-    if let Some(whole) = &table.routes.whole {
-        let is_list = serde_json::from_str(&whole.empty).is_ok_and(|json: Value| json.is_array());
-        if !is_list {
-            let (place, empty) = ("routes.whole.empty".to_owned(), &whole.empty);
-            let problem = format!("{empty} is no list in JSON; write what is left of it: empty = '[]'");
-            return Err(TableError::BadValue { file: kind.path.clone(), place, problem });
-        }
+    if let Some(field) = &table.list_name {
+        spec_path(kind, "list_name", &format!("/{field}"))?;
     }
     if let Some(secret) = &table.secret {
         for part in ["name", "namespace", "key"] {

@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 pub use self::field::{Field, ListType, Operation, OwnCall, OwnRead, Sent, Type, Unset};
 pub use self::manager::{AccessRule, Alone, Manager, SharedReasons};
 pub use self::routes::{
-    Batch, BeforeDelete, Call, Document, ErrorRule, List, ReadBy, Routes, Singleton, Update, Upload, Usage,
+    Batch, BeforeDelete, Call, ErrorRule, List, ReadBy, Routes, Ruleset, Singleton, Update, Upload, Usage,
 };
 
 const fn yes() -> bool {
@@ -45,6 +45,8 @@ pub struct Table {
     pub hooks: bool,
     /// Completes the sentence "Deleting the object ..." if more than the object itself is lost.
     pub deletion_warning: Option<String>,
+    /// The spec field under whose value rule expressions use the object, as `$name`.
+    pub list_name: Option<String>,
     /// One line for lists.
     pub summary: String,
     /// One paragraph: what it is and what `Ready` promises.

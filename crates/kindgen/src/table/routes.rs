@@ -68,30 +68,43 @@ pub struct Routes {
     /// Cloudflare answers 403 for an object that is gone.
     #[serde(default)]
     pub absent_is_forbidden: bool,
-    /// The document of many resources, for `parent-document` kinds.
-    pub document: Option<Document>,
+    /// The ruleset to which each resource adds a rule, for `parent-document` kinds.
+    pub ruleset: Option<Ruleset>,
     /// The document of one resource, for `parent-document` kinds.
     pub whole: Option<Singleton>,
 }
 
-/// A document that many resources make up together.
+/// The entry point rulesets that hold a kind's rules.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Document {
-    /// JSON pointer to its list of entries.
-    pub entries: String,
-    /// Member of an entry that says whose it is.
-    pub mark: String,
+pub struct Ruleset {
+    /// The phase of every rule.
+    pub phase: Option<String>,
+    /// The spec field that selects one of `phases`.
+    pub phase_field: Option<String>,
+    /// The phases, as (value of `phase_field`, phase).
+    #[serde(default)]
+    pub phases: Vec<(String, String)>,
+    /// The action of every rule, if the spec does not choose one.
+    pub action: Option<String>,
+    /// Whether the entry point is deleted with its last rule.
+    #[serde(default)]
+    pub deletes_emptied: bool,
+    /// JSON pointer to a value that only one rule of the entry point may have.
+    pub exclusive: Option<String>,
 }
 
-/// A document that one resource decides.
+/// A document that one resource defines: either one list in it, or switches.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Singleton {
-    /// JSON pointer to the list that it decides.
-    pub entries: String,
-    /// The list when no resource decides it, as JSON.
-    pub empty: String,
+    /// JSON pointer to the list that it defines.
+    pub entries: Option<String>,
+    /// The list when no resource defines it, as JSON.
+    pub empty: Option<String>,
+    /// Whether every field is a list of `{id, enabled}`.
+    #[serde(default)]
+    pub switches: bool,
 }
 
 /// Batched writes.

@@ -272,7 +272,7 @@ fn a_document_where_there_is_none() {
         "grouping = \"parent-list\"",
         "grouping = \"parent-document\"",
         &expect![
-            "kinds/red_widget.toml: routes: `document` is missing; say where the document lists its `entries` and which member is an entry's `mark`; or use `whole`, where one resource decides it"
+            "kinds/red_widget.toml: routes: `ruleset` is missing; add it if each resource is a rule, or `whole` if one resource defines the document"
         ],
     );
 }

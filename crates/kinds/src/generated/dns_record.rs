@@ -63,7 +63,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -81,6 +81,7 @@ pub(crate) static KIND: Kind = Kind {
     },
     errors: &[],
     deletion_warning: None,
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "DNS: Read", on: GrantedOn::Zone },
         create: Some(Permission { name: "DNS: Edit", on: GrantedOn::Zone }),

@@ -1,4 +1,4 @@
-// Generated from kinds/ip_list.toml (sha256 837995e49531831edcc6b2c033c4df7ead652708cb1d2034e05bed30335e28e4) by kindgen, do not edit.
+// Generated from kinds/ip_list.toml (sha256 0424f93e204238a3e6b1676059efa620179a792df344fb257261d1fff6a902d5) by kindgen, do not edit.
 //! The metadata of IPList.
 
 use crate::Reason;
@@ -42,7 +42,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -85,6 +85,7 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: None,
+    list_name: Some("name"),
     permissions: Permissions {
         read: Permission { name: "Account Filter Lists: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Account Filter Lists: Edit", on: GrantedOn::Account }),

@@ -42,7 +42,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -67,6 +67,7 @@ pub(crate) static KIND: Kind = Kind {
         recheck: None,
     }],
     deletion_warning: Some("destroys its data: every key and value in the namespace"),
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Workers KV Storage: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Workers KV Storage: Edit", on: GrantedOn::Account }),

@@ -42,7 +42,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -77,6 +77,7 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: Some("destroys its data: every message that has not been consumed"),
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Queues: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Queues: Edit", on: GrantedOn::Account }),

@@ -42,7 +42,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -93,6 +93,7 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: Some("destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one"),
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account }),

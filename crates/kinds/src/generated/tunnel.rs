@@ -51,7 +51,7 @@ pub(crate) static KIND: Kind = Kind {
         }),
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -76,6 +76,7 @@ pub(crate) static KIND: Kind = Kind {
         recheck: Some(std::time::Duration::from_secs(10)),
     }],
     deletion_warning: None,
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Cloudflare Tunnel: Read", on: GrantedOn::Account },
         create: Some(Permission { name: "Cloudflare Tunnel: Edit", on: GrantedOn::Account }),

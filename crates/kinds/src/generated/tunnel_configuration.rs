@@ -42,8 +42,11 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
-        whole: Some(Singleton { entries: "/config/ingress", empty: "[{\"service\": \"http_status:404\"}]" }),
+        ruleset: None,
+        whole: Some(Singleton::List {
+            entries: "/config/ingress",
+            empty: "[{\"service\": \"http_status:404\"}]",
+        }),
     },
     identity: Identity {
         wire: "/tunnel_id",
@@ -60,6 +63,7 @@ pub(crate) static KIND: Kind = Kind {
     },
     errors: &[],
     deletion_warning: None,
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Cloudflare Tunnel: Read", on: GrantedOn::Account },
         create: Some(Permission { name: "Cloudflare Tunnel: Edit", on: GrantedOn::Account }),

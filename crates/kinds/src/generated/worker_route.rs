@@ -54,7 +54,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -97,6 +97,7 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: None,
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Workers Routes: Edit", on: GrantedOn::Zone },
         create: Some(Permission { name: "Workers Routes: Edit", on: GrantedOn::Zone }),

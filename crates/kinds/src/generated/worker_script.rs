@@ -103,7 +103,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -194,6 +194,7 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: Some("also deletes its routes and any secrets that were set outside kflare"),
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account }),

@@ -42,7 +42,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: Some("/account/id"),
         absent_is_forbidden: true,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -60,6 +60,7 @@ pub(crate) static KIND: Kind = Kind {
     },
     errors: &[],
     deletion_warning: None,
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Zone: Read", on: GrantedOn::Zone },
         create: Some(Permission { name: "Zone: Edit", on: GrantedOn::Account }),

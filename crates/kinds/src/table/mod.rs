@@ -12,7 +12,7 @@ pub use self::field::{Field, Operation, OwnCall, OwnRead, Sent, Shape, StatusFie
 pub use self::hooks::{Hooks, Parents, SpecError};
 pub use self::references::{Input, IssuedSecret, Reference, SecretReference, Source};
 pub use self::routes::{
-    Batch, BeforeDelete, Call, Document, ErrorRule, Paging, Routes, Singleton, Update, UploadRoute, Usage,
+    Batch, BeforeDelete, Call, ErrorRule, Paging, Routes, Ruleset, Singleton, Update, UploadRoute, Usage,
 };
 use crate::upload::APPLIED_REFERENCES;
 use crate::{Key, Reason, Resource};
@@ -42,8 +42,8 @@ pub enum Grouping {
     Object,
     /// Resources with the same Cloudflare parent share one list call and batched writes. Any subset can be written.
     ParentList,
-    /// Resources with the same parent map to one document that is written as a whole. They either each contribute
-    /// entries or compete to define all of it.
+    /// Resources with the same parent map to one document that is read as a whole. They either each contribute a
+    /// rule or compete to define all of it.
     ParentDocument,
 }
 
@@ -164,6 +164,8 @@ pub struct Kind {
     pub errors: &'static [ErrorRule],
     /// Completes the sentence "Deleting the object ..." if more than the object itself is lost.
     pub deletion_warning: Option<&'static str>,
+    /// The spec field under whose value rule expressions use the object, as `$name`.
+    pub list_name: Option<&'static str>,
     /// The required token permissions.
     pub permissions: Permissions,
     /// Fields of the Cloudflare object that are set from the spec.
@@ -203,6 +205,25 @@ impl Kind {
     pub fn name_id<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
         let field = self.identity.key.first().filter(|_| self.identity.format == IdFormat::Name)?;
         resource.spec.get(field)?.as_str()
+    }
+
+    /// Returns the phase of a resource's rule. `None` for other kinds, and if the spec selects no phase.
+    #[must_use]
+    pub fn phase(&self, resource: &Resource) -> Option<&'static str> {
+        let ruleset = self.routes.ruleset?;
+        let selected = ruleset.phase_field.map_or(Some(""), |field| resource.spec.get(field)?.as_str())?;
+        ruleset.phases.iter().find(|(value, _)| *value == selected).map(|(_, phase)| *phase)
+    }
+
+    /// Returns the name of the list that a resource defines, or the names of those that its rule uses, sorted and
+    /// without the `$`.
+    #[must_use]
+    pub fn lists(&self, resource: &Resource) -> Vec<String> {
+        if self.routes.ruleset.is_some() {
+            return crate::hooks::rule::lists(&resource.spec);
+        }
+        let name = self.list_name.and_then(|field| resource.spec.get(field)?.as_str());
+        name.map(str::to_owned).into_iter().collect()
     }
 
     /// Looks up a field by its name in the spec.

@@ -88,30 +88,44 @@ pub struct Routes {
     /// Whether Cloudflare returns 403 instead of 404 for a deleted object (zones). If so, a 403 on delete does not show
     /// whether the object exists.
     pub absent_is_forbidden: bool,
-    /// Set for [`super::Grouping::ParentDocument`] kinds where many resources contribute entries to the document.
-    pub document: Option<Document>,
+    /// Set for [`super::Grouping::ParentDocument`] kinds where each resource is one rule of a ruleset.
+    pub ruleset: Option<Ruleset>,
     /// Set for [`super::Grouping::ParentDocument`] kinds where one resource defines the document.
     pub whole: Option<Singleton>,
 }
 
-/// A document to which many resources contribute entries. It is read and written as a whole at [`Routes::collection`].
+/// Describes a rule kind: each resource is one rule in its zone's entry point ruleset for a phase. In the kind's paths,
+/// `{ruleset}` is the entry point's ID.
 #[derive(Clone, Copy, Debug)]
-pub struct Document {
-    /// JSON pointer to its list of entries.
-    pub entries: &'static str,
-    /// The entry field that identifies the owning resource: `kflare-<Kind>/<namespace>/<name>`, or a hash of it.
-    pub mark: &'static str,
+pub struct Ruleset {
+    /// The phases, as (value of `phase_field`, phase). Without `phase_field`, there is one, with an empty value.
+    pub phases: &'static [(&'static str, &'static str)],
+    /// The immutable spec field that selects the phase.
+    pub phase_field: Option<&'static str>,
+    /// The action of every rule, if the spec does not choose one.
+    pub action: Option<&'static str>,
+    /// Whether the entry point is deleted with its last rule, because an empty one disables Cloudflare's default.
+    pub deletes_emptied: bool,
+    /// JSON pointer to a value that only one rule of the entry point may have. A second rule reports
+    /// [`super::Identity::conflict`].
+    pub exclusive: Option<&'static str>,
 }
 
-/// A singleton document of a parent, such as a tunnel's configuration. One resource defines it: the current owner, or
-/// else the oldest. It is read and written as a whole at [`Routes::item`], has the parent's ID, and cannot be deleted.
+/// A singleton document of a parent. One resource defines it: the current owner, or else the oldest. It is read and
+/// written at [`Routes::item`], has the parent's ID, and always exists.
 #[derive(Clone, Copy, Debug)]
-pub struct Singleton {
-    /// JSON pointer to the list that the resource defines. The rest of the document is preserved.
-    pub entries: &'static str,
-    /// The JSON list that is written when the resource is deleted. A list with no more entries than this one is
-    /// considered empty and can be overwritten without adoption.
-    pub empty: &'static str,
+pub enum Singleton {
+    /// The resource defines one list, such as a tunnel's rules. The document is written with PUT.
+    List {
+        /// JSON pointer to the list. The rest of the document is preserved.
+        entries: &'static str,
+        /// The JSON list that is written when the resource is deleted. A list with no more entries than this one is
+        /// considered empty and can be overwritten without adoption.
+        empty: &'static str,
+    },
+    /// Every field is a list of `{id, enabled}`, and only the listed IDs are managed. The document is written with
+    /// PATCH, and a DELETE turns everything off.
+    Switches,
 }
 
 /// The way in which Cloudflare divides a list into pages.

@@ -61,7 +61,7 @@ impl Comparison<'_> {
     fn main_routes(&mut self) -> Result<Endpoints> {
         let routes = &self.table.routes;
         let (collection, item) = (&routes.collection, &routes.item);
-        let is_document = routes.document.is_some() || routes.whole.is_some();
+        let is_document = routes.ruleset.is_some() || routes.whole.is_some();
         let has_objects = self.table.lifecycle == Lifecycle::Managed && !is_document;
         let mut route = |is_called: bool, place: &str, method: &str, path: &str| {
             if is_called { self.route(place, method, path) } else { Ok(None) }

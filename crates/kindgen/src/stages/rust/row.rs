@@ -4,7 +4,7 @@ use super::code::Code;
 use crate::project::Kind;
 use crate::table::{
     BeforeDelete, ErrorRule, Field, Input, Issued, List, OwnCall, Permission, Purpose, ReadBy, Reference,
-    Routes, Secret, Table, Type, Unset, Usage,
+    Routes, Ruleset, Secret, Singleton, Table, Type, Unset, Usage,
 };
 
 pub(super) fn of(kind: &Kind) -> String {
@@ -32,6 +32,7 @@ pub(super) fn of(kind: &Kind) -> String {
             ("identity", identity(table)),
             ("errors", Code::Slice(table.errors.iter().map(error).collect())),
             ("deletion_warning", text(&table.deletion_warning)),
+            ("list_name", text(&table.list_name)),
             ("permissions", permissions(table)),
             ("fields", Code::Slice(table.spec.iter().filter_map(|it| field(table, it)).collect())),
             ("status", Code::Slice(table.status.iter().flat_map(|field| copied("", field)).collect())),
@@ -158,6 +159,35 @@ fn usage(usage: &Usage) -> Code {
     Code::Struct("Usage", vec![("path", path), ("most", most), ("held", held)])
 }
 
+fn pairs(pairs: &[(String, String)]) -> Code {
+    Code::Slice(pairs.iter().map(|(name, value)| Code::atom(format!("({name:?}, {value:?})"))).collect())
+}
+
+fn ruleset(ruleset: &Ruleset) -> Code {
+    let only = ruleset.phase.iter().map(|phase| (String::new(), phase.clone()));
+    let phases: Vec<_> = only.chain(ruleset.phases.iter().cloned()).collect();
+    Code::Struct(
+        "Ruleset",
+        vec![
+            ("phases", pairs(&phases)),
+            ("phase_field", text(&ruleset.phase_field)),
+            ("action", text(&ruleset.action)),
+            ("deletes_emptied", boolean(ruleset.deletes_emptied)),
+            ("exclusive", text(&ruleset.exclusive)),
+        ],
+    )
+}
+
+fn singleton(whole: &Singleton) -> Code {
+    match whole.entries.as_ref().zip(whole.empty.as_ref()) {
+        Some((entries, empty)) => Code::Struct(
+            "Singleton::List",
+            vec![("entries", Code::text(entries)), ("empty", Code::text(empty))],
+        ),
+        None => Code::atom("Singleton::Switches"),
+    }
+}
+
 fn routes(routes: &Routes) -> Code {
     let batch = routes.batch.as_ref().map(|batch| {
         let limit = Code::atom(format!("crate::limits::{}", batch.limit));
@@ -171,14 +201,6 @@ fn routes(routes: &Routes) -> Code {
             ],
         )
     });
-    let document = routes.document.as_ref().map(|document| {
-        let entries = Code::text(&document.entries);
-        Code::Struct("Document", vec![("entries", entries), ("mark", Code::text(&document.mark))])
-    });
-    let whole = routes.whole.as_ref().map(|whole| {
-        let entries = Code::text(&whole.entries);
-        Code::Struct("Singleton", vec![("entries", entries), ("empty", Code::text(&whole.empty))])
-    });
     let upload = routes.upload.as_ref().map(|upload| {
         let settings = Code::text(&upload.settings);
         Code::Struct(
@@ -190,9 +212,6 @@ fn routes(routes: &Routes) -> Code {
             ],
         )
     });
-    let pairs = |pairs: &[(String, String)]| {
-        Code::Slice(pairs.iter().map(|(name, value)| Code::atom(format!("({name:?}, {value:?})"))).collect())
-    };
     Code::Struct(
         "Routes",
         vec![
@@ -211,8 +230,8 @@ fn routes(routes: &Routes) -> Code {
             ("before_delete", Code::option(routes.before_delete.as_ref().map(before_delete))),
             ("parent_in_body", Code::option(routes.parent_in_body.as_deref().map(Code::text))),
             ("absent_is_forbidden", boolean(routes.absent_is_forbidden)),
-            ("document", Code::option(document)),
-            ("whole", Code::option(whole)),
+            ("ruleset", Code::option(routes.ruleset.as_ref().map(ruleset))),
+            ("whole", Code::option(routes.whole.as_ref().map(singleton))),
         ],
     )
 }
