@@ -389,3 +389,59 @@
   flaw: type
   why: The document requires an item to be both an object and the value of its ip field.
   source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/rulesets*"
+  side: answer
+  at: [/result/rules]
+  flaw: "null"
+  why: The rules of an empty ruleset read null.
+  source: Observed on the live API by the authors of the Go kflare
+- operation: "*/rulesets*"
+  side: answer
+  at: [/result]
+  flaw: "null"
+  why: A dry run has no result.
+  source: Cloudflare's SDK of 2026, in its description of dry_run
+- operation: "*/rulesets*"
+  side: answer
+  at: [/result/rules/*/action_parameters/version]
+  flaw: unknown
+  got: '"latest"'
+  why: An execute rule is returned with the version of the ruleset that it runs.
+  source: Observed on the live API by the authors of the Go kflare
+- operation: "*/rulesets*"
+  side: answer
+  at: [/result/rules/*/action_parameters/uri/query]
+  flaw: unknown
+  why: One rule can rewrite both the path and the query, which the SDK's types give as alternatives.
+  source: Cloudflare's documentation of URL rewrite rules
+- operation: "*/rulesets*"
+  side: request
+  at: [/body/action_parameters/uri/query, /body/rules/*/action_parameters/uri/query]
+  flaw: unknown
+  why: One rule can rewrite both the path and the query, which the SDK's types give as alternatives.
+  source: Cloudflare's documentation of URL rewrite rules
+- operation: "DELETE /zones/{}/rulesets/{}"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The status is 204, which has no body.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "DELETE */managed_headers"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The status is 204, which has no body.
+  source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/managed_headers"
+  side: answer
+  at: [/errors/*/code]
+  flaw: missing
+  facts: document
+  why: Managed transforms are part of the Rulesets API, many of whose errors have no code.
+  source: Observed on the live API, for rulesets, by the authors of the Go kflare
+- operation: "GET /zones/{}/rulesets/{}"
+  side: answer
+  at: [/result/rules/*/expression]
+  flaw: missing
+  why: The rules of a managed ruleset are returned without their expressions.
+  source: Cloudflare's documentation of viewing a managed ruleset

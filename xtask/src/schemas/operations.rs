@@ -139,6 +139,20 @@ pub(super) const OPERATIONS: &[Operation] = &[
     asked("DELETE /accounts/{}/rules/lists/{}"),
     asked("GET /accounts/{}/rules/lists/{}/items"),
     asked("PUT /accounts/{}/rules/lists/{}/items"),
+    served("GET /zones/{}/rulesets"),
+    asked("POST /zones/{}/rulesets"),
+    asked("GET /zones/{}/rulesets/phases/{}/entrypoint"),
+    // kflare never replaces a ruleset, because that would replace the rules of others.
+    served("PUT /zones/{}/rulesets/phases/{}/entrypoint"),
+    served("GET /zones/{}/rulesets/{}"),
+    served("PUT /zones/{}/rulesets/{}"),
+    asked("DELETE /zones/{}/rulesets/{}"),
+    asked("POST /zones/{}/rulesets/{}/rules"),
+    asked("PATCH /zones/{}/rulesets/{}/rules/{}"),
+    asked("DELETE /zones/{}/rulesets/{}/rules/{}"),
+    asked("GET /zones/{}/managed_headers"),
+    asked("PATCH /zones/{}/managed_headers"),
+    asked("DELETE /zones/{}/managed_headers"),
 ];
 
 #[cfg(test)]

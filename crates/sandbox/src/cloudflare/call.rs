@@ -108,6 +108,10 @@ impl Call {
         let mut last = "";
         for word in self.routed.row.template.split('/').skip(1) {
             last = word;
+            if path.last() == Some(&"rulesets") {
+                // Rules are written by ruleset ID and read by phase, so a zone's rulesets are one collection.
+                return path.join("/");
+            }
             path.push(if word.starts_with('{') { ids.next().map_or("", String::as_str) } else { word });
         }
         if last.starts_with('{') || matches!(last, "batch" | "import") {

@@ -7,10 +7,18 @@ use std::fmt;
 use bytes::Bytes;
 use serde::Serialize;
 
+/// The code of an error that has none.
+pub(super) const NO_CODE: u32 = 0;
+
+fn is_no_code(code: &u32) -> bool {
+    *code == NO_CODE
+}
+
 /// One entry of `errors`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ApiError {
-    /// The product's own code.
+    /// The product's own code, or 0 if the error has none.
+    #[serde(skip_serializing_if = "is_no_code")]
     pub code: u32,
     /// What a person reads.
     pub message: String,
@@ -59,7 +67,10 @@ impl fmt::Display for Listed<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (position, error) in self.0.iter().enumerate() {
             let comma = if position == 0 { "" } else { ", " };
-            write!(f, "{comma}{} ({})", error.message, error.code)?;
+            write!(f, "{comma}{}", error.message)?;
+            if error.code != NO_CODE {
+                write!(f, " ({})", error.code)?;
+            }
         }
         Ok(())
     }
@@ -139,6 +150,8 @@ pub(super) enum Reply {
     Result { result: String, info: Option<PageInfo>, extra: Extra },
     /// An answer without envelope.
     Text(String),
+    /// Status 204, without a body.
+    NoContent,
     /// A download, with its own content type and further headers.
     Raw { content_type: &'static str, headers: Vec<(&'static str, String)>, body: Bytes },
 }
@@ -188,7 +201,7 @@ impl Reply {
     pub(super) fn content_type(&self) -> &'static str {
         match self {
             Self::Result { .. } => "application/json",
-            Self::Text(_) => "text/plain; charset=utf-8",
+            Self::Text(_) | Self::NoContent => "text/plain; charset=utf-8",
             Self::Raw { content_type, .. } => content_type,
         }
     }
@@ -196,6 +209,7 @@ impl Reply {
     pub(super) fn into_body(self) -> Bytes {
         let (result, info, extra) = match self {
             Self::Text(text) => return text.into(),
+            Self::NoContent => return Bytes::new(),
             Self::Raw { body, .. } => return body,
             Self::Result { result, info, extra } => (result, info, extra),
         };

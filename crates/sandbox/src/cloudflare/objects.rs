@@ -30,7 +30,7 @@ pub const PRODUCTS: [&str; READ_ONLY.len() + products::ALL.len()] = {
 pub struct CloudObject {
     /// One of [`PRODUCTS`].
     pub product: &'static str,
-    /// The ID of its zone for records and Worker routes, otherwise the ID of its account.
+    /// The ID of its zone if it belongs to one, otherwise the ID of its account.
     pub scope: String,
     /// The identifier in API paths.
     pub id: String,
@@ -65,7 +65,7 @@ impl Cloudflare {
     pub fn put_object(&self, product: &str, scope: &str, json: &Value) -> Result<String, String> {
         let product = editable(product)?;
         let mut world = self.world();
-        let (noun, exists) = match product.permission.is_zone_scoped {
+        let (noun, exists) = match product.is_zone_scoped {
             true => ("zone", world.zones.contains_key(scope)),
             false => ("account", world.accounts.contains_key(scope)),
         };

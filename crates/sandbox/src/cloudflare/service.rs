@@ -358,7 +358,8 @@ fn answered(reply: Reply, left: Left) -> Answer {
         Reply::Raw { headers: own, .. } => headers.extend_from_slice(own),
         _ => {}
     }
-    Answer { status: 200, content_type: reply.content_type(), body: reply.into_body(), headers, slow: false }
+    let status = if matches!(reply, Reply::NoContent) { 204 } else { 200 };
+    Answer { status, content_type: reply.content_type(), body: reply.into_body(), headers, slow: false }
 }
 
 /// An answer that is not counted against the rate limit, such as that of a proxy in front of the API.

@@ -119,7 +119,7 @@ pub(super) struct Credential {
 }
 
 /// New ids: the seed and a counter, hashed, so that two runs with one seed give the same ids.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Ids {
     seed: u64,
     next: u64,

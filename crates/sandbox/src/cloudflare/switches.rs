@@ -221,6 +221,10 @@ pub struct Switches {
     pub list_operation_error: Option<String>,
     /// Replacing a list's items is refused with 429 while another operation is open in the account; else it is queued.
     pub list_operations_exclusive: bool,
+    /// How many rules a phase of a zone may have, whatever its plan, else 50001.
+    pub rule_quota: Option<usize>,
+    /// A PATCH of a rule is refused if its `position` is where the rule already is; else the rule stays there.
+    pub rule_move_in_place_refused: bool,
     /// Eventual consistency.
     pub lag: Lag,
 }
@@ -267,6 +271,8 @@ impl Default for Switches {
             list_quota: LIST_QUOTA,
             list_operation_error: None,
             list_operations_exclusive: false,
+            rule_quota: None,
+            rule_move_in_place_refused: true,
             lag: Lag::default(),
         }
     }

@@ -64,20 +64,31 @@ pub struct PermissionGroup {
     pub(super) category: &'static str,
 }
 
-const PERMISSION_COUNT: usize = Permission::BUILT_IN.len() + 2 * products::ALL.len();
+const PERMISSION_COUNT: usize = {
+    let (mut count, mut product) = (Permission::BUILT_IN.len(), 0);
+    while product < products::ALL.len() {
+        count += 2 * products::ALL[product].permissions.len();
+        product += 1;
+    }
+    count
+};
 
 impl Permission {
     /// Every permission that this world knows.
     pub const ALL: [Self; PERMISSION_COUNT] = {
         let mut all = [Self::ZoneRead; PERMISSION_COUNT];
-        let mut at = 0;
-        while at < all.len() {
-            all[at] = match at.checked_sub(Self::BUILT_IN.len()) {
-                None => Self::BUILT_IN[at],
-                Some(nth) if nth % 2 == 0 => Self::Read(products::ALL[nth / 2].permission),
-                Some(nth) => Self::Edit(products::ALL[nth / 2].permission),
-            };
+        let (mut at, mut product) = (0, 0);
+        while at < Self::BUILT_IN.len() {
+            all[at] = Self::BUILT_IN[at];
             at += 1;
+        }
+        while product < products::ALL.len() {
+            let mut groups = products::ALL[product].permissions;
+            while let [group, rest @ ..] = groups {
+                (all[at], all[at + 1]) = (Self::Read(group), Self::Edit(group));
+                (at, groups) = (at + 2, rest);
+            }
+            product += 1;
         }
         all
     };

@@ -10,9 +10,12 @@ import type * as Databases from 'cloudflare/resources/d1/database/database';
 import type * as Records from 'cloudflare/resources/dns/records';
 import type * as AccountUsage from 'cloudflare/resources/dns/usage/account';
 import type * as ZoneUsage from 'cloudflare/resources/dns/usage/zone';
+import type * as Transforms from 'cloudflare/resources/managed-transforms/managed-transforms';
 import type * as Memberships from 'cloudflare/resources/memberships/memberships';
 import type * as Queues from 'cloudflare/resources/queues/queues';
 import type * as Buckets from 'cloudflare/resources/r2/buckets/buckets';
+import type * as Rules from 'cloudflare/resources/rulesets/rules';
+import type * as Rulesets from 'cloudflare/resources/rulesets/rulesets';
 import type * as Shared from 'cloudflare/resources/shared';
 import type * as User from 'cloudflare/resources/user/user';
 import type * as UserGroups from 'cloudflare/resources/user/tokens/permission-groups';
@@ -54,6 +57,10 @@ interface Refusal {
 
 type InZone = 'zone_id';
 type InAccount = 'account_id';
+type NotInRulesetBody = InZone | InAccount | 'ruleset_id' | 'dry_run';
+type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
+/** The SDK repeats this type for every call that returns a ruleset. */
+type Ruleset = Single<Rulesets.RulesetGetResponse>;
 
 /** `answer` is that of a call that succeeds; `query` and `body` stand where the client sends some. */
 export interface Operations {
@@ -200,6 +207,34 @@ export interface Operations {
   'DELETE /accounts/{}/workers/scripts/{}/secrets/{}': { answer: Single<Secrets.SecretDeleteResponse> };
   'GET /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainGetResponse> };
   'POST /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainCreateResponse> };
+  'GET /zones/{}/rulesets': { answer: Many<Rulesets.RulesetListResponse> };
+  'POST /zones/{}/rulesets': {
+    query: DryRun;
+    body: Without<Rulesets.RulesetCreateParams, NotInRulesetBody>;
+    answer: Ruleset;
+  };
+  'GET /zones/{}/rulesets/phases/{}/entrypoint': { answer: Ruleset };
+  'PUT /zones/{}/rulesets/phases/{}/entrypoint': { answer: Ruleset };
+  'GET /zones/{}/rulesets/{}': { answer: Ruleset };
+  'PUT /zones/{}/rulesets/{}': { answer: Ruleset };
+  'DELETE /zones/{}/rulesets/{}': { query: DryRun; answer: Single<null> };
+  'POST /zones/{}/rulesets/{}/rules': {
+    query: DryRun;
+    body: Without<Rules.RuleCreateParams, NotInRulesetBody>;
+    answer: Ruleset;
+  };
+  'PATCH /zones/{}/rulesets/{}/rules/{}': {
+    query: DryRun;
+    body: Without<Rules.RuleEditParams, NotInRulesetBody>;
+    answer: Ruleset;
+  };
+  'DELETE /zones/{}/rulesets/{}/rules/{}': { query: DryRun; answer: Ruleset };
+  'GET /zones/{}/managed_headers': { answer: Single<Transforms.ManagedTransformListResponse> };
+  'PATCH /zones/{}/managed_headers': {
+    body: Without<Transforms.ManagedTransformEditParams, InZone>;
+    answer: Single<Transforms.ManagedTransformEditResponse>;
+  };
+  'DELETE /zones/{}/managed_headers': { answer: Single<null> };
   /** What every operation answers that refuses. */
   refusal: { answer: Refusal };
 }

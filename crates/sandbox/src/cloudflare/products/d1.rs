@@ -30,7 +30,8 @@ const JURISDICTIONS: [&str; 3] = ["eu", "us", "fedramp"];
 
 pub(super) const PRODUCT: Product = Product {
     name: Database::PRODUCT,
-    permission: GROUP,
+    is_zone_scoped: false,
+    permissions: &[GROUP],
     routes: &[
         route(GROUP, "GET", DATABASES, list),
         route(GROUP, "POST", DATABASES, |world, context, call| {

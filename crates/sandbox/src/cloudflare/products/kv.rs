@@ -27,7 +27,8 @@ const TITLE_MAX: usize = 512;
 
 pub(super) const PRODUCT: Product = Product {
     name: Namespace::PRODUCT,
-    permission: GROUP,
+    is_zone_scoped: false,
+    permissions: &[GROUP],
     routes: &[
         route(GROUP, "GET", NAMESPACES, list),
         route(GROUP, "POST", NAMESPACES, |world, context, call| {

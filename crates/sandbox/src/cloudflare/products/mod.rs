@@ -6,8 +6,10 @@
 mod d1;
 mod kv;
 mod lists;
+mod managed_transforms;
 mod queues;
 mod r2;
+mod rulesets;
 mod table;
 mod worker_routes;
 mod workers;
@@ -33,6 +35,9 @@ pub(super) const ALL: &[Product] = &[
     workers::PRODUCT,
     worker_routes::PRODUCT,
     lists::PRODUCT,
+    rulesets::RULESET_PRODUCT,
+    rulesets::RULE_PRODUCT,
+    managed_transforms::PRODUCT,
 ];
 
 /// RFC 1035: characters of a DNS label.
@@ -49,6 +54,8 @@ pub(super) struct Tables {
     routes: Table<worker_routes::Route>,
     lists: Table<lists::List>,
     list_operations: lists::Operations,
+    rulesets: rulesets::Rulesets,
+    transforms: managed_transforms::Transforms,
 }
 
 /// The result of an operation that the API may refuse.
@@ -57,10 +64,13 @@ type Outcome<T = Reply> = Result<T, ApiErrors>;
 /// Handles one route. The token is known to reach [`Context::scope`].
 pub(super) type Handler = fn(&mut World, &Context<'_>, &Call) -> Outcome;
 
-/// A product's routes, permission and dashboard edits.
+/// A product's routes, permissions and dashboard edits.
 pub(super) struct Product {
     pub(super) name: &'static str,
-    pub(super) permission: &'static PermissionGroup,
+    /// Its objects belong to zones, not to accounts.
+    pub(super) is_zone_scoped: bool,
+    /// The permission groups that it registers.
+    pub(super) permissions: &'static [&'static PermissionGroup],
     pub(super) routes: &'static [Row],
     pub(super) objects: fn(&World) -> Vec<CloudObject>,
     /// Creates an object and returns its ID.
@@ -104,7 +114,7 @@ pub(super) fn advance(world: &mut World, now: Timestamp) {
 
 /// Deletes the objects of the zone in `context`, which is about to be deleted.
 pub(super) fn clear_zone(world: &mut World, context: &Context<'_>) {
-    for product in ALL.iter().filter(|product| product.permission.is_zone_scoped) {
+    for product in ALL.iter().filter(|product| product.is_zone_scoped) {
         for object in (product.objects)(world).iter().filter(|object| object.scope == context.scope) {
             // The object was just listed, and nothing in a zone refuses to be deleted with it.
             let _ = (product.delete)(world, context, object);
@@ -134,10 +144,18 @@ const fn route(
     template: &'static str,
     handler: Handler,
 ) -> Row {
-    let (permission, body) = match method.as_bytes() {
-        b"GET" => (Permission::Read(group), BodyKind::Ignored),
-        b"DELETE" => (Permission::Edit(group), BodyKind::Ignored),
-        _ => (Permission::Edit(group), BodyKind::Json),
+    let permission = match method.as_bytes() {
+        b"GET" => Permission::Read(group),
+        _ => Permission::Edit(group),
     };
-    Row { method, template, endpoint: Endpoint::Product(handler), permission: Some(permission), body }
+    Row { permission: Some(permission), ..open_route(method, template, handler) }
+}
+
+/// A route whose handler checks the token's permissions.
+const fn open_route(method: &'static str, template: &'static str, handler: Handler) -> Row {
+    let body = match method.as_bytes() {
+        b"GET" | b"DELETE" => BodyKind::Ignored,
+        _ => BodyKind::Json,
+    };
+    Row { method, template, endpoint: Endpoint::Product(handler), permission: None, body }
 }

@@ -35,7 +35,8 @@ const JURISDICTIONS: [&str; 3] = ["eu", "us", "fedramp"];
 
 pub(super) const PRODUCT: Product = Product {
     name: Queue::PRODUCT,
-    permission: GROUP,
+    is_zone_scoped: false,
+    permissions: &[GROUP],
     routes: &[
         route(GROUP, "GET", QUEUES, list),
         route(GROUP, "POST", QUEUES, |world, context, call| {

@@ -32,7 +32,8 @@ const STORAGE_CLASSES: [&str; 2] = ["Standard", "InfrequentAccess"];
 
 pub(super) const PRODUCT: Product = Product {
     name: Bucket::PRODUCT,
-    permission: GROUP,
+    is_zone_scoped: false,
+    permissions: &[GROUP],
     routes: &[
         route(GROUP, "GET", BUCKETS, list),
         route(GROUP, "POST", BUCKETS, |world, context, call| {

@@ -83,20 +83,22 @@ pub(super) fn store<T: Object>(world: &mut World, context: &Context<'_>, object:
     let (id, after) = (object.id().to_owned(), object.json());
     let objects = T::table_mut(&mut world.tables).0.entry(context.scope.to_owned()).or_default();
     let before = objects.insert(object.slot(), object).map(|before| before.json());
-    record::<T>(world, context, id, before.as_ref(), Some(&after));
+    record(world, context, T::PRODUCT, id, before.as_ref(), Some(&after));
     after
 }
 
 /// Deletes an object, if it exists.
 pub(super) fn remove<T: Object>(world: &mut World, context: &Context<'_>, slot: &str) -> Option<T> {
     let object = T::table_mut(&mut world.tables).0.get_mut(context.scope)?.remove(slot)?;
-    record::<T>(world, context, object.id().to_owned(), Some(&object.json()), None);
+    record(world, context, T::PRODUCT, object.id().to_owned(), Some(&object.json()), None);
     Some(object)
 }
 
-fn record<T: Object>(
+/// Adds a change to the history.
+pub(super) fn record(
     world: &mut World,
     context: &Context<'_>,
+    product: &'static str,
     id: String,
     before: Option<&Value>,
     after: Option<&Value>,
@@ -105,7 +107,7 @@ fn record<T: Object>(
     let zone_id = if world.zones.contains_key(context.scope) { context.scope } else { "" };
     world.history.push(Recorded {
         at: context.now,
-        object: ObjectKind::Product(T::PRODUCT),
+        object: ObjectKind::Product(product),
         zone_id: zone_id.to_owned(),
         id,
         who: context.actor.id.clone(),

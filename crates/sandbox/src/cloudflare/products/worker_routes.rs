@@ -20,7 +20,8 @@ const ROUTE: &str = "/zones/{zone_id}/workers/routes/{route_id}";
 
 pub(super) const PRODUCT: Product = Product {
     name: Route::PRODUCT,
-    permission: GROUP,
+    is_zone_scoped: true,
+    permissions: &[GROUP],
     routes: &[
         route(GROUP, "GET", ROUTES, |world, context, _| {
             Ok(Reply::value(&world.tables.routes.in_scope(context.scope).map(Route::json).collect()))

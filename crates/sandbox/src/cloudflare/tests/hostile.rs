@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::super::Plan;
 use super::Scene;
 
-fn odd_values() -> Vec<Value> {
+pub(super) fn odd_values() -> Vec<Value> {
     vec![
         Value::Null,
         json!(true),

@@ -48,6 +48,7 @@ async fn every_operation_fits_and_every_exception_stands_for_something() {
     tour::as_kflare(&scene).await;
     scene.agent = "";
     tour::as_wrangler(&scene).await;
+    tour::whole_rulesets(&scene).await;
     tunnels_of_others(&scene).await;
     files_and_scans(&scene).await;
     tokens(&scene, "/user/tokens").await;

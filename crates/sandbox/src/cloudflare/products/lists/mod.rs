@@ -15,7 +15,7 @@ use self::error::ListError;
 use self::items::Item;
 pub(super) use self::operations::Operations;
 use super::table::{self, Object, Table};
-use super::{Context, Outcome, Product, Tables, one_of, route};
+use super::{Context, Outcome, Product, Tables, one_of, route, rulesets};
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::{Extra, Reply};
 use crate::cloudflare::objects::CloudObject;
@@ -42,7 +42,8 @@ const KINDS: [&str; 4] = ["ip", "redirect", "hostname", "asn"];
 
 pub(super) const PRODUCT: Product = Product {
     name: List::PRODUCT,
-    permission: GROUP,
+    is_zone_scoped: false,
+    permissions: &[GROUP],
     routes: &[
         route(GROUP, "GET", OPERATION, operations::get),
         route(GROUP, "GET", LISTS, |world, context, _| {
@@ -82,7 +83,7 @@ pub(super) struct List {
     items_written: Timestamp,
     /// The count that the API reports, which lags behind the items.
     num_items: usize,
-    /// Stands for a rule that refers to the list.
+    /// Stands for a rule that refers to the list and is not simulated, such as one of the account.
     is_in_use: bool,
     created: Timestamp,
     modified: Timestamp,
@@ -174,6 +175,11 @@ fn find<'a>(world: &'a World, context: &Context<'_>, id: &str) -> Result<&'a Lis
     world.tables.lists.get(context.scope, id).ok_or(ListError::NotFound)
 }
 
+/// Whether the account has a list with this name.
+pub(super) fn exists(world: &World, account: &str, name: &str) -> bool {
+    world.tables.lists.in_scope(account).any(|list| list.name == name)
+}
+
 /// Validates a create request.
 fn new_list(world: &mut World, context: &Context<'_>, body: &Value) -> Result<List, ListError> {
     let is_name = |name: &&str| {
@@ -207,7 +213,8 @@ fn new_list(world: &mut World, context: &Context<'_>, body: &Value) -> Result<Li
 
 /// Deleting an unknown list succeeds.
 fn delete(world: &mut World, context: &Context<'_>, id: &str) -> Outcome<()> {
-    if find(world, context, id).is_ok_and(|list| list.is_in_use) {
+    let is_used = |list: &List| list.is_in_use || rulesets::use_list(world, context.scope, &list.name);
+    if find(world, context, id).is_ok_and(is_used) {
         return Err(ListError::InUse.into());
     }
     table::remove::<List>(world, context, id);

@@ -44,7 +44,8 @@ const DEPLOYMENTS: &str = "/accounts/{account_id}/workers/scripts/{script_name}/
 
 pub(super) const PRODUCT: Product = Product {
     name: Script::PRODUCT,
-    permission: GROUP,
+    is_zone_scoped: false,
+    permissions: &[GROUP],
     routes: &[
         route(GROUP, "GET", SCRIPTS, list),
         Row { body: BodyKind::Any, ..route(GROUP, "PUT", SCRIPT, upload) },

@@ -1,7 +1,10 @@
 //! Tests of the registered products and of the generic object view, with the helpers that they share.
 
 mod lists;
+mod managed_transforms;
 mod objects;
+mod rule_validation;
+mod rulesets;
 mod storage;
 pub(super) mod tour;
 mod workers;
@@ -38,6 +41,12 @@ impl Scene {
     /// The generic view of the object with this key.
     fn view(&self, product: &str, key: &str) -> Value {
         self.cloudflare.objects_of(product).into_iter().find(|object| object.key == key).unwrap().json
+    }
+
+    /// Leaves the token with this one permission.
+    fn grant(&self, permission: &str) {
+        self.cloudflare
+            .set_token(SECRET, Token::all(ACCOUNT).with_permissions([permission.parse().unwrap()]));
     }
 
     async fn delete(&self, path: &str) -> Got {

@@ -22,9 +22,18 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         ("worker", json!({ "name": "a" }), "schedules", json!(["0 * * * *"])),
         ("worker-route", json!({ "pattern": "example.com/*" }), "pattern", json!("example.com/a")),
         ("list", json!({ "name": "a" }), "description", json!("b")),
+        ("ruleset", json!({ "phase": rulesets::CUSTOM }), "description", json!("b")),
+        ("rule", json!({ "ref": "a" }), "expression", json!("ssl")),
+        (
+            "managed-transforms",
+            json!({ "enabled": ["add_security_headers"] }),
+            "enabled",
+            json!(["remove_visitor_ip_headers"]),
+        ),
     ];
     for (product, json, field, value) in &edits {
-        let scope = if *product == "worker-route" { &scene.zone } else { ACCOUNT };
+        let is_in_zone = ["worker-route", "ruleset", "rule", "managed-transforms"].contains(product);
+        let scope = if is_in_zone { &scene.zone } else { ACCOUNT };
         let id = cloudflare.put_object(product, scope, json).unwrap();
         assert!(cloudflare.put_object(product, scope, json).is_err(), "a second {product} with that key");
         cloudflare.set_object(product, &id, &json!({ *field: value })).unwrap();
@@ -34,7 +43,7 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
     let objects = cloudflare.objects();
     assert_eq!(objects.iter().map(|object| object.product).collect::<Vec<_>>(), PRODUCTS);
     let kept =
-        objects.iter().filter_map(|object| cloudflare.delete_object(object.product, &object.key).err());
+        objects.iter().rev().filter_map(|object| cloudflare.delete_object(object.product, &object.key).err());
     assert!(kept.collect::<Vec<_>>().iter().all(|error| error.contains("`cf delete ")));
     assert_eq!((cloudflare.objects().len(), cloudflare.log().total()), (PRODUCTS.len() - edits.len(), 0));
 }
@@ -84,11 +93,8 @@ async fn each_product_needs_its_own_permission() {
         ("Workers Routes", format!("/zones/{}/workers/routes", scene.zone)),
         ("Account Filter Lists", account("rules/lists")),
     ];
-    let grant = |name: String| {
-        scene.cloudflare.set_token(SECRET, Token::all(ACCOUNT).with_permissions([name.parse().unwrap()]))
-    };
     for (granted, own) in &groups {
-        grant(format!("{granted} Edit"));
+        scene.grant(&format!("{granted} Edit"));
         for (group, path) in &groups {
             assert_eq!(
                 scene.get(path).await.status,
@@ -96,7 +102,7 @@ async fn each_product_needs_its_own_permission() {
                 "{granted}: {path}"
             );
         }
-        grant(format!("{granted} Read"));
+        scene.grant(&format!("{granted} Read"));
         assert_eq!(scene.delete(&format!("{own}/{ACCOUNT}")).await.refusal(), (403, 10000));
     }
 }

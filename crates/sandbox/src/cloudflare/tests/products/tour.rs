@@ -38,6 +38,37 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
         .await;
     items(scene).await;
     worker(scene).await;
+    rules(scene).await;
+    scene.set_transform("add_true_client_ip_headers", true).await.ok();
+    scene.get(&scene.managed_headers()).await.ok();
+    assert_eq!(scene.set_transform("remove_visitor_ip_headers", true).await.status, 400);
+    assert_eq!(scene.delete(&scene.managed_headers()).await.status, 204);
+}
+
+/// Takes every sample rule through each write, in an entry point of its own.
+async fn rules(scene: &Scene) {
+    for (phase, rule) in rule_validation::samples() {
+        assert_eq!(scene.get(&scene.entry_point(&phase)).await.status, 404);
+        let body = json!({ "name": "default", "kind": "zone", "phase": phase, "rules": [rule] });
+        scene.ask("POST", &scene.rulesets("?dry_run=true"), body.clone()).await.ok();
+        let created = scene.ask("POST", &scene.rulesets(""), body).await;
+        scene.delete(&scene.last_rule_path(&created)).await.ok();
+        let added = scene.last_rule_path(&scene.add_rule(&phase, rule.clone()).await);
+        scene.ask("PATCH", &added, rule).await.ok();
+        assert_eq!(scene.ask("PATCH", &added, json!({ "position": { "before": "" } })).await.status, 400);
+        scene.get(&scene.entry_point(&phase)).await.ok();
+        assert_eq!(scene.delete(&scene.rulesets(&format!("/{}", created.id()))).await.status, 204);
+    }
+}
+
+/// The operations on whole rulesets, which kflare does not call.
+pub(in crate::cloudflare::tests) async fn whole_rulesets(scene: &Scene) {
+    let body = json!({ "description": "All", "rules": [rulesets::block("a")] });
+    let id = scene.ask("PUT", &scene.entry_point(rulesets::CUSTOM), body.clone()).await.id();
+    scene.ask("PUT", &scene.rulesets(&format!("/{id}")), body).await.ok();
+    for listed in scene.get(&scene.rulesets("")).await.ok().as_array().unwrap() {
+        scene.get(&scene.rulesets(&format!("/{}", listed["id"].as_str().unwrap()))).await.ok();
+    }
 }
 
 /// Creates, lists, reads, updates and deletes one object.
