@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 d2121f1023337237194adae9d7e4b85d83901a39cae106867791842dfd8fb5d3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 487db815a4f26ab695e79ba9dc6cfe4fb71d5c27d30ec988b98b9efdfa60d9b2) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -4,6 +4,650 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 565ef23aef0b13212ae8f10fbc01f2189a2bfd33aa39885f88ab091c0ed1b6b9)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: cacherules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: CacheRule
+    listKind: CacheRuleList
+    plural: cacherules
+    shortNames:
+    - cfcache
+    singular: cacherule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A CacheRule is one of a zone's cache rules (phase `http_request_cache_settings`).
+          It sets whether, for how long and under which key the responses to matching
+          requests are cached. If several matching rules have the same setting, the
+          last one wins. A Free zone can have 10 cache rules.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`CacheRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the CacheRule.
+            properties:
+              additionalCacheablePorts:
+                description: Further ports on which responses are cached. Needs an
+                  Enterprise plan.
+                items:
+                  format: int32
+                  maximum: 65535
+                  minimum: 1
+                  type: integer
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              browserTTL:
+                description: How long browsers cache a response.
+                properties:
+                  default:
+                    description: 'For `override_origin`: the time to cache, in seconds.'
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  mode:
+                    description: '`respect_origin` follows the origin''s `Cache-Control`
+                      header. `bypass_by_default` follows the header, or else does
+                      not cache. `override_origin` ignores it, and `bypass` never
+                      caches.'
+                    enum:
+                    - respect_origin
+                    - bypass_by_default
+                    - override_origin
+                    - bypass
+                    type: string
+                required:
+                - mode
+                type: object
+                x-kubernetes-validations:
+                - message: 'default: goes with mode override_origin; set it for that
+                    mode, and for no other'
+                  rule: (self.mode == 'override_origin') == has(self.default)
+              cache:
+                description: '`true` makes matching responses eligible for caching,
+                  and `false` bypasses the cache.'
+                type: boolean
+              cacheKey:
+                description: The parts of a request that select the cached response.
+                properties:
+                  cacheByDeviceType:
+                    description: Cache separately for mobile, tablet and desktop.
+                    type: boolean
+                  cacheDeceptionArmor:
+                    description: Cache only if the URL's extension matches the response's
+                      content type.
+                    type: boolean
+                  customKey:
+                    description: A custom cache key. A Free zone can use only `queryString.exclude.all`.
+                    properties:
+                      cookie:
+                        description: The cookies in the key. Needs a paid plan.
+                        properties:
+                          checkPresence:
+                            description: Cookies whose presence is in the key.
+                            items:
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            maxItems: 100
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: set
+                          include:
+                            description: Cookies whose values are in the key.
+                            items:
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            maxItems: 100
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: set
+                        type: object
+                      header:
+                        description: The request headers in the key. Needs a paid
+                          plan.
+                        properties:
+                          checkPresence:
+                            description: Headers whose presence is in the key.
+                            items:
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            maxItems: 100
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: set
+                          contains:
+                            additionalProperties:
+                              items:
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              maxItems: 100
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: set
+                            description: For each header name, the values whose presence
+                              in that header is in the key.
+                            maxProperties: 100
+                            type: object
+                          excludeOrigin:
+                            description: Leave the `Origin` header out of the key.
+                            type: boolean
+                          include:
+                            description: Headers whose values are in the key.
+                            items:
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            maxItems: 100
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: set
+                        type: object
+                      host:
+                        description: The host in the key. Needs a paid plan.
+                        properties:
+                          resolved:
+                            description: Use the resolved origin host instead of the
+                              request's `Host` header.
+                            type: boolean
+                        type: object
+                      queryString:
+                        description: The query parameters in the key.
+                        properties:
+                          exclude:
+                            description: The parameters to ignore.
+                            properties:
+                              all:
+                                description: All parameters.
+                                enum:
+                                - true
+                                type: boolean
+                              list:
+                                description: Names of the parameters. Needs a paid
+                                  plan.
+                                items:
+                                  maxLength: 256
+                                  minLength: 1
+                                  type: string
+                                maxItems: 100
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-type: set
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'exclude: set exactly one of all and list'
+                              rule: has(self.all) != has(self.list)
+                          include:
+                            description: The parameters to use. Needs a paid plan.
+                            properties:
+                              all:
+                                description: All parameters.
+                                enum:
+                                - true
+                                type: boolean
+                              list:
+                                description: Names of the parameters.
+                                items:
+                                  maxLength: 256
+                                  minLength: 1
+                                  type: string
+                                maxItems: 100
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-type: set
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'include: set exactly one of all and list'
+                              rule: has(self.all) != has(self.list)
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'queryString: set exactly one of include and exclude'
+                          rule: has(self.include) != has(self.exclude)
+                      user:
+                        description: The properties of the visitor in the key. Needs
+                          a paid plan.
+                        properties:
+                          deviceType:
+                            description: Use the device type.
+                            type: boolean
+                          geo:
+                            description: Use the country.
+                            type: boolean
+                          lang:
+                            description: Use the first language in `Accept-Language`.
+                            type: boolean
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'customKey: is empty; set queryString, header, cookie,
+                        host or user'
+                      rule: has(self.queryString) || has(self.header) || has(self.cookie)
+                        || has(self.host) || has(self.user)
+                  ignoreQueryStringsOrder:
+                    description: Ignore the order of query parameters.
+                    type: boolean
+                type: object
+              cacheReserve:
+                description: Storage in Cache Reserve, which is a paid add-on.
+                properties:
+                  eligible:
+                    description: Whether responses may be stored in Cache Reserve.
+                    type: boolean
+                  minimumFileSize:
+                    description: The smallest response to store, in bytes.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                required:
+                - eligible
+                type: object
+                x-kubernetes-validations:
+                - message: 'minimumFileSize: is only for eligible responses; remove
+                    it or set eligible to true'
+                  rule: self.eligible || !has(self.minimumFileSize)
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              edgeTTL:
+                description: How long Cloudflare caches a response.
+                properties:
+                  default:
+                    description: 'For `override_origin`: the time to cache, in seconds.'
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  mode:
+                    description: '`respect_origin` follows the origin''s `Cache-Control`
+                      header, or else Cloudflare''s defaults. `bypass_by_default`
+                      follows the header, or else does not cache. `override_origin`
+                      ignores it.'
+                    enum:
+                    - respect_origin
+                    - bypass_by_default
+                    - override_origin
+                    type: string
+                  statusCodeTTL:
+                    description: Times for responses with certain status codes.
+                    items:
+                      properties:
+                        statusCode:
+                          description: One status code.
+                          format: int32
+                          maximum: 999
+                          minimum: 100
+                          type: integer
+                        statusCodeRange:
+                          description: A range of status codes.
+                          properties:
+                            from:
+                              description: The first code of the range.
+                              format: int32
+                              maximum: 999
+                              minimum: 100
+                              type: integer
+                            to:
+                              description: The last code of the range.
+                              format: int32
+                              maximum: 999
+                              minimum: 100
+                              type: integer
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'statusCodeRange: is empty; set from, to or both'
+                            rule: has(self.from) || has(self.to)
+                          - message: 'from: must be less than to; use statusCode for
+                              a single code'
+                            rule: '!has(self.from) || !has(self.to) || self.from <
+                              self.to'
+                        value:
+                          description: The time to cache, in seconds. 0 revalidates
+                            on every request (`no-cache`), and -1 does not cache (`no-store`).
+                          format: int64
+                          type: integer
+                      required:
+                      - value
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'statusCodeTTL: set exactly one of statusCode and
+                          statusCodeRange'
+                        rule: has(self.statusCode) != has(self.statusCodeRange)
+                    maxItems: 1000
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - mode
+                type: object
+                x-kubernetes-validations:
+                - message: 'default: goes with mode override_origin; set it for that
+                    mode, and for no other'
+                  rule: (self.mode == 'override_origin') == has(self.default)
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              originCacheControl:
+                description: Follow `Cache-Control` strictly, as in RFC 7234. Needs
+                  an Enterprise plan.
+                type: boolean
+              originErrorPagePassthru:
+                description: Serve the origin's error pages instead of Cloudflare's.
+                type: boolean
+              originRangeRequests:
+                description: The use of range requests to fetch from the origin.
+                properties:
+                  mode:
+                    description: Whether Cloudflare sends range requests.
+                    enum:
+                    - "on"
+                    - "off"
+                    - default
+                    type: string
+                required:
+                - mode
+                type: object
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              respectStrongEtags:
+                description: Keep the origin's strong ETags instead of weakening them.
+                type: boolean
+              serveStale:
+                description: The use of expired responses.
+                properties:
+                  disableStaleWhileUpdating:
+                    description: Do not serve an expired response while it is being
+                      refreshed.
+                    type: boolean
+                type: object
+              vary:
+                description: The handling of the request headers that a response's
+                  `Vary` header names.
+                properties:
+                  default:
+                    description: The handling of headers that are not in `headers`.
+                    properties:
+                      action:
+                        description: '`bypass` does not cache, `passthrough` caches
+                          by the header''s exact value, and `normalize` by its normalized
+                          value.'
+                        enum:
+                        - bypass
+                        - passthrough
+                        - normalize
+                        type: string
+                    required:
+                    - action
+                    type: object
+                  headers:
+                    description: The handling of single headers.
+                    items:
+                      properties:
+                        action:
+                          description: As in `default.action`.
+                          enum:
+                          - bypass
+                          - passthrough
+                          - normalize
+                          type: string
+                        languages:
+                          description: 'For `accept-language`: the languages to normalize
+                            to.'
+                          items:
+                            maxLength: 64
+                            minLength: 1
+                            pattern: ^[ -~]+$
+                            type: string
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        mediaTypes:
+                          description: 'For `accept`: the media types to normalize
+                            to.'
+                          items:
+                            maxLength: 255
+                            minLength: 1
+                            pattern: ^[ -~]+$
+                            type: string
+                          maxItems: 10
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        name:
+                          description: Name of the header, in lower case.
+                          maxLength: 256
+                          minLength: 1
+                          pattern: ^[^A-Z]+$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'name: must be in lower case'
+                            rule: self.matches("^[^A-Z]+$")
+                      required:
+                      - action
+                      - name
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'languages: is only for the header accept-language;
+                          remove it'
+                        rule: '!has(self.languages) || self.name == ''accept-language'''
+                      - message: 'mediaTypes: is only for the header accept; remove
+                          it'
+                        rule: '!has(self.mediaTypes) || self.name == ''accept'''
+                    maxItems: 50
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                required:
+                - default
+                type: object
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'cache: the rule has no setting; set cache or another cache
+                setting'
+              rule: has(self.cache) || has(self.edgeTTL) || has(self.browserTTL) ||
+                has(self.cacheKey) || has(self.cacheReserve) || has(self.serveStale)
+                || has(self.respectStrongEtags) || has(self.originCacheControl) ||
+                has(self.originErrorPagePassthru) || has(self.originRangeRequests)
+                || has(self.additionalCacheablePorts) || has(self.vary)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the CacheRule.
+            properties:
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
       47fa77cd8baf390ba2fec6705a17400c62994b8d3f46ffbe7d82418ae33f4e7b) by kindgen,
       do not edit.
@@ -244,6 +888,344 @@ spec:
               protectedTokenSecret:
                 description: The token Secret that kflare has added its finalizer
                   to for this account, as `namespace/name`.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256
+      a972bdc2c67e8813a13552e46c3d91705455a51457ec92c5d1e9cf4d1de559a3) by kindgen,
+      do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: configurationrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: ConfigurationRule
+    listKind: ConfigurationRuleList
+    plural: configurationrules
+    shortNames:
+    - cfconfig
+    singular: configurationrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: 'A ConfigurationRule is one of a zone''s configuration rules
+          (phase `http_config_settings`). It overrides zone settings for matching
+          requests: `true` turns a feature on, `false` turns it off, and an unset
+          field leaves it as it is. If several matching rules have the same setting,
+          the last one wins. A Free zone can have 10 configuration rules.'
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`ConfigurationRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the ConfigurationRule.
+            properties:
+              automaticHTTPSRewrites:
+                description: Rewrite HTTP links to HTTPS (Automatic HTTPS Rewrites).
+                type: boolean
+              bic:
+                description: Check requests for abusive headers (Browser Integrity
+                  Check).
+                type: boolean
+              contentConverter:
+                description: Convert HTML to Markdown for clients that ask for it.
+                type: boolean
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              disableRUM:
+                description: Turn off Real User Monitoring.
+                enum:
+                - true
+                type: boolean
+              disableZaraz:
+                description: Turn off Zaraz.
+                enum:
+                - true
+                type: boolean
+              emailObfuscation:
+                description: Hide email addresses in pages from bots (Email Obfuscation).
+                type: boolean
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              fonts:
+                description: Serve Google Fonts from the zone's own hostnames (Cloudflare
+                  Fonts).
+                type: boolean
+              hotlinkProtection:
+                description: Stop other sites from embedding images (Hotlink Protection).
+                type: boolean
+              opportunisticEncryption:
+                description: Offer encrypted connections for HTTP URLs (Opportunistic
+                  Encryption).
+                type: boolean
+              polish:
+                description: The compression of images (Polish). Needs a paid plan.
+                enum:
+                - "off"
+                - lossless
+                - lossy
+                - webp
+                type: string
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              redirectsForAITraining:
+                description: Redirect AI training crawlers to canonical URLs.
+                type: boolean
+              requestBodyBuffering:
+                description: How much of a request body is buffered before it is sent
+                  to the origin.
+                enum:
+                - none
+                - standard
+                - full
+                type: string
+              responseBodyBuffering:
+                description: How much of a response body is buffered before it is
+                  sent to the client.
+                enum:
+                - none
+                - standard
+                type: string
+              rocketLoader:
+                description: Defer the loading of JavaScript (Rocket Loader).
+                type: boolean
+              securityLevel:
+                description: The security level. `off` needs a paid plan.
+                enum:
+                - "off"
+                - essentially_off
+                - low
+                - medium
+                - high
+                - under_attack
+                type: string
+              serverSideExcludes:
+                description: Hide marked content from suspicious visitors (Server-Side
+                  Excludes).
+                type: boolean
+              ssl:
+                description: The encryption mode for connections to the origin.
+                enum:
+                - "off"
+                - flexible
+                - full
+                - strict
+                - origin_pull
+                type: string
+              webmcpEnabled:
+                description: Turn WebMCP on or off.
+                type: boolean
+              webmcpPacks:
+                description: The WebMCP tool packs to use.
+                items:
+                  maxLength: 128
+                  minLength: 1
+                  pattern: ^[A-Za-z0-9._:/@-]+$
+                  type: string
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: set
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'ssl: the rule has no setting; set ssl or another setting'
+              rule: has(self.ssl) || has(self.securityLevel) || has(self.automaticHTTPSRewrites)
+                || has(self.bic) || has(self.contentConverter) || has(self.emailObfuscation)
+                || has(self.fonts) || has(self.hotlinkProtection) || has(self.opportunisticEncryption)
+                || has(self.redirectsForAITraining) || has(self.rocketLoader) || has(self.serverSideExcludes)
+                || has(self.disableRUM) || has(self.disableZaraz) || has(self.polish)
+                || has(self.requestBodyBuffering) || has(self.responseBodyBuffering)
+                || has(self.webmcpEnabled) || has(self.webmcpPacks)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the ConfigurationRule.
+            properties:
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
                 type: string
             type: object
         required:
@@ -1288,6 +2270,865 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 e3419eda22b8f6fd459e31c879c601ad84b6baae54894bb68138a55b8019de4f)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: managedrulesets.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: ManagedRuleset
+    listKind: ManagedRulesetList
+    plural: managedrulesets
+    shortNames:
+    - cfmanaged
+    singular: managedruleset
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.id
+      name: Ruleset
+      type: string
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A ManagedRuleset runs the latest version of one of Cloudflare's
+          managed WAF rulesets on the requests that match its expression. It is an
+          `execute` rule in the phase `http_request_firewall_managed`. A zone can
+          deploy each ruleset once. If another rule already deploys it, the resource
+          reports `RulesetConflict`.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`ManagedRuleset`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the ManagedRuleset.
+            properties:
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              id:
+                description: ID of the managed ruleset. The Cloudflare Free Managed
+                  Ruleset is `77454fe2d30c4220b5701f6fdfb893ba`. The others need a
+                  paid plan.
+                maxLength: 32
+                pattern: ^[0-9a-f]{32}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'id: must be 32 lower-case hexadecimal digits'
+                  rule: self.matches("^[0-9a-f]{32}$")
+              overrides:
+                description: Changes to the ruleset's defaults. A rule's override
+                  takes precedence over its category's, and that over the whole ruleset's.
+                properties:
+                  action:
+                    description: The action to use for all rules. `log` needs an Enterprise
+                      plan.
+                    enum:
+                    - block
+                    - challenge
+                    - js_challenge
+                    - managed_challenge
+                    - log
+                    type: string
+                  categories:
+                    description: Overrides for the rules in a category. They are sent
+                      in this order.
+                    items:
+                      properties:
+                        action:
+                          description: The action to use for the category's rules.
+                            `log` needs an Enterprise plan.
+                          enum:
+                          - block
+                          - challenge
+                          - js_challenge
+                          - managed_challenge
+                          - log
+                          type: string
+                        category:
+                          description: Name of the category (tag), such as `wordpress`.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        enabled:
+                          description: Turns the category's rules on or off.
+                          type: boolean
+                        sensitivityLevel:
+                          description: The sensitivity of the category's rules, in
+                            rulesets that have one. `eoff` means essentially off.
+                          enum:
+                          - default
+                          - medium
+                          - low
+                          - eoff
+                          type: string
+                      required:
+                      - category
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'categories: an entry overrides nothing; set action,
+                          enabled or sensitivityLevel'
+                        rule: has(self.action) || has(self.enabled) || has(self.sensitivityLevel)
+                    maxItems: 1000
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - category
+                    x-kubernetes-list-type: map
+                  enabled:
+                    description: Turns all rules on or off.
+                    type: boolean
+                  rules:
+                    description: Overrides for single rules. They are sent in this
+                      order.
+                    items:
+                      properties:
+                        action:
+                          description: The action to use for the rule. `log` needs
+                            an Enterprise plan.
+                          enum:
+                          - block
+                          - challenge
+                          - js_challenge
+                          - managed_challenge
+                          - log
+                          type: string
+                        enabled:
+                          description: Turns the rule on or off.
+                          type: boolean
+                        id:
+                          description: ID of the rule in the managed ruleset.
+                          maxLength: 32
+                          pattern: ^[0-9a-f]{32}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'id: must be 32 lower-case hexadecimal digits'
+                            rule: self.matches("^[0-9a-f]{32}$")
+                        scoreThreshold:
+                          description: The anomaly score at which the rule triggers,
+                            in the OWASP ruleset. Needs a paid plan.
+                          format: int64
+                          minimum: 0
+                          type: integer
+                        sensitivityLevel:
+                          description: The sensitivity of the rule, in rulesets that
+                            have one. `eoff` means essentially off.
+                          enum:
+                          - default
+                          - medium
+                          - low
+                          - eoff
+                          type: string
+                      required:
+                      - id
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'rules: an entry overrides nothing; set action, enabled,
+                          sensitivityLevel or scoreThreshold'
+                        rule: has(self.action) || has(self.enabled) || has(self.sensitivityLevel)
+                          || has(self.scoreThreshold)
+                    maxItems: 5000
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - id
+                    x-kubernetes-list-type: map
+                  sensitivityLevel:
+                    description: The sensitivity of all rules, in rulesets that have
+                      one. `eoff` means essentially off.
+                    enum:
+                    - default
+                    - medium
+                    - low
+                    - eoff
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'overrides: is empty; set action, enabled, sensitivityLevel,
+                    categories or rules'
+                  rule: has(self.action) || has(self.enabled) || has(self.sensitivityLevel)
+                    || has(self.categories) || has(self.rules)
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - id
+            - zoneRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the ManagedRuleset.
+            properties:
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256
+      434f6a0a843fd51ad1abff1f9fb03a221bbb9166b16c5bce528d915ba783428a) by kindgen,
+      do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: managedtransforms.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: ManagedTransform
+    listKind: ManagedTransformList
+    plural: managedtransforms
+    shortNames:
+    - cfmanagedtransform
+    singular: managedtransform
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.cloudflareMetadata.zoneID
+      name: Zone ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: 'A ManagedTransform turns a zone''s managed transforms on or
+          off. These are changes to request and response headers that Cloudflare defines.
+          Transforms that the spec does not list keep their state. Only one ManagedTransform
+          can manage a zone: the one that already manages it, or else the oldest.
+          The others report `AlreadyConfigured`.'
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`ManagedTransform`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the ManagedTransform.
+            properties:
+              managedRequestHeaders:
+                description: The transforms of request headers to turn on or off.
+                items:
+                  properties:
+                    enabled:
+                      description: Whether the transform is on.
+                      type: boolean
+                    id:
+                      description: ID of the transform, such as `add_visitor_location_headers`.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - enabled
+                  - id
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
+              managedResponseHeaders:
+                description: The transforms of response headers to turn on or off.
+                items:
+                  properties:
+                    enabled:
+                      description: Whether the transform is on.
+                      type: boolean
+                    id:
+                      description: ID of the transform, such as `add_security_headers`.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - enabled
+                  - id
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
+              zoneRef:
+                description: Reference to the Zone to configure.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - zoneRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the ManagedTransform.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The zone that this resource configures.
+                properties:
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 09b2e47517f895b84a822d4feba04c2542ffd9f32cb17634c3e3b7b2ef151c94)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: originrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: OriginRule
+    listKind: OriginRuleList
+    plural: originrules
+    shortNames:
+    - cforigin
+    singular: originrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An OriginRule is one of a zone's origin rules (phase `http_request_origin`).
+          It changes the port or host that Cloudflare connects to for matching requests,
+          or the `Host` header or server name that it sends. A Free zone can have
+          10 origin rules, which can change only the port.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`OriginRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the OriginRule.
+            properties:
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              hostHeader:
+                description: The `Host` header to send to the origin. Needs an Enterprise
+                  plan.
+                maxLength: 1024
+                minLength: 1
+                type: string
+              origin:
+                description: The origin to connect to.
+                properties:
+                  host:
+                    description: Hostname to resolve instead of the requested one.
+                      Needs an Enterprise plan.
+                    maxLength: 255
+                    minLength: 1
+                    type: string
+                  port:
+                    description: Port to connect to.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: 'origin: is empty; set host, port or both'
+                  rule: has(self.host) || has(self.port)
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              sni:
+                description: The server name (SNI) to send in the TLS handshake with
+                  the origin. Needs an Enterprise plan.
+                properties:
+                  value:
+                    description: The server name.
+                    maxLength: 255
+                    minLength: 1
+                    type: string
+                required:
+                - value
+                type: object
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'origin: the rule changes nothing; set origin, hostHeader or
+                sni'
+              rule: has(self.origin) || has(self.hostHeader) || has(self.sni)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the OriginRule.
+            properties:
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 1e93c17a40c4d47012aecb70604fc4914aa988425daff512417a42615733a046)
       by kindgen, do not edit.
   labels:
@@ -1655,6 +3496,982 @@ spec:
                     type: string
                   location:
                     description: The region that stores the bucket.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 69704914a731ce94670ea781d99470a68af9e2512e7ebb8ad2711dec2b75a3a3)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: ratelimitrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: RateLimitRule
+    listKind: RateLimitRuleList
+    plural: ratelimitrules
+    shortNames:
+    - cfratelimit
+    singular: ratelimitrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.ratelimit.period
+      name: Period
+      type: integer
+    - jsonPath: .spec.ratelimit.requestsPerPeriod
+      name: Requests
+      type: integer
+    - jsonPath: .spec.action
+      name: Action
+      type: string
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A RateLimitRule is one of a zone's rate limiting rules (phase
+          `http_ratelimit`). It counts the requests that match its expression, and
+          applies its action to clients that exceed the limit. A Free zone can have
+          one such rule, which must block, count by `ip.src`, and have a period and
+          a timeout of 10 seconds.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`RateLimitRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the RateLimitRule.
+            properties:
+              action:
+                description: What to do with requests above the limit. All but `block`
+                  need a paid plan.
+                enum:
+                - block
+                - challenge
+                - js_challenge
+                - managed_challenge
+                - log
+                type: string
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              ratelimit:
+                description: The limit, and how requests are counted.
+                properties:
+                  characteristics:
+                    description: 'The request properties that identify a client: `cf.colo.id`
+                      and at least one more, such as `ip.src`. Others need a paid
+                      plan. Changing only their order does not update the rule.'
+                    items:
+                      maxLength: 4096
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: set
+                  countingExpression:
+                    description: The requests to count, if they differ from those
+                      in `expression`. Needs a paid plan.
+                    maxLength: 16384
+                    minLength: 1
+                    type: string
+                  mitigationTimeout:
+                    description: How long the action applies after the limit is exceeded,
+                      in seconds. With 0, which needs a paid plan, it applies only
+                      to the requests above the limit.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  period:
+                    description: The time over which requests are counted, in seconds.
+                      The plan determines the allowed values.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  requestsPerPeriod:
+                    description: The number of requests that a client may send in
+                      one period.
+                    format: int32
+                    maximum: 1000000
+                    minimum: 1
+                    type: integer
+                  requestsToOrigin:
+                    description: Count only the requests that reach the origin, not
+                      those served from the cache. Needs a paid plan.
+                    type: boolean
+                  scorePerPeriod:
+                    description: The total score that a client may reach in one period,
+                      instead of a number of requests. Needs an Enterprise plan with
+                      Advanced Rate Limiting.
+                    format: int64
+                    minimum: 1
+                    type: integer
+                  scoreResponseHeaderName:
+                    description: 'For `scorePerPeriod`: the response header in which
+                      the origin reports each request''s score.'
+                    maxLength: 256
+                    minLength: 1
+                    type: string
+                required:
+                - characteristics
+                - mitigationTimeout
+                - period
+                type: object
+                x-kubernetes-validations:
+                - message: 'ratelimit: set exactly one of requestsPerPeriod and scorePerPeriod'
+                  rule: has(self.requestsPerPeriod) != has(self.scorePerPeriod)
+                - message: 'scoreResponseHeaderName: goes with scorePerPeriod; set
+                    both or neither'
+                  rule: has(self.scorePerPeriod) == has(self.scoreResponseHeaderName)
+                - message: 'mitigationTimeout: is shorter than the period; set it
+                    to 0 or to at least the period'
+                  rule: self.mitigationTimeout == 0 || self.mitigationTimeout >= self.period
+                - message: 'characteristics: Cloudflare counts per data center; add
+                    cf.colo.id'
+                  rule: '''cf.colo.id'' in self.characteristics'
+                - message: 'characteristics: cf.colo.id is not enough; add another
+                    one, such as ip.src'
+                  rule: self.characteristics.exists(c, c != 'cf.colo.id')
+              response:
+                description: 'For `block`: the response to send instead of the default
+                  block page.'
+                properties:
+                  content:
+                    description: Body of the response.
+                    maxLength: 30720
+                    minLength: 1
+                    type: string
+                  contentType:
+                    description: Media type of the response.
+                    enum:
+                    - text/html
+                    - text/plain
+                    - application/json
+                    - text/xml
+                    type: string
+                  statusCode:
+                    description: HTTP status of the response.
+                    format: int32
+                    maximum: 499
+                    minimum: 400
+                    type: integer
+                required:
+                - content
+                - contentType
+                - statusCode
+                type: object
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - action
+            - expression
+            - ratelimit
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'response: is only for action block; remove it or change the
+                action'
+              rule: '!has(self.response) || self.action == ''block'''
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the RateLimitRule.
+            properties:
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 209fb8bd9d06734bca7ecad3bf6f6934670d37a4b650fd234c6c006fc62641b1)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: redirectrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: RedirectRule
+    listKind: RedirectRuleList
+    plural: redirectrules
+    shortNames:
+    - cfredirect
+    singular: redirectrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A RedirectRule is one of a zone's single redirects (phase `http_request_dynamic_redirect`).
+          Cloudflare answers matching requests with a redirect, and the first rule
+          that matches wins. It applies only to hostnames that have a proxied DNS
+          record. A Free zone can have 10 single redirects.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`RedirectRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the RedirectRule.
+            properties:
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              fromValue:
+                description: The redirect to send.
+                properties:
+                  preserveQueryString:
+                    description: Keep the request's query string.
+                    type: boolean
+                  statusCode:
+                    description: HTTP status of the redirect. If unset, Cloudflare
+                      uses its default.
+                    enum:
+                    - 301
+                    - 302
+                    - 303
+                    - 307
+                    - 308
+                    format: int64
+                    type: integer
+                  targetURL:
+                    description: The URL to redirect to.
+                    properties:
+                      expression:
+                        description: An expression that computes the URL, such as
+                          `concat("https://example.com", http.request.uri.path)`.
+                        maxLength: 16384
+                        minLength: 1
+                        type: string
+                      value:
+                        description: A fixed URL.
+                        maxLength: 16384
+                        minLength: 1
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'targetURL: set exactly one of value and expression'
+                      rule: has(self.value) != has(self.expression)
+                required:
+                - targetURL
+                type: object
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - fromValue
+            - zoneRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the RedirectRule.
+            properties:
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 38cad423dd3096c25dc026f45df5edbd62634f0288004440fb8423fbf8528063)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: transformrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: TransformRule
+    listKind: TransformRuleList
+    plural: transformrules
+    shortNames:
+    - cftransform
+    singular: transformrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.type
+      name: Type
+      type: string
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: 'A TransformRule rewrites the URL of matching requests, or changes
+          their request or response headers. Each `type` has its own phase, and therefore
+          its own order: `http_request_transform`, `http_request_late_transform` and
+          `http_response_headers_transform`. A Free zone can have 10 transform rules
+          of all types together.'
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`TransformRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the TransformRule.
+            properties:
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              headers:
+                description: 'For `requestHeaders` and `responseHeaders`: the headers
+                  to change, in any order. Cloudflare allows 30 in one rule.'
+                items:
+                  properties:
+                    expression:
+                      description: An expression that computes the value.
+                      maxLength: 16384
+                      minLength: 1
+                      type: string
+                    name:
+                      description: Name of the header.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    operation:
+                      description: '`set` replaces the header, and `remove` deletes
+                        it. `add` keeps existing headers of that name, and is only
+                        for responses.'
+                      enum:
+                      - add
+                      - set
+                      - remove
+                      type: string
+                    value:
+                      description: A fixed value.
+                      maxLength: 16384
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  - operation
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'operation: add and set need a value; set exactly one
+                      of value and expression'
+                    rule: self.operation == 'remove' || has(self.value) != has(self.expression)
+                  - message: 'operation: remove takes no value; remove value and expression'
+                    rule: self.operation != 'remove' || !has(self.value) && !has(self.expression)
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+                x-kubernetes-validations:
+                - message: 'headers: two names differ only in case; list each header
+                    once'
+                  rule: self.all(a, self.exists_one(b, a.name.lowerAscii() == b.name.lowerAscii()))
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              type:
+                description: What the rule changes.
+                enum:
+                - urlRewrite
+                - requestHeaders
+                - responseHeaders
+                type: string
+                x-kubernetes-validations:
+                - message: 'type: is immutable; delete and recreate the resource to
+                    change it'
+                  rule: self == oldSelf
+              uri:
+                description: 'For `urlRewrite`: the parts of the URL to replace. The
+                  client does not see the new URL.'
+                properties:
+                  path:
+                    description: The new path.
+                    properties:
+                      expression:
+                        description: An expression that computes the path.
+                        maxLength: 16384
+                        minLength: 1
+                        type: string
+                      value:
+                        description: A fixed path, starting with `/`.
+                        maxLength: 16384
+                        minLength: 1
+                        pattern: ^/
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'value: must be a path that starts with /'
+                          rule: self.matches("^/")
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'path: set exactly one of value and expression'
+                      rule: has(self.value) != has(self.expression)
+                  query:
+                    description: The new query string.
+                    properties:
+                      expression:
+                        description: An expression that computes the query string.
+                        maxLength: 16384
+                        minLength: 1
+                        type: string
+                      value:
+                        description: A fixed query string, without `?`. An empty one
+                          removes the query.
+                        maxLength: 16384
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'query: set exactly one of value and expression'
+                      rule: has(self.value) != has(self.expression)
+                type: object
+                x-kubernetes-validations:
+                - message: 'uri: is empty; set path, query or both'
+                  rule: has(self.path) || has(self.query)
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - type
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'type: urlRewrite changes only the URL; set uri, and do not
+                set headers'
+              rule: self.type != 'urlRewrite' || has(self.uri) && !has(self.headers)
+            - message: 'type: requestHeaders and responseHeaders change only headers;
+                set headers, and do not set uri'
+              rule: self.type == 'urlRewrite' || has(self.headers) && !has(self.uri)
+            - message: 'headers: operation add is only for responseHeaders; use set'
+              rule: self.type != 'requestHeaders' || !has(self.headers) || self.headers.all(h,
+                h.operation != 'add')
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the TransformRule.
+            properties:
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
                     type: string
                 type: object
               conditions:
@@ -2264,6 +5081,397 @@ spec:
         type: object
     selectableFields:
     - jsonPath: .spec.name
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 6e56e0517817f30235d92a8f44c64d1cc8baf46e2a0caccafb8a0069c408a6db)
+      by kindgen, do not edit.
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: wafcustomrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: WAFCustomRule
+    listKind: WAFCustomRuleList
+    plural: wafcustomrules
+    shortNames:
+    - cfwaf
+    singular: wafcustomrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.action
+      name: Action
+      type: string
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A WAFCustomRule is one of a zone's WAF custom rules (phase `http_request_firewall_custom`).
+          It blocks, challenges or logs the requests that match its expression, or
+          exempts them from other security features. A Free zone can have 5 custom
+          rules.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`WAFCustomRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the WAFCustomRule.
+            properties:
+              action:
+                description: What to do with matching requests. `log` needs an Enterprise
+                  plan.
+                enum:
+                - block
+                - challenge
+                - js_challenge
+                - managed_challenge
+                - skip
+                - log
+                type: string
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              logging:
+                description: 'For `skip`: the logging of matching requests. If unset,
+                  they are logged.'
+                properties:
+                  enabled:
+                    description: Whether matching requests appear in Security Events.
+                    type: boolean
+                required:
+                - enabled
+                type: object
+              phase:
+                description: 'For `skip`: skip the rest of this phase.'
+                enum:
+                - current
+                type: string
+              phases:
+                description: 'For `skip`: the later phases to skip. They are `http_ratelimit`
+                  (rate limiting rules), `http_request_firewall_managed` (managed
+                  rulesets) and `http_request_sbfm` (Super Bot Fight Mode).'
+                items:
+                  enum:
+                  - http_ratelimit
+                  - http_request_firewall_managed
+                  - http_request_sbfm
+                  type: string
+                maxItems: 3
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              products:
+                description: 'For `skip`: the older security products to skip. They
+                  are `bic` (Browser Integrity Check), `hot` (Hotlink Protection),
+                  `rateLimit`, `securityLevel`, `uaBlock` (User Agent Blocking), `waf`
+                  and `zoneLockdown`.'
+                items:
+                  enum:
+                  - bic
+                  - hot
+                  - rateLimit
+                  - securityLevel
+                  - uaBlock
+                  - waf
+                  - zoneLockdown
+                  type: string
+                maxItems: 7
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              response:
+                description: 'For `block`: the response to send instead of the default
+                  block page. Needs a paid plan.'
+                properties:
+                  content:
+                    description: Body of the response.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                  contentType:
+                    description: Media type of the response.
+                    enum:
+                    - text/html
+                    - text/plain
+                    - application/json
+                    - text/xml
+                    type: string
+                  statusCode:
+                    description: HTTP status of the response.
+                    format: int32
+                    maximum: 499
+                    minimum: 400
+                    type: integer
+                required:
+                - content
+                - contentType
+                - statusCode
+                type: object
+              rules:
+                additionalProperties:
+                  items:
+                    maxLength: 32
+                    pattern: ^[0-9a-f]{32}$
+                    type: string
+                  maxItems: 1000
+                  minItems: 1
+                  type: array
+                  x-kubernetes-list-type: set
+                description: 'For `skip`: single rules to skip. Each key is a ruleset''s
+                  ID, and its value lists the IDs of rules in that ruleset.'
+                maxProperties: 32
+                type: object
+                x-kubernetes-validations:
+                - message: 'rules: is empty; add a ruleset or remove the field'
+                  rule: size(self) > 0
+              ruleset:
+                description: 'For `skip`: skip the remaining custom rules.'
+                enum:
+                - current
+                type: string
+              rulesets:
+                description: 'For `skip`: IDs of the rulesets to skip.'
+                items:
+                  maxLength: 32
+                  pattern: ^[0-9a-f]{32}$
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'rulesets: must be 32 lower-case hexadecimal digits'
+                    rule: self.matches("^[0-9a-f]{32}$")
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - action
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'response: is only for action block; remove it or change the
+                action'
+              rule: '!has(self.response) || self.action == ''block'''
+            - message: 'phase: is only for action skip; remove it or change the action'
+              rule: '!has(self.phase) || self.action == ''skip'''
+            - message: 'phases: is only for action skip; remove it or change the action'
+              rule: '!has(self.phases) || self.action == ''skip'''
+            - message: 'products: is only for action skip; remove it or change the
+                action'
+              rule: '!has(self.products) || self.action == ''skip'''
+            - message: 'ruleset: is only for action skip; remove it or change the
+                action'
+              rule: '!has(self.ruleset) || self.action == ''skip'''
+            - message: 'rulesets: is only for action skip; remove it or change the
+                action'
+              rule: '!has(self.rulesets) || self.action == ''skip'''
+            - message: 'rules: is only for action skip; remove it or change the action'
+              rule: '!has(self.rules) || self.action == ''skip'''
+            - message: 'logging: is only for action skip; remove it or change the
+                action'
+              rule: '!has(self.logging) || self.action == ''skip'''
+            - message: 'action: skip needs something to skip; set ruleset, phase,
+                phases, products, rulesets or rules'
+              rule: self.action != 'skip' || has(self.phase) || has(self.phases) ||
+                has(self.products) || has(self.ruleset) || has(self.rulesets) || has(self.rules)
+            - message: 'phase: cannot be combined with phases; remove one of the two'
+              rule: '!has(self.phase) || !has(self.phases)'
+            - message: 'phase: cannot be combined with ruleset; remove one of the
+                two'
+              rule: '!has(self.phase) || !has(self.ruleset)'
+            - message: 'rulesets: cannot be combined with ruleset; remove one of the
+                two'
+              rule: '!has(self.rulesets) || !has(self.ruleset)'
+            - message: 'rulesets: cannot be combined with phases; remove one of the
+                two'
+              rule: '!has(self.rulesets) || !has(self.phases)'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the WAFCustomRule.
+            properties:
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
     served: true
     storage: true
     subresources:

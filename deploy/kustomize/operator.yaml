@@ -57,7 +57,16 @@ rules:
     - tunnelconfigurations
     - workerscripts
     - zones
+    - cacherules
+    - configurationrules
     - dnsrecords
+    - managedrulesets
+    - managedtransforms
+    - originrules
+    - ratelimitrules
+    - redirectrules
+    - transformrules
+    - wafcustomrules
     - workerroutes
     verbs:
     - list
@@ -76,7 +85,16 @@ rules:
     - tunnelconfigurations/status
     - workerscripts/status
     - zones/status
+    - cacherules/status
+    - configurationrules/status
     - dnsrecords/status
+    - managedrulesets/status
+    - managedtransforms/status
+    - originrules/status
+    - ratelimitrules/status
+    - redirectrules/status
+    - transformrules/status
+    - wafcustomrules/status
     - workerroutes/status
     verbs:
     - patch
@@ -208,7 +226,16 @@ rules:
     - tunnelconfigurations
     - workerscripts
     - zones
+    - cacherules
+    - configurationrules
     - dnsrecords
+    - managedrulesets
+    - managedtransforms
+    - originrules
+    - ratelimitrules
+    - redirectrules
+    - transformrules
+    - wafcustomrules
     - workerroutes
     verbs:
     - get
@@ -239,7 +266,16 @@ rules:
     - tunnelconfigurations
     - workerscripts
     - zones
+    - cacherules
+    - configurationrules
     - dnsrecords
+    - managedrulesets
+    - managedtransforms
+    - originrules
+    - ratelimitrules
+    - redirectrules
+    - transformrules
+    - wafcustomrules
     - workerroutes
     verbs:
     - create

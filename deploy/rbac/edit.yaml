@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 d2121f1023337237194adae9d7e4b85d83901a39cae106867791842dfd8fb5d3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 487db815a4f26ab695e79ba9dc6cfe4fb71d5c27d30ec988b98b9efdfa60d9b2) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -8,5 +8,5 @@ metadata:
 rules:
 # Let users with the edit role write namespaced kflare resources; accounts are for cluster admins
 - apiGroups: [kflare.dev]
-  resources: [d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, workerscripts, zones, dnsrecords, workerroutes]
+  resources: [d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, workerscripts, zones, cacherules, configurationrules, dnsrecords, managedrulesets, managedtransforms, originrules, ratelimitrules, redirectrules, transformrules, wafcustomrules, workerroutes]
   verbs: [create, delete, deletecollection, patch, update]

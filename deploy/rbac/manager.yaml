@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 d2121f1023337237194adae9d7e4b85d83901a39cae106867791842dfd8fb5d3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 487db815a4f26ab695e79ba9dc6cfe4fb71d5c27d30ec988b98b9efdfa60d9b2) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -17,11 +17,11 @@ metadata:
 rules:
 # Watch kflare resources, and patch their finalizers, labels and annotations
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, workerscripts, zones, dnsrecords, workerroutes]
+  resources: [cloudflareaccounts, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, workerscripts, zones, cacherules, configurationrules, dnsrecords, managedrulesets, managedtransforms, originrules, ratelimitrules, redirectrules, transformrules, wafcustomrules, workerroutes]
   verbs: [list, watch, patch]
 # Update the status of kflare resources
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts/status, d1databases/status, iplists/status, kvnamespaces/status, queues/status, r2buckets/status, tunnels/status, tunnelconfigurations/status, workerscripts/status, zones/status, dnsrecords/status, workerroutes/status]
+  resources: [cloudflareaccounts/status, d1databases/status, iplists/status, kvnamespaces/status, queues/status, r2buckets/status, tunnels/status, tunnelconfigurations/status, workerscripts/status, zones/status, cacherules/status, configurationrules/status, dnsrecords/status, managedrulesets/status, managedtransforms/status, originrules/status, ratelimitrules/status, redirectrules/status, transformrules/status, wafcustomrules/status, workerroutes/status]
   verbs: [patch]
 # Create Secrets for credentials that Cloudflare issues; delete the old one after a name change
 - apiGroups: [""]

@@ -6,6 +6,7 @@
 
 mod check;
 mod error;
+mod include;
 mod names;
 pub mod project;
 pub mod reasons;

@@ -7,9 +7,9 @@ use serde::de::DeserializeOwned;
 use sha2::{Digest, Sha256};
 
 use crate::TableError;
-use crate::check;
 use crate::reasons::{self, Reason};
 use crate::table::{Manager, Reference, Sample, Table};
+use crate::{check, include};
 
 /// Path of the table that describes the manager instead of a kind.
 pub const MANAGER: &str = "kinds/manager.toml";
@@ -28,7 +28,7 @@ pub struct Source {
 pub struct Kind {
     /// Path of the table.
     pub path: String,
-    /// SHA-256 of the table's text.
+    /// SHA-256 of the table's text and of the fragment that it includes.
     pub hash: String,
     /// The file's stem, which names modules and files.
     pub stem: String,
@@ -57,15 +57,14 @@ impl Project {
         let reasons = reasons.ok_or_else(|| TableError::NoReasons { file: reasons::PATH.to_owned() })?;
         let reasons = reasons::parse(reasons)?;
         let mut kinds = Vec::new();
-        for source in sources.iter().filter(|source| source.path != MANAGER && source.path != reasons::PATH) {
+        let is_kind =
+            |path: &str| path != MANAGER && path != reasons::PATH && !path.starts_with(include::HOME);
+        for source in sources.iter().filter(|source| is_kind(&source.path)) {
             let stem =
                 source.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".toml").to_owned();
-            kinds.push(Kind {
-                path: source.path.clone(),
-                hash: hash([source.text.as_str()]),
-                stem,
-                table: parse(source)?,
-            });
+            let (table, fragment) = include::table(source, sources)?;
+            let hash = hash([source].into_iter().chain(fragment).map(|source| source.text.as_str()));
+            kinds.push(Kind { path: source.path.clone(), hash, stem, table });
         }
         check::kinds(&kinds, &manager, &reasons)?;
         let kinds = parents_first(kinds)?;
@@ -104,7 +103,7 @@ pub fn manager(sources: &[Source]) -> Result<Manager, TableError> {
     parse(source.ok_or_else(|| TableError::NoManager { file: MANAGER.to_owned() })?)
 }
 
-fn parse<T: DeserializeOwned>(source: &Source) -> Result<T, TableError> {
+pub(crate) fn parse<T: DeserializeOwned>(source: &Source) -> Result<T, TableError> {
     toml::from_str(&source.text).map_err(|error| {
         let start = error.span().map_or(0, |span| span.start);
         let line = source.text.get(..start).unwrap_or_default().matches('\n').count() + 1;

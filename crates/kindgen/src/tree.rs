@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
 
-use crate::{File, MARK, Source, reasons};
+use crate::{File, MARK, Source, include, reasons};
 
 /// Where generated files live, for finding those that no table makes any more.
 const HOMES: &[&str] = &[
@@ -21,14 +21,16 @@ const HOMES: &[&str] = &[
     "scenarios/stock",
 ];
 
-/// The files of `kinds/` in the order of their names, and the list of reasons.
+/// The tables and their fragments in the order of their paths, and the list of reasons.
 pub fn sources(root: &Path) -> io::Result<Vec<Source>> {
     let mut sources = Vec::new();
-    for entry in fs::read_dir(root.join("kinds"))? {
-        let name = entry?.file_name().to_string_lossy().into_owned();
-        if name.ends_with(".toml") {
-            let path = format!("kinds/{name}");
-            sources.push(Source { text: fs::read_to_string(root.join(&path))?, path });
+    for home in ["kinds/", include::HOME] {
+        for entry in fs::read_dir(root.join(home))? {
+            let name = entry?.file_name().to_string_lossy().into_owned();
+            if name.ends_with(".toml") {
+                let path = format!("{home}{name}");
+                sources.push(Source { text: fs::read_to_string(root.join(&path))?, path });
+            }
         }
     }
     sources.sort_by(|a, b| a.path.cmp(&b.path));

@@ -1,6 +1,8 @@
 //! Validates one field of a kind table: the attributes that its type requires or forbids and, for a spec field, its
 //! mapping to Cloudflare's JSON.
 
+use serde_json::Value;
+
 use crate::TableError;
 use crate::project::Kind;
 use crate::table::{Field, ListType, Type, Unset};
@@ -68,6 +70,7 @@ fn named(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
 
 fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     use Type::{Free, Integer, List, Map, Object, String};
+    let is_rule = kind.table.is_rule();
     let is = |types: &[Type]| types.contains(&field.type_);
     let is_map_list = field.list == Some(ListType::Map);
     let given = [
@@ -78,7 +81,12 @@ fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
         ("pattern", field.pattern.is_some(), is(&[String]), "only strings have it"),
         ("expected", field.expected.is_some(), field.pattern.is_some(), "it explains a `pattern`"),
         ("format", field.format.is_some(), is(&[String]), "only strings have it"),
-        ("enum", !field.values.is_empty(), is(&[String]), "only strings have it"),
+        (
+            "enum",
+            !field.values.is_empty(),
+            field.values.iter().all(|value| has_type(field, value)),
+            "its values must be strings, integers or booleans of the field's type",
+        ),
         ("fields", !field.fields.is_empty(), is(&[Object]), "only objects have it"),
         ("item", field.item.is_some(), is(&[List, Map]), "only lists and maps have it"),
         ("list", field.list.is_some(), is(&[List]), "only lists have it"),
@@ -86,6 +94,24 @@ fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
         ("min_items", field.min_items.is_some(), is(&[List]), "only lists have it"),
         ("max_items", field.max_items.is_some(), is(&[List]), "only lists have it"),
         ("max_properties", field.max_properties.is_some(), is(&[Map, Free]), "only maps have it"),
+        (
+            "absent",
+            field.absent.is_some(),
+            is_rule && field.absent.iter().all(|value| has_type(field, value)),
+            "it is for rule kinds, and must be a value of the field's type",
+        ),
+        (
+            "as_object",
+            field.as_object,
+            is_rule && field.keys.len() == 1,
+            "it is for a rule's lists with one key",
+        ),
+        (
+            "keep_order",
+            field.keep_order,
+            is_rule && field.list == Some(ListType::Set),
+            "it is for a rule's sets",
+        ),
     ];
     if let Some((extra, _, _, fix)) = given.into_iter().find(|(_, given, fits, _)| *given && !fits) {
         return Err(misplaced(kind, place, extra, fix));
@@ -111,19 +137,22 @@ fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     field.item.as_deref().map_or(Ok(()), |item| shape(kind, &format!("{place}[]"), item))
 }
 
+fn has_type(field: &Field, value: &Value) -> bool {
+    match field.type_ {
+        Type::String => value.is_string(),
+        Type::Integer => value.is_i64(),
+        Type::Boolean => value.is_boolean(),
+        Type::Object | Type::List | Type::Map | Type::Free => false,
+    }
+}
+
 fn default(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     let Some(default) = &field.default else { return Ok(()) };
-    let fits = match field.type_ {
-        Type::String => default
-            .as_str()
-            .is_some_and(|text| field.values.is_empty() || field.values.iter().any(|v| v == text)),
-        Type::Integer => default.as_i64().is_some_and(|number| {
-            field.min.is_none_or(|min| min <= number) && field.max.is_none_or(|max| number <= max)
-        }),
-        Type::Boolean => default.is_boolean(),
-        Type::Object | Type::List | Type::Map | Type::Free => false,
-    };
-    if fits {
+    let is_in_bounds = default.as_i64().is_none_or(|number| {
+        field.min.is_none_or(|min| min <= number) && field.max.is_none_or(|max| number <= max)
+    });
+    if has_type(field, default) && is_in_bounds && (field.values.is_empty() || field.values.contains(default))
+    {
         return Ok(());
     }
     let problem = format!("the default {default} is not a value of the field; correct it or drop it");
@@ -133,7 +162,11 @@ fn default(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
 // The engine has to know what silence means for every field that reaches Cloudflare.
 fn wire(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     let silent = !field.required && field.default.is_none();
-    if field.wire.is_some() && silent && field.unset.is_none() {
+    let is_rule = kind.table.is_rule();
+    if is_rule && field.unset.is_some() {
+        return Err(misplaced(kind, place, "unset", "a rule is always sent whole"));
+    }
+    if field.wire.is_some() && silent && field.unset.is_none() && !is_rule {
         let fix = "say what leaving the field out means: \"clear\", \"keep\" or \"required\"";
         return Err(missing(kind, place, "unset", fix));
     }
@@ -149,7 +182,7 @@ fn wire(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
         (Some(Unset::Clear), None) => {
             Err(missing(kind, place, "clear", "write the JSON that takes the value back: clear = '\"\"'"))
         }
-        (Some(Unset::Clear), Some(json)) if serde_json::from_str::<serde_json::Value>(json).is_err() => {
+        (Some(Unset::Clear), Some(json)) if serde_json::from_str::<Value>(json).is_err() => {
             let problem = format!("clear = '{json}' is not JSON; quote strings twice: clear = '\"\"'");
             Err(TableError::BadValue { file: kind.path.clone(), place: place.to_owned(), problem })
         }

@@ -86,8 +86,15 @@ fn reasons(kind: &Kind, known: &[Reason]) -> Result<(), TableError> {
 
 fn shared_reasons(manager: &Manager, known: &[Reason]) -> Result<(), TableError> {
     let shared = &manager.reasons;
-    let mut named =
-        [&shared.every, &shared.credentials, &shared.managed, &shared.parents].into_iter().flatten();
+    let groups = [
+        &shared.every,
+        &shared.credentials,
+        &shared.managed,
+        &shared.adoption,
+        &shared.rules,
+        &shared.parents,
+    ];
+    let mut named = groups.into_iter().flatten();
     named.try_for_each(|reason| reason_exists(MANAGER, "reasons", reason, known))
 }
 
@@ -119,8 +126,7 @@ fn identity(kind: &Kind, manager: &Manager) -> Result<(), TableError> {
         let problem = format!("the label {label} is not ours; begin it with {prefix}");
         return Err(TableError::BadValue { file: kind.path.clone(), place, problem });
     }
-    let is_rule = kind.table.routes.ruleset.is_some();
-    if kind.table.lifecycle == Lifecycle::Managed && identity.key.is_empty() && !is_rule {
+    if kind.table.adopts() && identity.key.is_empty() {
         let fix = "list the spec fields by which an existing object is found";
         return Err(TableError::Missing { file: kind.path.clone(), place, missing: "key", fix });
     }
@@ -200,7 +206,7 @@ fn permissions(kind: &Kind) -> Result<(), TableError> {
             let problem = format!("{:?} is none of the table's permissions; add it there", call.permission);
             return Err(TableError::BadValue { file: file(), place, problem });
         }
-        if !field.values.is_empty() && !field.values.iter().any(|value| call.initial == *value.as_str()) {
+        if !field.values.is_empty() && !field.values.contains(&call.initial) {
             let place = format!("spec.{}.own_call.initial", field.name);
             let problem = format!("{} is none of the field's values", call.initial);
             return Err(TableError::BadValue { file: file(), place, problem });

@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use serde_json::Value;
+
 use super::{File, origin, sample};
 use crate::names::paragraphs;
 use crate::project::{Kind, Project};
@@ -28,9 +30,11 @@ fn page(project: &Project, kind: &Kind) -> String {
     rules(&mut text, kind);
     text.push_str("\n## Status\n\n| Field | Type | Description |\n| --- | --- | --- |\n");
     table.status.iter().for_each(|field| status_row(&mut text, "", field));
-    if table.lifecycle == Lifecycle::Managed {
+    if table.adopts() {
         text.push_str("| `appliedFields` | set of strings | The optional spec fields that kflare has written to Cloudflare. If you remove one from the spec, kflare resets it in Cloudflare. |\n");
         text.push_str("| `adoptedID` | string | The ID of the Cloudflare object, if kflare adopted it instead of creating it. Deleting this resource keeps an adopted object, unless the resource is annotated with `kflare.dev/deletion-policy: delete`. |\n");
+    }
+    if table.lifecycle == Lifecycle::Managed {
         text.push_str("| `syncedHash` | string | A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change. |\n");
     }
     text.push_str("| `observedGeneration` | integer | The `metadata.generation` that this status describes. It is -1 until kflare first writes the status, and 0 if the resource has been paused since it was created. |\n");
@@ -46,11 +50,18 @@ fn page(project: &Project, kind: &Kind) -> String {
     text
 }
 
-/// Shows the last sample, which is the typical one, and those that come with other objects.
+/// Shows the last sample, which is the typical one, and those that come with other objects. A rule kind
+/// shows all of them.
 fn examples(text: &mut String, project: &Project, kind: &Kind) {
     let Some((last, others)) = kind.table.samples.split_last() else { return };
     let typical = sample::documents(project, kind, last).pop().unwrap_or_default();
     let _ = write!(text, "\n## Example\n\n```yaml\n{typical}```\n");
+    if kind.table.is_rule() && !others.is_empty() {
+        let documents: Vec<_> =
+            others.iter().flat_map(|other| sample::documents(project, kind, other)).collect();
+        let _ = write!(text, "\nOther uses:\n\n```yaml\n{}```\n", documents.join("---\n"));
+        return;
+    }
     for other in others.iter().filter(|other| other.requires.is_some()) {
         let documents = sample::documents(project, kind, other).join("---\n");
         let _ = write!(text, "\nA larger example, which uses other objects:\n\n```yaml\n{documents}```\n");
@@ -99,7 +110,7 @@ fn names(text: &mut String, project: &Project, kind: &Kind) {
 fn spec_row(text: &mut String, above: &str, field: &Field) {
     let path = format!("{above}{}", field.name);
     let default = match (&field.default, field.required) {
-        (Some(default), _) => format!("`{}`", default.as_str().map_or(default.to_string(), str::to_owned)),
+        (Some(default), _) => literal(default),
         (None, true) => "required".to_owned(),
         (None, false) => String::new(),
     };
@@ -135,12 +146,16 @@ fn cell(text: &str) -> String {
     paragraphs(text).replace("\n\n", "<br>").replace('|', "\\|")
 }
 
+fn literal(value: &Value) -> String {
+    format!("`{}`", value.as_str().map_or(value.to_string(), str::to_owned))
+}
+
 fn describe(field: &Field) -> String {
+    if !field.values.is_empty() {
+        return field.values.iter().map(literal).collect::<Vec<_>>().join(", ");
+    }
     let item = || field.item.as_deref().map_or_else(String::new, plural);
     let mut text = match field.type_ {
-        Type::String if !field.values.is_empty() => {
-            field.values.iter().map(|value| format!("`{value}`")).collect::<Vec<_>>().join(", ")
-        }
         Type::String => "string".to_owned(),
         Type::Integer => "integer".to_owned(),
         Type::Boolean => "boolean".to_owned(),
@@ -154,10 +169,11 @@ fn describe(field: &Field) -> String {
         let _ = write!(text, ", unique by `{}`", field.keys.join("`, `"));
     }
     match (field.min, field.max) {
+        // These bounds only select the format int32.
+        (Some(-0x8000_0000), Some(0x7FFF_FFFF)) | (None, None) => {}
         (Some(min), Some(max)) => _ = write!(text, " {min} to {max}"),
         (Some(min), None) => _ = write!(text, " from {min}"),
         (None, Some(max)) => _ = write!(text, " to {max}"),
-        (None, None) => {}
     }
     if let Some(most) = field.max_items.or(field.max_properties) {
         let _ = write!(text, ", at most {most}");
@@ -207,6 +223,13 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
     if kind.table.lifecycle == Lifecycle::Observed {
         text.push_str(
             "This kind is read-only: kflare does not create, update or delete anything in Cloudflare.\n",
+        );
+    }
+    if kind.table.is_rule() {
+        text.push_str(
+            "kflare finds this resource's rule by its ref, which is derived from the kind, namespace and name. It never \
+             changes, moves or deletes a rule that no resource manages, and adoption annotations have no effect. \
+             Deleting this resource deletes the rule, unless the deletion policy is `retain`.\n",
         );
     }
     if !identity.key.is_empty() {
@@ -288,6 +311,12 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     names.extend(kind.table.issued.iter().map(|issued| issued.conflict.as_str()));
     if kind.table.lifecycle == Lifecycle::Managed {
         names.extend(shared.managed.iter().map(String::as_str));
+    }
+    if kind.table.adopts() {
+        names.extend(shared.adoption.iter().map(String::as_str));
+    }
+    if kind.table.is_rule() {
+        names.extend(shared.rules.iter().map(String::as_str));
     }
     if project.dependents(&kind.table.kind).next().is_some() {
         names.extend(shared.parents.iter().map(String::as_str));

@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use crate::names::paragraphs;
 use crate::project::{Kind, Project};
-use crate::table::{Field, Lifecycle, ListType, Rule, Type};
+use crate::table::{Field, Lifecycle, ListType, Rule, Table, Type};
 
 /// `openAPIV3Schema`.
 pub(super) fn of(project: &Project, kind: &Kind) -> Value {
@@ -18,7 +18,7 @@ pub(super) fn of(project: &Project, kind: &Kind) -> Value {
     // no object has shows that the object has not been reconciled yet.
     status.insert("default".to_owned(), json!({ "observedGeneration": -1 }));
     if let Some(Value::Object(properties)) = status.get_mut("properties") {
-        properties.extend(common(table.lifecycle));
+        properties.extend(common(table));
     }
     json!({
         "type": "object",
@@ -38,7 +38,7 @@ pub(super) fn of(project: &Project, kind: &Kind) -> Value {
 }
 
 /// Status fields that every kind has.
-fn common(lifecycle: Lifecycle) -> Map<String, Value> {
+fn common(table: &Table) -> Map<String, Value> {
     let mut fields = Map::new();
     let generation = json!({
         "type": "integer",
@@ -46,7 +46,7 @@ fn common(lifecycle: Lifecycle) -> Map<String, Value> {
         "description": "The generation that this status describes, or -1 until kflare first writes the status.",
     });
     fields.insert("observedGeneration".to_owned(), generation);
-    if lifecycle == Lifecycle::Managed {
+    if table.adopts() {
         let applied = json!({
             "type": "array",
             "description": "The optional spec fields that kflare has written to Cloudflare. If one is removed from the spec, kflare resets it.",
@@ -59,6 +59,8 @@ fn common(lifecycle: Lifecycle) -> Map<String, Value> {
             "description": "The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.",
         });
         fields.insert("adoptedID".to_owned(), adopted);
+    }
+    if table.lifecycle == Lifecycle::Managed {
         let synced = json!({
             "type": "string",
             "description": "A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.",

@@ -91,7 +91,7 @@ pub struct Field {
     pub format: Option<String>,
     /// The only values.
     #[serde(rename = "enum", default)]
-    pub values: Vec<String>,
+    pub values: Vec<Value>,
     /// Fields of an object.
     #[serde(default)]
     pub fields: Vec<Field>,
@@ -129,6 +129,14 @@ pub struct Field {
     pub clear: Option<String>,
     /// Written by a request of its own.
     pub own_call: Option<OwnCall>,
+    /// In a rule: the value that Cloudflare treats as absent.
+    pub absent: Option<Value>,
+    /// In a rule: whether a `map` list is sent as an object, with each item under its key.
+    #[serde(default)]
+    pub as_object: bool,
+    /// In a rule: whether a `set` list is sent in the spec's order instead of sorted.
+    #[serde(default)]
+    pub keep_order: bool,
 }
 
 impl Field {

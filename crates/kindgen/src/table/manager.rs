@@ -34,6 +34,10 @@ pub struct SharedReasons {
     pub credentials: Vec<String>,
     /// Managed kinds have these.
     pub managed: Vec<String>,
+    /// Kinds that can adopt an existing object have these.
+    pub adoption: Vec<String>,
+    /// Rule kinds have these.
+    pub rules: Vec<String>,
     /// Kinds that others refer to have these.
     pub parents: Vec<String>,
 }

@@ -93,6 +93,20 @@ pub struct Table {
     pub scenarios: Option<Scenarios>,
 }
 
+impl Table {
+    /// Whether each resource is one rule of a ruleset.
+    #[must_use]
+    pub const fn is_rule(&self) -> bool {
+        self.routes.ruleset.is_some()
+    }
+
+    /// Whether a resource can adopt an existing object, and manage only some of its fields. A rule is always created by
+    /// kflare and written whole.
+    pub(crate) fn adopts(&self) -> bool {
+        self.lifecycle == Lifecycle::Managed && !self.is_rule()
+    }
+}
+
 /// Where objects of a kind live.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]

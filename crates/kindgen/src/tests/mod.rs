@@ -5,6 +5,7 @@ mod errors;
 mod fresh;
 mod golden;
 mod routes;
+mod rules;
 mod scenarios;
 mod schema;
 

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 360e5f4bacae3dfbd0f9764cd18bb03e6e852a11ad5f37e55bc149c4c9cede7b) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 19fc1d594858d9ea06172c787c2045f604308dd5293ce68ff6af16d6c5f0134c) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod red_widget;

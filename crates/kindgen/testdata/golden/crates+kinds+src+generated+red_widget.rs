@@ -47,7 +47,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -65,6 +65,7 @@ pub(crate) static KIND: Kind = Kind {
     },
     errors: &[],
     deletion_warning: None,
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Widgets: Read", on: GrantedOn::Zone },
         create: Some(Permission { name: "Widgets: Edit", on: GrantedOn::Zone }),
@@ -82,6 +83,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "shape",
@@ -94,6 +96,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "note",
@@ -106,6 +109,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "grade",
@@ -125,6 +129,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "tags",
@@ -137,6 +142,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "extra",
@@ -149,6 +155,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
     ],
     status: &[StatusField { status: "/widgetID", wire: "/id", shape: Shape::Text }],

@@ -38,7 +38,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        document: None,
+        ruleset: None,
         whole: None,
     },
     identity: Identity {
@@ -56,6 +56,7 @@ pub(crate) static KIND: Kind = Kind {
     },
     errors: &[],
     deletion_warning: None,
+    list_name: None,
     permissions: Permissions {
         read: Permission { name: "Shelves: Read", on: GrantedOn::Account },
         create: None,

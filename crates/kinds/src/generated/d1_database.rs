@@ -85,6 +85,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "jurisdiction",
@@ -97,6 +98,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "primaryLocationHint",
@@ -109,6 +111,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: true,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "readReplication",
@@ -121,6 +124,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: false,
+            form: Form::Verbatim,
         },
     ],
     status: &[

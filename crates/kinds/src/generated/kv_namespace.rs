@@ -84,6 +84,7 @@ pub(crate) static KIND: Kind = Kind {
         update_header: None,
         write_only: false,
         listed: true,
+        form: Form::Verbatim,
     }],
     status: &[StatusField { status: "/cloudflareMetadata/namespaceID", wire: "/id", shape: Shape::Text }],
     ready: Reason::Synced,

@@ -1,15 +1,24 @@
-// Generated from kinds/*.toml (sha256 d2121f1023337237194adae9d7e4b85d83901a39cae106867791842dfd8fb5d3) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 487db815a4f26ab695e79ba9dc6cfe4fb71d5c27d30ec988b98b9efdfa60d9b2) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
+pub(crate) mod cache_rule;
 pub(crate) mod cloudflare_account;
+pub(crate) mod configuration_rule;
 pub(crate) mod d1_database;
 pub(crate) mod dns_record;
 pub(crate) mod ip_list;
 pub(crate) mod kv_namespace;
+pub(crate) mod managed_ruleset;
+pub(crate) mod managed_transform;
+pub(crate) mod origin_rule;
 pub(crate) mod queue;
 pub(crate) mod r2_bucket;
+pub(crate) mod rate_limit_rule;
+pub(crate) mod redirect_rule;
+pub(crate) mod transform_rule;
 pub(crate) mod tunnel;
 pub(crate) mod tunnel_configuration;
+pub(crate) mod waf_custom_rule;
 pub(crate) mod worker_route;
 pub(crate) mod worker_script;
 pub(crate) mod zone;
@@ -28,7 +37,16 @@ pub static KINDS: &[&Kind] = &[
     &tunnel_configuration::KIND,
     &worker_script::KIND,
     &zone::KIND,
+    &cache_rule::KIND,
+    &configuration_rule::KIND,
     &dns_record::KIND,
+    &managed_ruleset::KIND,
+    &managed_transform::KIND,
+    &origin_rule::KIND,
+    &rate_limit_rule::KIND,
+    &redirect_rule::KIND,
+    &transform_rule::KIND,
+    &waf_custom_rule::KIND,
     &worker_route::KIND,
 ];
 
@@ -44,6 +62,15 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/tunnelconfigurations.json"),
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
+    include_str!("crds/cacherules.json"),
+    include_str!("crds/configurationrules.json"),
     include_str!("crds/dnsrecords.json"),
+    include_str!("crds/managedrulesets.json"),
+    include_str!("crds/managedtransforms.json"),
+    include_str!("crds/originrules.json"),
+    include_str!("crds/ratelimitrules.json"),
+    include_str!("crds/redirectrules.json"),
+    include_str!("crds/transformrules.json"),
+    include_str!("crds/wafcustomrules.json"),
     include_str!("crds/workerroutes.json"),
 ];

@@ -95,6 +95,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "deliveryDelay",
@@ -107,6 +108,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "messageRetentionPeriod",
@@ -119,6 +121,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
     ],
     status: &[StatusField { status: "/cloudflareMetadata/queueID", wire: "/queue_id", shape: Shape::Text }],

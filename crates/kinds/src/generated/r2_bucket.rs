@@ -111,6 +111,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "locationHint",
@@ -123,6 +124,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: true,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "storageClass",
@@ -135,6 +137,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: Some("cf-r2-storage-class"),
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
     ],
     status: &[

@@ -93,6 +93,7 @@ pub(crate) static KIND: Kind = Kind {
         update_header: None,
         write_only: false,
         listed: true,
+        form: Form::Verbatim,
     }],
     status: &[
         StatusField { status: "/tunnelID", wire: "/id", shape: Shape::Text },

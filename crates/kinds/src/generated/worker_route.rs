@@ -115,6 +115,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "workerScriptRef",
@@ -127,6 +128,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
     ],
     status: &[

@@ -212,6 +212,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
         Field {
             name: "crons",
@@ -231,6 +232,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
+            form: Form::Verbatim,
         },
     ],
     status: &[

@@ -69,7 +69,7 @@ pub(crate) fn described(kind: &Kind, wire: &Value) -> Option<String> {
     (kind.identity.format != IdFormat::Name).then(|| parts.join(", "))
 }
 
-fn default(unset: WhenUnset) -> Option<Value> {
+pub(super) fn default(unset: WhenUnset) -> Option<Value> {
     let WhenUnset::Default(json) = unset else { return None };
     serde_json::from_str(json).ok()
 }

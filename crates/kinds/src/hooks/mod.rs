@@ -8,6 +8,7 @@ pub mod dns_record;
 pub mod domain_name;
 pub mod ip_list;
 mod json_field;
+pub mod managed_transform;
 pub mod rule;
 pub mod tunnel;
 pub mod tunnel_configuration;

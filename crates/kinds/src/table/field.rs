@@ -16,7 +16,8 @@ pub enum WhenUnset {
     /// The field is not managed and is never cleared, even if kflare wrote it earlier. Used for a zone's plan, where a
     /// change affects billing.
     Kept,
-    /// The field cannot be unset, because it is required, enforced by a CRD rule, or part of the key.
+    /// The field is always managed. It is required, enforced by a CRD rule, part of the key, or part of a rule, which
+    /// is always sent whole.
     Required,
 }
 
@@ -43,6 +44,46 @@ pub struct Field {
     pub write_only: bool,
     /// Whether a list shows the field. If not, an object whose spec sets it is read on its own.
     pub listed: bool,
+    /// For a rule kind: the conversion of the value. Other kinds have [`Form::Verbatim`], or convert it in their hooks.
+    pub form: Form,
+}
+
+/// The conversion between a value in the spec and its form in Cloudflare's JSON.
+#[derive(Clone, Copy, Debug)]
+pub enum Form {
+    /// The value is the same in both.
+    Verbatim,
+    /// The same, except that Cloudflare treats this JSON value as absent. It is neither sent nor compared.
+    AbsentIf(&'static str),
+    /// A list that is compared regardless of order.
+    Set {
+        /// Whether it is sent in the spec's order instead of sorted.
+        keep_order: bool,
+    },
+    /// An object.
+    Object(&'static [Member]),
+    /// An ordered list of objects.
+    List(&'static [Member]),
+    /// A list of objects in the spec, and an object of objects in Cloudflare.
+    Keyed {
+        /// The spec field of an item that becomes its name in Cloudflare.
+        key: &'static str,
+        /// The item's other fields.
+        members: &'static [Member],
+    },
+    /// An object with free names, whose values all have one form.
+    Map(&'static Form),
+}
+
+/// A field of a nested object.
+#[derive(Clone, Copy, Debug)]
+pub struct Member {
+    /// Its name in the spec.
+    pub name: &'static str,
+    /// JSON pointer relative to the enclosing object in Cloudflare.
+    pub wire: &'static str,
+    /// The conversion of its value.
+    pub form: Form,
 }
 
 impl Field {

@@ -8,7 +8,9 @@ mod routes;
 
 use std::fmt;
 
-pub use self::field::{Field, Operation, OwnCall, OwnRead, Sent, Shape, StatusField, WhenUnset};
+pub use self::field::{
+    Field, Form, Member, Operation, OwnCall, OwnRead, Sent, Shape, StatusField, WhenUnset,
+};
 pub use self::hooks::{Hooks, Parents, SpecError};
 pub use self::references::{Input, IssuedSecret, Reference, SecretReference, Source};
 pub use self::routes::{

@@ -42,7 +42,9 @@ pub(super) fn compare(table: &Table, endpoints: &Endpoints, report: &mut Report)
     for field in table.spec.iter().filter(|field| field.own_call.is_none()) {
         spec_field(table, field, &bodies, report);
     }
-    if let Some(object) = bodies.object {
+    // Switches have no ID of their own: kflare adds the parent's, which is all that the status shows.
+    let is_switches = table.routes.whole.as_ref().is_some_and(|whole| whole.switches);
+    if let Some(object) = bodies.object.filter(|_| !is_switches) {
         let mut pointers = vec![("identity.wire", &table.identity.wire)];
         pointers.extend(table.routes.tombstone.iter().map(|pointer| ("routes.tombstone", pointer)));
         pointers.extend(table.routes.upload.iter().map(|upload| ("routes.upload", &upload.modified)));
@@ -55,7 +57,10 @@ pub(super) fn compare(table: &Table, endpoints: &Endpoints, report: &mut Report)
         }
         status_fields("status", &table.status, object, report);
     }
-    other_properties(table, &bodies, report);
+    // The body of a rule has the properties of every action, most of which belong to other kinds.
+    if !table.is_rule() {
+        other_properties(table, &bodies, report);
+    }
 }
 
 fn spec_field(table: &Table, field: &Field, bodies: &Bodies<'_>, report: &mut Report) {
@@ -88,10 +93,12 @@ fn spec_field(table: &Table, field: &Field, bodies: &Bodies<'_>, report: &mut Re
     {
         report.differ(&place, format!("a list does not show {wire}; set listed = false"));
     }
-    // A reference is sent as an ID, and a hook may convert a list or an object.
+    // A reference is sent as an ID, and hooks, those of rules included, may convert a list or an object.
     let is_reference = table.references.iter().any(|reference| reference.field == field.name);
     let is_scalar = matches!(field.type_, Type::String | Type::Integer | Type::Boolean);
-    if let Some(shape) = found.first().filter(|_| !is_reference && (is_scalar || !table.hooks)) {
+    if let Some(shape) =
+        found.first().filter(|_| !is_reference && (is_scalar || !(table.hooks || table.is_rule())))
+    {
         values(&place, field, shape, report);
     }
 }
@@ -102,7 +109,7 @@ fn values(place: &str, field: &Field, shape: &Shape, report: &mut Report) {
         return;
     }
     let allowed: Vec<&str> = shape.values.iter().filter_map(Value::as_str).collect();
-    let own: Vec<&str> = field.values.iter().map(String::as_str).collect();
+    let own: Vec<&str> = field.values.iter().filter_map(Value::as_str).collect();
     let beyond = |these: &[&str], those: &[&str]| {
         these.iter().copied().filter(|value| !those.contains(value)).collect::<Vec<_>>().join(", ")
     };
@@ -116,7 +123,7 @@ fn values(place: &str, field: &Field, shape: &Shape, report: &mut Report) {
         if !unused.is_empty() {
             report.notes.push(format!("{place}: the API also allows {unused}"));
         }
-    } else if own.is_empty() {
+    } else if field.values.is_empty() {
         bounds(place, field, shape, report);
     }
     if let Some((item, shape)) = field.item.as_deref().zip(shape.item.as_deref()) {

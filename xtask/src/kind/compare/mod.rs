@@ -61,8 +61,11 @@ impl Comparison<'_> {
     fn main_routes(&mut self) -> Result<Endpoints> {
         let routes = &self.table.routes;
         let (collection, item) = (&routes.collection, &routes.item);
-        let is_document = routes.ruleset.is_some() || routes.whole.is_some();
-        let has_objects = self.table.lifecycle == Lifecycle::Managed && !is_document;
+        // A rule is read only as part of its ruleset.
+        let is_rule = self.table.is_rule();
+        let is_document = is_rule || routes.whole.is_some();
+        let has_objects = self.table.lifecycle == Lifecycle::Managed && routes.whole.is_none();
+        let has_reset = routes.whole.as_ref().is_some_and(|whole| whole.switches);
         let mut route = |is_called: bool, place: &str, method: &str, path: &str| {
             if is_called { self.route(place, method, path) } else { Ok(None) }
         };
@@ -70,10 +73,10 @@ impl Comparison<'_> {
         let endpoints = Endpoints {
             list: route(routes.list != List::None && !is_document, "routes.collection", "GET", collection)?,
             create: route(has_objects && routes.upload.is_none(), "routes.collection", "POST", collection)?,
-            read: route(routes.read == ReadBy::Item, "routes.item", "GET", item)?,
+            read: route(routes.read == ReadBy::Item && !is_rule, "routes.item", "GET", item)?,
             update: route(routes.update != Update::Never, "routes.update", method, item)?,
         };
-        route(has_objects, "routes.item", "DELETE", item)?;
+        route(has_objects || has_reset, "routes.item", "DELETE", item)?;
         Ok(endpoints)
     }
 

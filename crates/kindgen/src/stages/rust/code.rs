@@ -8,7 +8,8 @@ pub(super) enum Code {
     Atom(String),
     Struct(&'static str, Vec<(&'static str, Code)>),
     Slice(Vec<Code>),
-    Some(Box<Code>),
+    /// A tuple variant with one value, after the text that opens it, such as `Some(`.
+    Wrapped(&'static str, Box<Code>),
 }
 
 impl Code {
@@ -21,7 +22,7 @@ impl Code {
     }
 
     pub(super) fn option(inner: Option<Self>) -> Self {
-        inner.map_or_else(|| Self::atom("None"), |inner| Self::Some(Box::new(inner)))
+        inner.map_or_else(|| Self::atom("None"), |inner| Self::Wrapped("Some(", Box::new(inner)))
     }
 
     /// The expression after `prefix`, which stands at `indent` spaces; a final `,` or `;` is counted in.
@@ -44,7 +45,7 @@ impl Code {
             Self::Slice(items) => {
                 format!("&[{}]", items.iter().map(Self::flat).collect::<Vec<_>>().join(", "))
             }
-            Self::Some(inner) => format!("Some({})", inner.flat()),
+            Self::Wrapped(open, inner) => format!("{open}{})", inner.flat()),
         }
     }
 
@@ -67,7 +68,7 @@ impl Code {
                 let line = |item: &Self| format!("{inner}{},\n", item.after("", indent + 4));
                 format!("&[\n{}{close}]", items.iter().map(line).collect::<String>())
             }
-            Self::Some(code) => format!("Some({})", code.broken(indent)),
+            Self::Wrapped(open, code) => format!("{open}{})", code.broken(indent)),
         }
     }
 }

@@ -2,6 +2,7 @@
 //! lists all kinds.
 
 mod code;
+mod form;
 mod row;
 
 use std::fmt::Write as _;

@@ -1,6 +1,7 @@
 //! Generates a kind's "row": a `kinds::table::Kind` constant with the parts of its table that kflare needs at run time.
 
 use super::code::Code;
+use super::form;
 use crate::project::Kind;
 use crate::table::{
     BeforeDelete, ErrorRule, Field, Input, Issued, List, OwnCall, Permission, Purpose, ReadBy, Reference,
@@ -11,6 +12,8 @@ pub(super) fn of(kind: &Kind) -> String {
     let table = &kind.table;
     let hooks = if table.hooks {
         format!("crate::hooks::{}::HOOKS", kind.stem)
+    } else if table.is_rule() {
+        "crate::hooks::rule::rule_hooks!(KIND)".to_owned()
     } else {
         "crate::hooks::derived::derived_hooks!(KIND)".to_owned()
     };
@@ -296,6 +299,7 @@ fn field(table: &Table, field: &Field) -> Option<Code> {
             ("update_header", text(&field.update_header)),
             ("write_only", boolean(field.write_only)),
             ("listed", boolean(field.listed)),
+            ("form", if table.is_rule() { form::of(field) } else { Code::atom(form::VERBATIM) }),
         ],
     ))
 }

@@ -1,11 +1,30 @@
-//! The logic that all rule kinds share: the ref that identifies a resource's rule, and the lists that it uses.
+//! The logic that all rule kinds share: the ref that identifies a resource's rule, the lists that it uses, and the
+//! hooks, which follow the [`Form`](crate::table::Form) of each field in the kind's table.
 
+mod body;
+mod canonical;
 mod expression;
+#[cfg(test)]
+mod tests;
 
 use sha2::{Digest, Sha256};
 
+pub(crate) use self::body::body;
+pub(crate) use self::canonical::canonical;
 pub(crate) use self::expression::lists;
 use crate::Key;
+
+/// Builds the [`Hooks`](crate::table::Hooks) of the rule kind in a `static` [`Kind`](crate::Kind).
+macro_rules! rule_hooks {
+    ($kind:path) => {
+        $crate::table::Hooks {
+            body: |spec, _| Ok($crate::hooks::rule::body(&$kind, spec)),
+            canonical: |wire, _| $crate::hooks::rule::canonical(&$kind, wire),
+            ..$crate::table::Hooks::NONE
+        }
+    };
+}
+pub(crate) use rule_hooks;
 
 /// The start of the ref of every rule that kflare creates, in this cluster or another.
 pub const REF_PREFIX: &str = "kflare-";
@@ -22,18 +41,4 @@ pub fn refs(kind: &str, key: &Key) -> [String; 2] {
         let digits: String = hash.iter().take(REF_BYTES).map(|byte| format!("{byte:02x}")).collect();
         format!("{REF_PREFIX}{digits}")
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_ref_is_a_hash_of_kind_namespace_and_name() {
-        let key = Key::new("default", "block-bots");
-        let [written, lower_case] = refs("WAFCustomRule", &key);
-        assert_eq!(written, "kflare-d22522b05ec0262cae0c348189ada31a");
-        assert_ne!(lower_case, written);
-        assert_eq!(lower_case, refs("wafcustomrule", &key)[0]);
-    }
 }

@@ -1,0 +1,196 @@
+# Generated from kinds/managed_transform.toml (sha256 434f6a0a843fd51ad1abff1f9fb03a221bbb9166b16c5bce528d915ba783428a) by kindgen, do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256 434f6a0a843fd51ad1abff1f9fb03a221bbb9166b16c5bce528d915ba783428a) by kindgen, do not edit.
+  name: managedtransforms.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: ManagedTransform
+    listKind: ManagedTransformList
+    plural: managedtransforms
+    shortNames:
+    - cfmanagedtransform
+    singular: managedtransform
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.cloudflareMetadata.zoneID
+      name: Zone ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: "A ManagedTransform turns a zone's managed transforms on or off. These are changes to request and response headers that Cloudflare defines. Transforms that the spec does not list keep their state. Only one ManagedTransform can manage a zone: the one that already manages it, or else the oldest. The others report `AlreadyConfigured`."
+        properties:
+          apiVersion:
+            description: "`kflare.dev/v1alpha1`."
+            type: string
+          kind:
+            description: "`ManagedTransform`."
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the ManagedTransform.
+            properties:
+              managedRequestHeaders:
+                description: The transforms of request headers to turn on or off.
+                items:
+                  properties:
+                    enabled:
+                      description: Whether the transform is on.
+                      type: boolean
+                    id:
+                      description: ID of the transform, such as `add_visitor_location_headers`.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - enabled
+                  - id
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
+              managedResponseHeaders:
+                description: The transforms of response headers to turn on or off.
+                items:
+                  properties:
+                    enabled:
+                      description: Whether the transform is on.
+                      type: boolean
+                    id:
+                      description: ID of the transform, such as `add_security_headers`.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - enabled
+                  - id
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
+              zoneRef:
+                description: Reference to the Zone to configure.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "name: is immutable; delete and recreate the resource to change it"
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - zoneRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the ManagedTransform.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare. If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The zone that this resource configures.
+                properties:
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "The condition type: `Ready` or `Stalled`."
+                      maxLength: 316
+                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,12 @@
+# Generated from kinds/managed_ruleset.toml (sha256 e3419eda22b8f6fd459e31c879c601ad84b6baae54894bb68138a55b8019de4f) by kindgen, do not edit.
+apiVersion: kflare.dev/v1alpha1
+kind: ManagedRuleset
+metadata:
+  name: free-managed-ruleset
+  namespace: default
+spec:
+  zoneRef:
+    name: example-com
+  description: Cloudflare Free Managed Ruleset
+  expression: "true"
+  id: "77454fe2d30c4220b5701f6fdfb893ba"

@@ -1,0 +1,16 @@
+# Generated from kinds/redirect_rule.toml (sha256 209fb8bd9d06734bca7ecad3bf6f6934670d37a4b650fd234c6c006fc62641b1) by kindgen, do not edit.
+apiVersion: kflare.dev/v1alpha1
+kind: RedirectRule
+metadata:
+  name: old-blog
+  namespace: default
+spec:
+  zoneRef:
+    name: example-com
+  description: The blog has moved
+  expression: http.request.uri.path eq "/old-blog"
+  fromValue:
+    targetURL:
+      value: https://example.com/blog
+    statusCode: 302
+    preserveQueryString: true
