@@ -12,7 +12,7 @@ use super::perform::records;
 use super::run::Runner;
 use super::script::{Expectation, ObjectName, RecordName};
 use super::transcript::ready;
-use super::{objects, tunnels};
+use super::{objects, rules, tunnels};
 use crate::world::Side;
 
 /// Between two looks at what is not yet as expected.
@@ -69,22 +69,11 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
             let found = tunnels::rules(world.cloudflare(), tunnel);
             if found == *rules { Ok(()) } else { Err(format!("the tunnel's rules are: {}", found.join(" "))) }
         }
-        Expectation::Calls { method, route, count } => {
-            let key = (method.clone(), route.clone());
-            let found = runner.window.calls.get(&key).copied().unwrap_or(0);
-            let others = || {
-                let calls = runner.window.calls.iter();
-                calls
-                    .map(|((method, route), n)| format!("{method} {route}={n}"))
-                    .collect::<Vec<_>>()
-                    .join(", ")
-            };
-            if found == *count {
-                Ok(())
-            } else {
-                Err(format!("found {found} calls; all calls: {}", others()))
-            }
+        Expectation::Order { phase, zone, rules } => {
+            let api = world.cloudflare();
+            rules::check_order(api, &objects::zone_or_only(api, zone.as_deref())?, phase, rules)
         }
+        Expectation::Calls { method, route, count } => calls(&runner.window.calls, method, route, *count),
         Expectation::Writes(side, count) => {
             let writes = runner.window.writes;
             let found = match side {
@@ -98,6 +87,15 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
         }
         Expectation::NoFinalizers => no_finalizers(world).await,
     }
+}
+
+fn calls(all: &BTreeMap<(String, String), u64>, method: &str, route: &str, count: u64) -> Result<(), String> {
+    let found = all.get(&(method.to_owned(), route.to_owned())).copied().unwrap_or(0);
+    if found == count {
+        return Ok(());
+    }
+    let all: Vec<String> = all.iter().map(|((method, route), n)| format!("{method} {route}={n}")).collect();
+    Err(format!("found {found} calls; all calls: {}", all.join(", ")))
 }
 
 fn shown(object: &Value) -> String {

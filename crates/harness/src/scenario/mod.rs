@@ -8,6 +8,7 @@ mod objects;
 mod pace;
 mod parse;
 mod perform;
+mod rules;
 mod run;
 mod script;
 mod switches;

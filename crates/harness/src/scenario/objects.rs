@@ -7,6 +7,7 @@ use sandbox::cloudflare::{CloudObject, Cloudflare, PRODUCTS};
 use serde_json::{Value, json};
 
 use super::perform::zone_id;
+use super::rules;
 use super::script::{ObjectEdit, ObjectSelector};
 use crate::world::ACCOUNT_ID;
 
@@ -17,16 +18,36 @@ pub(super) fn perform(api: &Cloudflare, selector: &ObjectSelector, edit: &Object
     let product = selector.product;
     match edit {
         ObjectEdit::Create(json) => {
-            let mut json = with_ids(api, json)?;
-            if let Some(key) = &selector.key {
-                json[key_field(product)] = key.as_str().into();
+            let mut json = fields(api, product, json)?;
+            if let Some(key) = key(selector)? {
+                json[key_field(product)] = key.into();
             }
             let scope = scope(api, selector)?.map_or_else(|| default_scope(api, product, &json), Ok)?;
             api.put_object(product, &scope, &json).map(drop)
         }
-        ObjectEdit::Set(patch) => api.set_object(product, &address(api, selector)?, &with_ids(api, patch)?),
+        ObjectEdit::Set(patch) => {
+            api.set_object(product, &address(api, selector)?, &fields(api, product, patch)?)
+        }
         ObjectEdit::Delete => api.delete_object(product, &address(api, selector)?),
     }
+}
+
+/// The fields of an edit as the sandbox takes them.
+fn fields(api: &Cloudflare, product: &str, written: &Value) -> Result<Value, String> {
+    let mut fields = with_ids(api, written)?;
+    if product == "rule" {
+        rules::prepare(&mut fields)?;
+    }
+    Ok(fields)
+}
+
+/// The sandbox's key for one that a scenario writes.
+fn resolved(product: &str, key: &str) -> Result<String, String> {
+    if product == "rule" { rules::ref_of(key) } else { Ok(key.to_owned()) }
+}
+
+fn key(selector: &ObjectSelector) -> Result<Option<String>, String> {
+    selector.key.as_ref().map(|key| resolved(selector.product, key)).transpose()
 }
 
 /// The field that holds an object's key.
@@ -35,6 +56,8 @@ fn key_field(product: &str) -> &'static str {
         "kv" => "title",
         "queue" => "queue_name",
         "worker-route" => "pattern",
+        "rule" => "ref",
+        "ruleset" => "phase",
         _ => "name",
     }
 }
@@ -44,27 +67,41 @@ fn scope(api: &Cloudflare, selector: &ObjectSelector) -> Result<Option<String>, 
     selector.zone.as_ref().map_or(Ok(selector.account.clone()), |name| zone_id(api, name).map(Some))
 }
 
-/// A route belongs to the zone in its pattern, and everything else to the default account.
+/// The account or zone of a new object for which the scenario names none.
 fn default_scope(api: &Cloudflare, product: &str, json: &Value) -> Result<String, String> {
-    if product != "worker-route" {
-        return Ok(ACCOUNT_ID.to_owned());
+    match product {
+        "worker-route" => zone_of_pattern(api, json["pattern"].as_str().unwrap_or_default()),
+        "managed-transforms" => zone_or_only(api, json["name"].as_str()),
+        "rule" | "ruleset" => zone_or_only(api, None),
+        _ => Ok(ACCOUNT_ID.to_owned()),
     }
-    let pattern = json["pattern"].as_str().unwrap_or_default();
+}
+
+/// The ID of the zone with this name or, without a name, of the only zone.
+pub(super) fn zone_or_only(api: &Cloudflare, name: Option<&str>) -> Result<String, String> {
+    match (name, api.objects_of("zone").as_slice()) {
+        (Some(name), _) => zone_id(api, name),
+        (None, [zone]) => Ok(zone.id.clone()),
+        (None, zones) => Err(format!("there are {} zones in Cloudflare: add zone=NAME", zones.len())),
+    }
+}
+
+fn zone_of_pattern(api: &Cloudflare, pattern: &str) -> Result<String, String> {
     let zones = api.objects_of("zone");
     let zone = zones.iter().filter(|zone| pattern.contains(&zone.key)).max_by_key(|zone| zone.key.len());
     zone.map(|zone| zone.id.clone()).ok_or_else(|| format!("no zone in Cloudflare contains {pattern:?}"))
 }
 
 fn address(api: &Cloudflare, selector: &ObjectSelector) -> Result<String, String> {
-    let key = selector.key.clone().unwrap_or_default();
+    let key = key(selector)?.unwrap_or_default();
     Ok(scope(api, selector)?.map_or_else(|| key.clone(), |scope| format!("{scope}/{key}")))
 }
 
 fn found(api: &Cloudflare, selector: &ObjectSelector) -> Result<Vec<CloudObject>, String> {
-    let scope = scope(api, selector)?;
+    let (scope, key) = (scope(api, selector)?, key(selector)?);
     let mut objects = api.objects_of(selector.product);
     objects.retain(|object| {
-        selector.key.as_ref().is_none_or(|key| *key == object.key)
+        key.as_ref().is_none_or(|key| *key == object.key)
             && scope.as_ref().is_none_or(|scope| *scope == object.scope)
     });
     Ok(objects)
@@ -72,7 +109,8 @@ fn found(api: &Cloudflare, selector: &ObjectSelector) -> Result<Vec<CloudObject>
 
 /// The ID of the first object with this key.
 pub(super) fn id_of(api: &Cloudflare, product: &str, key: &str) -> Result<String, String> {
-    let object = api.objects_of(product).into_iter().find(|object| object.key == key);
+    let wanted = resolved(product, key)?;
+    let object = api.objects_of(product).into_iter().find(|object| object.key == wanted);
     object.map(|object| object.id).ok_or_else(|| format!("{product} {key} not found in Cloudflare"))
 }
 

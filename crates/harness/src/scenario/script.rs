@@ -325,6 +325,15 @@ pub enum Expectation {
         /// Each as `HOST[PATH]=SERVICE`, `*` for every host, with `+SETTING=VALUE` for each of the origin's settings.
         rules: Vec<String>,
     },
+    /// The rules of a phase's entry point, in order.
+    Order {
+        /// The phase.
+        phase: String,
+        /// The name of the zone. Absent: the only one.
+        zone: Option<String>,
+        /// The key of each rule.
+        rules: Vec<String>,
+    },
     /// Requests of the operator during the last `settle` or `advance`.
     Calls {
         /// The method.

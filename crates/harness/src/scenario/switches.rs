@@ -42,6 +42,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("unknown-zone", "400") => switches.unknown_zone = UnknownZone::Invalid,
         ("rate-limit-code", "971") => switches.rate_limit_code = RateLimitCode::Code971,
         ("record-quota", most) => switches.record_quota = Some(number_of(name, most)?),
+        ("rule-quota", most) => switches.rule_quota = Some(number_of(name, most)?),
         ("route-lag", seconds) => switches.route_after_upload = seconds_of(name, seconds)?,
         ("worker-size", most) => switches.worker_size_max = number_of(name, most)?,
         ("list-quota", most) => switches.list_quota = number_of(name, most)?,
@@ -61,7 +62,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
                 "unknown switch cf.{name}={value}; expected one of: rate-limit, txt-quoted, lower-case-targets and \
                  initializing (on, off), culprit=pointer, identical=81057, coexistence=specific, \
                  private-proxied=unproxied, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
-                 lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, \
+                 lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, rule-quota=N, \
                  list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
                  tunnel-unconfigured=version-0|version-1, \
                  tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \

@@ -72,7 +72,7 @@ fn about_object(object: ObjectName, words: &mut Words) -> Result<Expectation, Pr
 }
 
 /// The words after `expect cf` that have their own forms.
-const EXPECTED: [&str; 4] = ["record", "zone", "tunnel", "rules"];
+const EXPECTED: [&str; 5] = ["record", "zone", "tunnel", "rules", "order"];
 
 fn cloudflare(words: &mut Words) -> Result<Expectation, Problem> {
     let what = words.need("`rules` or a product, such as `record`")?;
@@ -96,7 +96,13 @@ fn cloudflare(words: &mut Words) -> Result<Expectation, Problem> {
             Ok(Expectation::Tunnel { name, count, fields })
         }
         "rules" => Ok(Expectation::Rules { tunnel: name, rules: words.rest() }),
-        _ => Err(Problem::unknown("object type", &what, PRODUCTS.into_iter().chain(["rules"]))),
+        "order" => {
+            let mut rules = words.rest();
+            let zone = rules.first().and_then(|word| word.strip_prefix("zone=")).map(str::to_owned);
+            rules.drain(..usize::from(zone.is_some()));
+            Ok(Expectation::Order { phase: name, zone, rules })
+        }
+        _ => Err(Problem::unknown("object type", &what, PRODUCTS.into_iter().chain(["rules", "order"]))),
     }
 }
 
