@@ -16,7 +16,7 @@
 //! The caller builds a snapshot of one unit from its Kubernetes caches, then runs this loop:
 //!
 //! ```text
-//! repeat at most limits::ROUNDS_MAX times:
+//! repeat at most limits::rounds_max(&unit) times:
 //!     while reads(&snapshot) is not empty:               // 1. observe Cloudflare
 //!         send each read, then fold(&mut snapshot, read, response, started)
 //!     match decide(&snapshot, now):                      // 2. compare desired with observed state
@@ -41,7 +41,7 @@
 //! | [`observe`] | Chooses reads, and applies read and write responses to the snapshot |
 //! | [`decide`](mod@decide) | Chooses the writes for custom resources. Start here to follow a DNSRecord edit |
 //! | [`ownership`] | Determines which Cloudflare objects and Secrets belong to a resource |
-//! | [`shape`] | Handles state that is not a plain object: documents, uploads and lists with their own endpoint |
+//! | [`shape`] | Handles state that is not a plain object: rules, documents, uploads and lists with their own endpoint |
 //! | [`report`](mod@report) | Computes each resource's status, Event and next reconcile time |
 //! | [`audit`] | Describes each change in Cloudflare and its cause, for the change log |
 //! | [`predict`](mod@predict) | Predicts API responses for `kflare plan` |

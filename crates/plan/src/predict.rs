@@ -16,8 +16,8 @@ use serde_json::{Map, Value};
 use crate::model::act::{Act, FieldDiff, Outcome, Patch, Reply, Request, Target, Verb, Write};
 use crate::model::request::{STAND_IN, reading_context};
 use crate::model::snapshot::{Member, Observed, Snapshot};
-use crate::model::unit::MemberId;
-use crate::shape::document;
+use crate::model::unit::{MemberId, UnitKey};
+use crate::shape::{ruleset, switches};
 
 /// The text shown in place of a value that is known only after the write is sent.
 pub const KNOWN_AFTER_APPLY: &str = "(known after apply)";
@@ -86,8 +86,9 @@ pub fn shown_value(value: &Value) -> Value {
 pub fn predict(act: &Act, snapshot: &Snapshot) -> Outcome {
     match &act.request {
         Request::Kubernetes(patch) => predict_write(act, patch, snapshot),
-        Request::Cloudflare { call, .. } if document::is_write(act) => {
-            Outcome::Done(Reply::Cloudflare(call.body.clone().unwrap_or_default()))
+        Request::Cloudflare { call, .. } if matches!(snapshot.unit, UnitKey::Phase { .. }) => {
+            let entry_point = act.parts.first().map(|part| ruleset::predict(snapshot, part, call));
+            Outcome::Done(Reply::Cloudflare(entry_point.unwrap_or_default()))
         }
         Request::Cloudflare { call, .. } => {
             let results = act.parts.iter().map(|part| {
@@ -153,6 +154,9 @@ fn answer(member: &Member, id: &MemberId, write: &Write, why: &[FieldDiff], call
         Write::Create(body) if member.kind.identity.format == IdFormat::Name => made(member, body),
         Write::Create(body) => with_id(made(member, body), &placeholder_id(id)),
         Write::Update(_, list) if list.is_array() => list.clone(),
+        Write::Update(external, body) if switches::is_switches(member.kind) => {
+            with_id(body.clone(), external)
+        }
         Write::Update(external, body) => {
             let mut object = before(member, external);
             if !has_own_call(member, why) && member.kind.routes.upload.is_none() {

@@ -18,6 +18,7 @@ use serde_json::{Value, json};
 use crate::audit::resources::{SYNCED_HASH, synced_hash};
 use crate::decide::difference::{remove, set_fields};
 use crate::decide::lifecycle::step;
+use crate::decide::stage::steps;
 use crate::limits;
 use crate::model::hold::Hold;
 use crate::model::policy;
@@ -28,7 +29,7 @@ use crate::model::unit::MemberId;
 use crate::observe::lag;
 use crate::observe::read::is_readable;
 use crate::ownership::{claim, issued_secret, protection};
-use crate::shape::{sub_resource, upload};
+use crate::shape::{ruleset, sub_resource, upload};
 
 /// The result of a reconcile for one member.
 #[derive(Clone, Debug, PartialEq)]
@@ -76,6 +77,8 @@ pub enum NextCheck {
     Now(Class),
     /// Reconcile on the next watch event, or immediately if the cache already has a newer version.
     Event,
+    /// Keep the time that is already scheduled, because the member was not due and nothing about it has changed.
+    Unchanged,
     /// Do not reconcile again, because the resource no longer exists.
     Forget,
 }
@@ -83,23 +86,21 @@ pub enum NextCheck {
 /// Returns the report for every member at the end of a reconcile.
 #[must_use]
 pub fn report(snapshot: &Snapshot, now: Timestamp) -> Vec<(MemberId, Report)> {
-    snapshot
-        .members
-        .iter()
-        .map(|(id, member)| (id.clone(), member_report(snapshot, id, member, now)))
-        .collect()
+    let steps = steps(snapshot, &snapshot.members, now).into_iter();
+    steps.map(|(id, member, step)| (id.clone(), member_report(snapshot, id, member, step, now))).collect()
 }
 
 /// Returns the member's report if it needs no write, status update or Event, regardless of the unit's other members.
 /// The caller can then drop the member from the snapshot.
 #[must_use]
 pub fn is_in_sync(snapshot: &Snapshot, id: &MemberId, now: Timestamp) -> Option<Report> {
-    let report = member_report(snapshot, id, snapshot.members.get(id)?, now);
+    let member = snapshot.members.get(id)?;
+    let report = member_report(snapshot, id, member, step(snapshot, id, member, now), now);
     let goes_on = matches!(report.next, NextCheck::Now(_) | NextCheck::Event | NextCheck::Forget);
     (report.status.is_none() && report.event.is_none() && !goes_on).then_some(report)
 }
 
-fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) -> Report {
+fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step, now: Timestamp) -> Report {
     let progress = &member.progress;
     let silent = |next| Report { status: None, event: None, reason: None, next, token_rejected: false };
     if progress.gone || progress.released {
@@ -111,7 +112,7 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Times
     if progress.deferred {
         return silent(NextCheck::Now(member.class));
     }
-    match step(snapshot, id, member, now) {
+    let mut report = match step {
         Step::Done => {
             let mut report = tell(member, None, now);
             if report.next == NextCheck::Drift && lag::may_hide_revert(snapshot, id, member) {
@@ -125,10 +126,15 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Times
             let message = "cannot build a required Cloudflare request; please report this bug with the log";
             tell(member, Some(Hold::new(Reason::InternalError, message)), now)
         }
-        Step::Reading | Step::Kubernetes(..) | Step::Cloudflare(..) | Step::Entry(..) => {
-            silent(NextCheck::Now(member.class))
-        }
+        Step::Reading | Step::Kubernetes(..) | Step::Cloudflare(..) => silent(NextCheck::Now(member.class)),
+    };
+    if progress.moved && matches!(report.next, NextCheck::Drift | NextCheck::Unsettled(_)) {
+        report.next = NextCheck::Unsettled(limits::ORDER_RECHECK);
+    } else if !member.is_due && report.reason.is_some() && report.status.is_none() && progress.hold.is_none()
+    {
+        report.next = NextCheck::Unchanged;
     }
+    report
 }
 
 fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
@@ -155,6 +161,7 @@ fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     }
     if hold.is_none() {
         record_applied_fields(member, &mut status);
+        ruleset::record_priority(member, &mut status);
     }
     sub_resource::record_operation(member, &mut status);
     // Record the protected Secret even if the member has a hold, so that the protection can be removed later.

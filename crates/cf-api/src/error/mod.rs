@@ -161,8 +161,8 @@ const NO_ROUTE: &[i64] = &[7000, 7001, 7003];
 /// The zone's plan lacks the feature. The status is 403, but neither another token nor a retry helps.
 const PLAN: &[i64] = &[1015, 1135];
 
-/// "Record quota exceeded": the zone has as many records as its plan allows.
-const FULL: &[i64] = &[81045];
+/// The zone has as many DNS records (81045), or as many rules in a phase (50001), as its plan allows.
+const FULL: &[i64] = &[81045, 50001];
 
 /// "Invalid zone identifier". With any other message, 9109 is a permission error.
 const UNKNOWN_ZONE: &[i64] = &[9109, 1001];

@@ -36,6 +36,13 @@ pub struct PlanArguments {
     #[arg(long, env = "KFLARE_NO_CLUSTER", value_parser = BoolishValueParser::new(), conflicts_with_all = ["kubeconfig", "context"])]
     pub no_cluster: bool,
 
+    /// Have Cloudflare validate new and changed rules
+    ///
+    /// Each rule is sent with the API's dry_run parameter, so nothing is stored. A rule that Cloudflare would reject,
+    /// for example for a bad expression, is shown as blocked. The API token needs permission to edit the rules.
+    #[arg(long, env = "KFLARE_VALIDATE_RULES", value_parser = BoolishValueParser::new())]
+    pub validate_rules: bool,
+
     /// Path to the kubeconfig file
     ///
     /// Defaults to KUBECONFIG, then ~/.kube/config, then the pod's service account.
@@ -132,7 +139,7 @@ const USAGE: &str = "kflare plan -f <PATH>... [OPTIONS]\n       kflare plan --al
 
 const EXAMPLES: &str = "\
 kflare plan only reads from Kubernetes and Cloudflare. It needs permission to list kflare's resources and namespaces
-and to get the token Secrets. The API token needs only read permissions.
+and to get the token Secrets. The API token needs only read permissions, except with --validate-rules.
 
 Exit codes:
   0  No changes
@@ -154,6 +161,9 @@ Examples:
 
   # Plan in a pipeline without cluster access
   CLOUDFLARE_API_TOKEN=... kflare plan --no-cluster -f dns/
+
+  # Show the new order of rules, and fail on a bad expression
+  kflare plan --validate-rules -f rules/
 
   # Show the tunnel rules and DNS records for an Ingress
   kflare plan -f ingress.yaml

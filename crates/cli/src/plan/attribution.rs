@@ -9,6 +9,7 @@ use plan::MemberId;
 
 use super::finding::{Finding, Findings};
 use super::overlay::Overlay;
+use super::phases;
 
 /// The maximum number of resources that the note lists.
 const SHOWN: usize = 5;
@@ -58,6 +59,7 @@ pub(super) fn set_apart(findings: &mut Findings, others: &BTreeSet<MemberId>, be
     (findings.objects, findings.apart) = (objects, apart);
     let apart: BTreeSet<&MemberId> = findings.apart.iter().map(|object| &object.member).collect();
     findings.acts.retain(|act| !act.parts.iter().all(|part| apart.contains(&part.member)));
+    findings.phases.retain(|phase| phases::is_written(phase, &findings.acts));
     findings.notes.extend(note(&findings.apart));
 }
 

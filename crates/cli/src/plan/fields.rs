@@ -17,12 +17,12 @@ const BINDINGS: &str = "bindings";
 /// Returns one line per field of a new object: those in the request body, and then `more`.
 pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> Vec<String> {
     let mut lines = Vec::new();
-    let mut body = body.clone();
+    let (whole, mut body) = (body, body.clone());
     // The output for the kinds of the first release keeps the names of Cloudflare's API.
     for field in kind.filter(|kind| !is_core(kind.name)).map_or(&[][..], |kind| kind.fields) {
         let top = field.wire.split('/').nth(1).unwrap_or_default();
-        if let Some(given) = body.pointer(field.wire).cloned() {
-            lines.push(format!("{}: {}", field.name, value(&given)));
+        if let Some(given) = whole.pointer(field.wire) {
+            lines.push(format!("{}: {}", field.name, value(given)));
             body.as_object_mut().and_then(|members| members.remove(top));
         }
     }

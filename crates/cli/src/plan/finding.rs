@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use kinds::{Key, names};
-use operator::preview::Preview;
+use operator::preview::{PhaseOrder, Preview};
 use plan::model::act::Part;
 use plan::{Act, FieldDiff, MemberId, Request, Write};
 use serde_json::Value;
@@ -12,6 +12,7 @@ use serde_json::Value;
 use super::TOKEN;
 use super::ingresses::IngressPlan;
 use super::overlay::Overlay;
+use super::phases;
 use crate::cluster::optional::is_core;
 use crate::manifest::Location;
 
@@ -33,8 +34,8 @@ pub(super) enum Action {
     Assume(String),
     /// Let the resource be deleted, but keep its Cloudflare object.
     Release,
-    /// Set or remove the resource's entry in a shared document.
-    Entry,
+    /// Delete the entry point with this ID, which has no rules left.
+    DeleteEntryPoint(String),
     /// Add the finalizer that protects this token Secret from deletion.
     Protect(String),
     /// Remove that finalizer from a Secret that is not used any more.
@@ -84,6 +85,8 @@ pub(super) struct Findings {
     pub(super) apart: Vec<Finding>,
     /// The planned writes, in order.
     pub(super) acts: Vec<Act>,
+    /// The order of the rules in each phase that is written to.
+    pub(super) phases: Vec<PhaseOrder>,
     /// The number of Cloudflare requests that the dry run sent.
     pub(super) reads: usize,
     pub(super) notes: Vec<String>,
@@ -127,7 +130,7 @@ impl Finding {
 
     /// Whether the resource counts as changed. A new object does not, even if some fields need a second request.
     fn is_changed(&self) -> bool {
-        let changed = self.has(|deed| matches!(deed, Action::Change(_) | Action::Entry));
+        let changed = self.has(|deed| matches!(deed, Action::Change(_)));
         changed && !self.has(|deed| matches!(deed, Action::Create(..)))
     }
 
@@ -185,9 +188,9 @@ impl Findings {
         let remarks = preview.objects.iter().filter(|(member, _)| overlay.named.contains_key(member));
         let remarks: Vec<String> =
             remarks.filter_map(|(member, after)| remark(member, after.as_ref()?)).collect();
-        let Preview { mut acts, reads, .. } = preview;
+        let Preview { mut acts, reads, phases, unvalidated, .. } = preview;
         let (mut notes, has_cluster) = (overlay.notes.clone(), overlay.has_cluster);
-        notes.extend(remarks);
+        notes.extend(remarks.into_iter().chain(phases::unvalidated_note(&unvalidated)));
         if !has_cluster {
             // Writes to Kubernetes depend on the cluster's state, which is unknown.
             acts.retain(|act| matches!(act.request, Request::Cloudflare { .. }));
@@ -198,6 +201,7 @@ impl Findings {
             objects,
             apart: Vec::new(),
             acts,
+            phases,
             reads,
             notes,
             has_cluster,
@@ -295,7 +299,7 @@ fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &Overlay) {
         Write::Create(body) => {
             Action::Create(body.clone(), header_fields(act, part).chain(part.why.clone()).collect())
         }
-        Write::Update(..) => {
+        Write::Update(..) | Write::Move(_) => {
             // Scripts may rely on the separate change that sets a new zone's plan.
             let known = actions.iter_mut().find_map(|deed| match deed {
                 Action::Create(_, known) if !is_core(part.member.kind) => Some(known),
@@ -309,7 +313,7 @@ fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &Overlay) {
             Action::Change(part.why.clone())
         }
         Write::Delete(id) => Action::Delete(id.clone()),
-        Write::Entry => Action::Entry,
+        Write::DeleteEntryPoint(id) => Action::DeleteEntryPoint(id.clone()),
         // Covered by the delete that it prepares.
         Write::BeforeDelete(..) => return,
         Write::Issue => Action::Issue(secret(act)),

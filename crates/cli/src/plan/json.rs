@@ -10,7 +10,7 @@ use plan::{Act, FieldDiff, MemberId, Request};
 use serde_json::{Value, json};
 
 use super::finding::{Action, Finding, Findings};
-use super::ingresses;
+use super::{ingresses, phases};
 
 /// The version of the JSON format. Increase it when a change could break existing scripts, but not for new keys.
 const FORMAT_VERSION: u32 = 1;
@@ -42,6 +42,9 @@ pub(super) fn render(findings: &Findings) -> Value {
         "requests": findings.acts.iter().map(request).collect::<Vec<_>>(),
         "notes": findings.notes,
     });
+    if !findings.phases.is_empty() {
+        plan["phases"] = findings.phases.iter().map(phases::json).collect();
+    }
     if let Some(served) = &findings.served {
         plan["ingresses"] = ingresses::json::render(served);
     }
@@ -64,7 +67,8 @@ fn object(object: &Finding) -> Value {
     value
 }
 
-fn name(member: &MemberId) -> Value {
+/// Identifies a resource by kind, namespace and name.
+pub(super) fn name(member: &MemberId) -> Value {
     // Ingresses have an internal member kind. Report them under their Kubernetes kind.
     let is_ingress = member.kind == Projection::IngressObject.name();
     let kind = if is_ingress { Watched::Ingress.kind() } else { member.kind };
@@ -93,7 +97,7 @@ fn action(deed: &Action, object: &Finding) -> Value {
         Action::Claim(id) => with_id("claim", id),
         Action::Assume(id) => with_id("assume", id),
         Action::Release => json!({ "action": "release" }),
-        Action::Entry => json!({ "action": "entry" }),
+        Action::DeleteEntryPoint(id) => json!({ "action": "delete-entry-point", "id": shown(id) }),
         Action::Protect(secret) => json!({ "action": "protect", "secret": secret }),
         Action::Unprotect(secret) => json!({ "action": "unprotect", "secret": secret }),
         Action::Issue(secret) => json!({ "action": "write-secret", "secret": secret }),

@@ -2,7 +2,7 @@
 //!
 //! It reads the cluster (`inventory`), merges the manifests over it (`overlay`), runs the operator's reconcile logic as
 //! a dry run (`operator::preview`), groups the result by resource (`finding`) and prints it (`text`, `json`). It sends
-//! only read requests to Kubernetes and Cloudflare.
+//! no request that changes Kubernetes or Cloudflare.
 
 mod admission;
 mod annotations;
@@ -19,6 +19,7 @@ mod json;
 pub(super) mod leftovers;
 mod notes;
 mod overlay;
+mod phases;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -33,7 +34,7 @@ use futures::future::LocalBoxFuture;
 use harness::scenario::ObjectName;
 use jiff::Timestamp;
 use kinds::Key;
-use operator::preview::{Extent, IngressObjects, Scope, preview};
+use operator::preview::{Extent, IngressObjects, Scope, World, preview};
 use operator::telemetry::log;
 use operator::{Config, Transport};
 use plan::MemberId;
@@ -127,6 +128,7 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
         namespace: arguments.namespace.as_deref(),
         token: token.as_deref(),
         urls: &arguments.url,
+        validates_rules: arguments.validate_rules,
     };
     let calls = Arc::new(Calls::default());
     let watched = calls.watch(cloudflare, progress.handle());
@@ -195,6 +197,8 @@ struct PlanRequest<'q> {
     token: Option<&'q str>,
     /// The URLs to match against the tunnel rules (`--url`).
     urls: &'q [String],
+    /// Whether Cloudflare validates new and changed rules (`--validate-rules`).
+    validates_rules: bool,
 }
 
 /// Merges the manifests over the cluster's objects and runs the dry run.
@@ -229,7 +233,7 @@ async fn find(
     overlay.notes.extend(unread);
     let concerned = attribution::concerned(&overlay, &wanted);
     let scope = if question.all { Scope::Everything } else { Scope::Around(wanted) };
-    let world = std::mem::take(&mut overlay.world);
+    let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut overlay.world) };
     let client = inventory.map(|inventory| inventory.client.clone());
     let mut found = preview(client.clone(), cloudflare.clone(), world, &scope, config).await;
     let routes = found.routes.take();
@@ -238,7 +242,7 @@ async fn find(
     if !question.all && inventory.is_some() && !others.is_empty() {
         let mut before = Layer::new(inventory, now)?.over(Vec::new(), Intent::Apply, None).await?;
         before.world.traffic = laid.as_ref().map(Overlaid::before);
-        let world = std::mem::take(&mut before.world);
+        let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut before.world) };
         let found = preview(client, cloudflare, world, &Scope::Around(others.clone()), config).await;
         attribution::set_apart(&mut findings, &others, Findings::of(found, &before));
     }

@@ -8,7 +8,7 @@ use plan::predict::shown;
 use plan::{Act, MemberId, Request};
 
 use super::finding::{Action, Finding, Findings, MetadataChanges};
-use super::{fields, ingresses};
+use super::{fields, ingresses, phases};
 use crate::output::terminal::{Tone, harmless};
 
 /// Indentation of the detail lines under a resource.
@@ -49,6 +49,9 @@ pub(super) fn changes(findings: &Findings, style: Style) -> String {
     if !out.is_empty() {
         out.push('\n');
     }
+    for phase in &findings.phases {
+        phases::text(&mut out, phase, &findings.acts, style);
+    }
     if let Some(served) = &findings.served {
         let text = ingresses::text::render(served, style);
         out.push_str(&text);
@@ -78,7 +81,7 @@ fn sign(object: &Finding) -> (char, Tone) {
         _ if object.has(|deed| matches!(deed, Action::Delete(_))) => ('-', Tone::Bad),
         _ if object.has(|deed| matches!(deed, Action::Create(..))) => ('+', Tone::Good),
         _ if object.has(|deed| matches!(deed, Action::Adopt(_) | Action::Claim(_))) => ('=', Tone::Good),
-        _ if object.has(|deed| matches!(deed, Action::Change(_) | Action::Entry)) => ('~', Tone::Unsure),
+        _ if object.has(|deed| matches!(deed, Action::Change(_))) => ('~', Tone::Unsure),
         _ => (' ', Tone::Faint),
     }
 }
@@ -121,7 +124,10 @@ fn lines(deed: &Action, object: &Finding) -> Vec<String> {
             std::iter::once(heading).chain(fields::created(kind, body, more)).collect()
         }
         Action::Change(diffs) => diffs.iter().flat_map(|diff| fields::changed(kind, diff)).collect(),
-        Action::Delete(id) if is_document => vec![format!("will clear the configuration of {}", title(id))],
+        Action::Delete(id) if is_document => {
+            let heading = format!("will clear the configuration of {}", title(id));
+            std::iter::once(heading).chain(object.deletion_warning()).collect()
+        }
         Action::Delete(id) => {
             let heading = format!("will delete {} from Cloudflare", title(id));
             std::iter::once(heading).chain(object.deletion_warning()).collect()
@@ -135,7 +141,9 @@ fn lines(deed: &Action, object: &Finding) -> Vec<String> {
             )]
         }
         Action::Release => vec!["will be deleted from Kubernetes and retained in Cloudflare".to_owned()],
-        Action::Entry => vec!["will update its entry in the shared document".to_owned()],
+        Action::DeleteEntryPoint(_) => {
+            vec!["will delete the phase's empty ruleset, which restores Cloudflare's default".to_owned()]
+        }
         Action::Protect(secret) => vec![format!("will protect Secret {} from deletion", harmless(secret))],
         Action::Unprotect(secret) => {
             vec![format!("will remove the deletion protection from Secret {}", harmless(secret))]

@@ -5,6 +5,7 @@ pub mod census;
 mod inputs;
 pub mod object;
 mod row;
+mod rules;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,6 +44,8 @@ pub struct ObjectSummary {
     pub wants: u64,
     /// The objects that it refers to.
     pub references: Box<[(&'static str, Key)]>,
+    /// The names of the lists that its expressions use, or its own name if it is a list.
+    pub lists: Box<[String]>,
 }
 
 /// The effect of an update or deletion on a cached object.

@@ -28,6 +28,8 @@ pub(super) struct Row {
     pub(super) secrets: Box<[Key]>,
     pub(super) config_maps: Box<[Key]>,
     pub(super) external: Option<Box<str>>,
+    /// The phase, if the object is a rule.
+    pub(super) phase: Option<&'static str>,
     pub(super) ready: bool,
     pub(super) readiness: Readiness,
     /// Whether the object is being deleted.
@@ -76,7 +78,9 @@ impl Row {
                 ready_generation: resource.observed_generation().filter(|_| ready),
                 wants: object::wants(kind, resource),
                 references: kind.dependencies(resource).into(),
+                lists: kind.lists(resource).into(),
             },
+            phase: kind.phase(resource),
             recorded: resource.status_str(kind.identity.status).map(Box::from),
             created: resource.metadata.creation_timestamp,
             secrets: secrets.collect::<BTreeSet<_>>().into_iter().collect(),

@@ -8,7 +8,7 @@
 //!
 //! # Guarantees
 //! Only reads are sent. [`Effects::DryRun`] simulates all writes, and both API clients also reject any request other
-//! than GET.
+//! than GET. The exception is [`World::validates_rules`], which allows requests that only validate a rule.
 
 mod ingress_objects;
 mod read_only;
@@ -41,6 +41,7 @@ use crate::queue::{Queue, Requeue, RequeueCause, Slice, routing};
 use crate::reconcile::dispatcher::next_slice;
 use crate::reconcile::effects::Effects;
 use crate::reconcile::overlay::Overlay;
+pub use crate::reconcile::overlay::PhaseOrder;
 use crate::reconcile::send::Sender;
 use crate::reconcile::{self, Context};
 use crate::state::{Shared, State};
@@ -57,11 +58,12 @@ pub struct World {
     pub namespaces: BTreeMap<String, BTreeMap<String, String>>,
     /// Secrets that take precedence over those in the cluster.
     pub secrets: Secrets,
-    /// True if `objects` contains every resource. Otherwise no write is planned for a document that several resources
-    /// share, because it could drop the entries of the missing ones.
+    /// True if `objects` contains every resource.
     pub complete: bool,
     /// The Ingresses, IngressClasses and Services, if the preview depends on them.
     pub traffic: Option<IngressObjects>,
+    /// Whether Cloudflare validates each new or changed rule, which needs a token that may write rules.
+    pub validates_rules: bool,
 }
 
 /// Selects the resources that a preview reconciles.
@@ -86,6 +88,10 @@ pub struct Preview {
     pub restless: BTreeSet<MemberId>,
     /// The predicted tunnel rules and DNS records for Ingresses, if the preview included them.
     pub routes: Option<Routes>,
+    /// The order of the rules in each phase that has a planned write.
+    pub phases: Vec<PhaseOrder>,
+    /// The rules that Cloudflare was to validate, but could not.
+    pub unvalidated: Vec<MemberId>,
 }
 
 /// Runs a dry run and returns the planned changes. `cluster` is used only to read Secrets.
@@ -100,15 +106,13 @@ pub async fn preview(
     scope: &Scope,
     config: &Config,
 ) -> Preview {
-    let (overlay, count) = (Overlay::default(), read_only::Count::default());
+    let (overlay, count) = (Overlay::new(world.validates_rules), read_only::Count::default());
     let kubernetes = read_only::client(cluster, world.secrets.clone(), overlay.clone());
-    let transport = read_only::transport(cloudflare, count.clone());
-    let (complete, extent) = (world.complete, world.traffic.as_ref().map(|traffic| traffic.extent));
-    let extent = extent.unwrap_or_default();
+    let transport = read_only::transport(cloudflare, count.clone(), world.validates_rules);
+    let extent = world.traffic.as_ref().map(|traffic| traffic.extent).unwrap_or_default();
     let shared = shared(world, config);
     let is_used = shared.lock().ingress.as_ref().is_some_and(Index::is_used);
     let run = Run {
-        complete,
         concurrency: config.concurrency.max(1),
         later: config.timings.watch_backoff_first,
         // If no Ingress is served, the tunnel that would be created for future Ingresses is shown only when the preview
@@ -141,7 +145,8 @@ pub async fn preview(
     let routes = known.map(|known| Routes::of(known, &overlay, &reconciles.restless));
     let mut acts = overlay.acts();
     acts.retain(|act| !routes.as_ref().is_some_and(|routes| routes.is_unsaid(act)));
-    Preview { objects, acts, reads: count.get(), restless: reconciles.restless, routes }
+    let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
+    Preview { objects, acts, reads: count.get(), restless: reconciles.restless, routes, phases, unvalidated }
 }
 
 /// Counts how often each member was reconciled.
@@ -182,7 +187,6 @@ impl ReconcileCounts {
 
 /// Settings for taking slices from the queue.
 struct Run {
-    complete: bool,
     concurrency: usize,
     /// The requeue delay for a unit whose caches are not synced.
     later: Duration,
@@ -204,7 +208,7 @@ impl Run {
             *now = Instant::now().max(*now);
             state.queue.advance(*now);
             while slices.len() < self.concurrency
-                && let Some(mut slice) = next_slice(&mut state, self.later, *now)
+                && let Some(slice) = next_slice(&mut state, self.later, *now)
             {
                 if !self.includes_unit(&slice.unit, &mut state, overlay)
                     || !reconciles.is_within_limit(&slice)
@@ -214,11 +218,6 @@ impl Run {
                     state.queue.finish(&slice.unit, again, *now);
                     continue;
                 }
-                // A singleton is defined by one resource, so writing it cannot drop another resource's entry.
-                let is_singleton = |member: &MemberId| {
-                    kinds::kind(member.kind).is_some_and(|kind| kind.routes.whole.is_some())
-                };
-                slice.complete &= self.complete || slice.members.keys().all(is_singleton);
                 slices.push(slice);
             }
             let hold_off = state.queue.depth().delayed.get(&RequeueCause::HoldOff).copied();
@@ -232,7 +231,7 @@ impl Run {
     /// Returns true if the preview reconciles this unit. For units derived from Ingresses, that depends on the extent.
     fn includes_unit(&self, unit: &UnitKey, state: &mut State, overlay: &Overlay) -> bool {
         match (unit, self.extent) {
-            (UnitKey::Object(_) | UnitKey::Children { .. }, _) => true,
+            (UnitKey::Object(_) | UnitKey::Children { .. } | UnitKey::Phase { .. }, _) => true,
             (UnitKey::Projection { .. }, Extent::OwnershipOnly) => false,
             (UnitKey::Projection { of: Projection::HostRecords, place }, Extent::Hosts) => {
                 let known = state.ingress.as_mut();

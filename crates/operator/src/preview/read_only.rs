@@ -1,4 +1,4 @@
-//! Read-only Cloudflare and Kubernetes clients for dry runs. Both reject any request other than GET.
+//! Read-only Cloudflare and Kubernetes clients for dry runs. Both reject any request that changes something.
 //!
 //! The Kubernetes client also serves Secrets and ConfigMaps from the manifest files and from simulated writes, without
 //! contacting the cluster.
@@ -71,13 +71,16 @@ impl Count {
     }
 }
 
-/// Wraps a Cloudflare transport so that it allows only GET requests, and counts them.
+/// Wraps a Cloudflare transport so that it allows only GET requests, and counts them. With `validates_rules`, it also
+/// allows requests that ask Cloudflare to validate a rule without storing it.
 #[must_use]
-pub(crate) fn transport(inner: Transport, count: Count) -> Transport {
+pub(crate) fn transport(inner: Transport, count: Count, validates_rules: bool) -> Transport {
     BoxCloneSyncService::new(tower::service_fn(move |request: Request<Bytes>| {
         let (inner, count) = (inner.clone(), count.clone());
         async move {
-            if request.method() != Method::GET {
+            let is_validation =
+                request.uri().path().contains("/rulesets") && request.uri().query() == Some("dry_run=true");
+            if request.method() != Method::GET && !(validates_rules && is_validation) {
                 let source = Some(NotARead(request.method().clone()).into());
                 return Err(TransportError { cause: TransportFailure::Malformed, source });
             }

@@ -70,7 +70,7 @@ fn snapshot() -> Snapshot {
         members: [(member(), plan::Member::new(kind, object, Class::User))].into(),
         claims: Default::default(),
         listing: Observed::Unread,
-        document: Observed::Unread,
+        phase: Default::default(),
         complete: true,
         rival: plan::Lookup::Missing,
         usage_asked: false,
@@ -88,7 +88,7 @@ async fn a_sender_behind_the_ways_of_a_preview_can_only_read() {
     let config = Config::new(Arc::new(|| Timestamp::UNIX_EPOCH));
     let client = read_only::client(Some(kubernetes), Secrets::default(), Overlay::default());
     let shared = shared(World::default(), &config);
-    let transport = read_only::transport(transport, count.clone());
+    let transport = read_only::transport(transport, count.clone(), false);
     let context = context(client, transport, &config, &shared, Overlay::default());
     let time = ReconcileTimer::start(Duration::from_secs(60), Parked::default());
     let tokens = Tokens::from([(cred(), Secret::parse(b"tokenOfSuitableLengthAndOnlyOfLetters00").unwrap())]);

@@ -46,6 +46,8 @@ pub struct Due {
     pub class: Class,
     /// The time at which it became due.
     pub asked: Instant,
+    /// True if it is not due itself, but was added because its unit is always reconciled as a whole.
+    pub is_joined: bool,
 }
 
 /// Specifies when to reconcile a member again.
@@ -65,6 +67,8 @@ pub enum Requeue {
     Fault(Option<Duration>),
     /// Immediately.
     Now(Class),
+    /// At the time that was scheduled before the member was joined to the reconcile.
+    Unchanged,
     /// Never, because the member was deleted.
     Forget,
 }
@@ -76,7 +80,7 @@ pub struct Slice {
     pub unit: UnitKey,
     /// The members to reconcile.
     pub members: BTreeMap<MemberId, Due>,
-    /// Whether `members` has all members of the unit. A document is written only if it does.
+    /// Whether `members` has all members of the unit. An unclaimed singleton is written only if it does.
     pub complete: bool,
 }
 

@@ -113,7 +113,7 @@ impl Queue {
             self.queue_unit(unit, now, false);
             return false;
         }
-        entry.due.insert(member.clone(), Due { class, asked: now });
+        entry.due.insert(member.clone(), Due { class, asked: now, is_joined: false });
         self.members.entry(member).or_default().due += 1;
         self.queue_unit(unit, now, false);
         true
@@ -230,8 +230,8 @@ impl Queue {
         self.drop_idle(unit);
     }
 
-    /// Adds a member to a running slice even if it is not due, because the unit's document is written as a whole.
-    /// Returns false if the member is already being reconciled.
+    /// Adds a member to a running slice even if it is not due, because the unit's members depend on each other. Its
+    /// timer keeps running. Returns false if the member is already being reconciled.
     pub fn join(&mut self, slice: &mut Slice, member: &MemberId, now: Instant) -> bool {
         if self.running.contains_key(member) {
             return false;
@@ -240,11 +240,11 @@ impl Queue {
         let was_due = unit.due.remove(member);
         unit.running.insert(member.clone());
         self.running.insert(member.clone(), slice.unit.clone());
-        self.cancel(member);
         if was_due.is_some() {
+            self.cancel(member);
             self.decrement_due(member);
         }
-        let due = was_due.unwrap_or(Due { class: Class::Drift, asked: now });
+        let due = was_due.unwrap_or(Due { class: Class::Drift, asked: now, is_joined: true });
         slice.members.insert(member.clone(), due);
         true
     }
@@ -385,6 +385,7 @@ impl Queue {
         };
         let (at, class, why) = match again {
             Requeue::Forget => return self.forget(&member, now),
+            Requeue::Unchanged => return,
             Requeue::Now(class) => {
                 self.members.entry(member.clone()).or_default().failures = failures;
                 self.add(unit, member, class, now);
@@ -468,11 +469,11 @@ impl Queue {
     }
 }
 
-/// Returns true for units that batch their changes: a list of records, or a document that is written as a whole.
+/// Returns true for units that batch their changes: a list of records, the rules of a phase, or a document that is written as a whole.
 fn is_batched(unit: &UnitKey) -> bool {
     match unit {
         UnitKey::Object(_) => false,
-        UnitKey::Children { .. } => true,
+        UnitKey::Children { .. } | UnitKey::Phase { .. } => true,
         UnitKey::Projection { of, .. } => of.beside().is_some(),
     }
 }

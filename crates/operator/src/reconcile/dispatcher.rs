@@ -129,7 +129,7 @@ pub(crate) fn next_slice(state: &mut State, later: Duration, now: Instant) -> Op
             UnitKey::Projection { .. } => {
                 state.ingress.as_ref().is_some_and(|known| known.is_ready_to_reconcile(&state.cache))
             }
-            UnitKey::Object(_) | UnitKey::Children { .. } => {
+            UnitKey::Object(_) | UnitKey::Children { .. } | UnitKey::Phase { .. } => {
                 state.cache.is_ready_for(reconcile::controller(&slice.unit))
             }
         };
@@ -159,7 +159,7 @@ impl Drop for LivenessGuard {
 }
 
 /// Adjusts a slice before it runs. Moves members that have changed units, holds back members whose ancestor is about to
-/// be reconciled, and adds the remaining members if the unit is written as one document.
+/// be reconciled, and adds the remaining members if they share one document or ruleset.
 fn adjust_members(state: &mut State, slice: &mut Slice, now: Instant) {
     if matches!(slice.unit, UnitKey::Projection { .. }) {
         return;
@@ -175,7 +175,7 @@ fn adjust_members(state: &mut State, slice: &mut Slice, now: Instant) {
             queue.hold(slice, &member, ancestor);
         }
     }
-    let UnitKey::Children { kind, .. } = slice.unit else { return };
+    let (UnitKey::Children { kind, .. } | UnitKey::Phase { kind, .. }) = slice.unit else { return };
     if slice.members.is_empty() || kinds::kind(kind).is_none_or(|k| k.grouping != Grouping::ParentDocument) {
         return;
     }

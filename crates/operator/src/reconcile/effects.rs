@@ -112,7 +112,17 @@ impl Context {
                 });
                 outcome
             }
-            Effects::DryRun(overlay) => overlay.act(snapshot, act, &self.shared),
+            Effects::DryRun(overlay) => {
+                let validation = overlay.validation(snapshot, act, &self.shared.lock().cache);
+                if let Some(validation) = validation {
+                    match self.sender.act(&validation, class, tokens, time).await {
+                        Outcome::Done(_) => {}
+                        Outcome::Refused(error) if overlay.explains(snapshot, act, &error) => {}
+                        failed => return failed,
+                    }
+                }
+                overlay.act(snapshot, act, &self.shared)
+            }
         }
     }
 

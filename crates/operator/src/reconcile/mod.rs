@@ -79,7 +79,7 @@ async fn reconcile_projection(context: &Context, slice: &Slice) -> Vec<(MemberId
 pub fn controller(unit: &UnitKey) -> &'static str {
     match unit {
         UnitKey::Object(member) => member.kind,
-        UnitKey::Children { kind, .. } => kind,
+        UnitKey::Children { kind, .. } | UnitKey::Phase { kind, .. } => kind,
         UnitKey::Projection { of, .. } => of.name(),
     }
 }
@@ -149,7 +149,7 @@ impl<'c> Reconcile<'c> {
     }
 
     async fn rounds(&mut self) {
-        for _ in 0..plan::limits::ROUNDS_MAX {
+        for _ in 0..plan::limits::rounds_max(&self.snapshot.unit) {
             let reads = plan::reads(&self.snapshot);
             if self.time.is_over() {
                 return;
@@ -356,6 +356,7 @@ fn settle(state: &mut crate::state::State, id: &MemberId, member: &Member, repor
         NextCheck::After(after, class) => Requeue::After(timings.pause(after), class),
         NextCheck::Fault(not_before) => Requeue::Fault(not_before),
         NextCheck::Now(class) => Requeue::Now(class),
+        NextCheck::Unchanged => return Requeue::Unchanged,
         NextCheck::Forget => Requeue::Forget,
     };
     state.record_token_verdict(

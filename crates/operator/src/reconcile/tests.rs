@@ -58,7 +58,7 @@ fn context(cache: Cache) -> Context {
 /// Reconciles a DNSRecord that is not in the caches and returns how it is requeued.
 async fn next(cache: Cache) -> Vec<Requeue> {
     let member = MemberId { kind: "DNSRecord", key: Key::new("default", "www") };
-    let due = Due { class: cf_api::budget::Class::User, asked: Instant::now() };
+    let due = Due { class: cf_api::budget::Class::User, asked: Instant::now(), is_joined: false };
     let unit = UnitKey::Children { kind: "DNSRecord", parent: "zone".to_owned() };
     let slice = Slice { unit, members: BTreeMap::from([(member, due)]), complete: false };
     run(&context(cache), &slice).await.into_iter().map(|(_, again)| again).collect()

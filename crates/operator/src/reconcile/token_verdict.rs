@@ -113,7 +113,7 @@ mod tests {
             members: BTreeMap::from([(id("a"), member("good")), (id("b"), member("bad"))]),
             claims: BTreeMap::new(),
             listing: Observed::Unread,
-            document: Observed::Unread,
+            phase: Default::default(),
             complete: true,
             rival: plan::Lookup::Missing,
             refused: BTreeSet::new(),

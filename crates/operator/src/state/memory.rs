@@ -135,6 +135,7 @@ fn forget_old(memory: &mut Memory, now: Timestamp) {
         memory.written.retain(|_, at| !is_old(at));
         memory.made.retain(|_, maker| memory.written.contains_key(maker));
     }
+    memory.revision.take_if(|_| memory.written.is_empty());
 }
 
 /// Returns the time elapsed since `at`.

@@ -319,7 +319,7 @@ impl State {
             memories.sweep(|unit| match unit {
                 UnitKey::Object(member) => cache.contains(member),
                 UnitKey::Projection { .. } => true,
-                UnitKey::Children { kind, parent } => {
+                UnitKey::Children { kind, parent } | UnitKey::Phase { kind, zone: parent, .. } => {
                     let above = kinds::kind(kind).and_then(|kind| kind.parent());
                     above.is_some_and(|above| {
                         parents.get(above.kind).is_some_and(|ids| ids.contains(parent.as_str()))

@@ -8,11 +8,10 @@ use serde_json::{Value, json};
 
 use super::fields::bounded;
 use super::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
-use crate::model::act::{Act, Outcome, Part, Request, Write};
+use crate::model::act::{Act, Outcome, Part, Reply, Request, Write};
 use crate::model::policy;
 use crate::model::snapshot::{Member, Snapshot};
 use crate::ownership::fingerprint::digest;
-use crate::shape::document;
 
 /// The status field that stores [`synced_hash`].
 pub(crate) const SYNCED_HASH: &str = "syncedHash";
@@ -21,7 +20,7 @@ pub(crate) const SYNCED_HASH: &str = "syncedHash";
 /// old values.
 #[must_use]
 pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeRecord> {
-    let (Request::Cloudflare { call, .. }, Some(is_confirmed)) = (&act.request, confirmation(outcome)) else {
+    let (Request::Cloudflare { .. }, Some(is_confirmed)) = (&act.request, confirmation(outcome)) else {
         return Vec::new();
     };
     let record = |(position, part): (usize, &Part)| {
@@ -30,33 +29,30 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
         let canonical = |wire: &Value| (member.kind.hooks.canonical)(wire, &parents);
         let known = |id: &str| last_known(member, id, &parents).map(|wire| canonical(&wire));
         let (id, before, after) = match &part.write {
+            Write::Create(body) if member.kind.routes.ruleset.is_some() => {
+                (created_rule_id(outcome, body), None, Some(canonical(body)))
+            }
             Write::Create(body) => {
                 (created_id(outcome, position, member.kind.identity.wire), None, Some(canonical(body)))
             }
-            Write::Update(id, _) | Write::Delete(id) | Write::BeforeDelete(id, _) => {
+            Write::Update(id, _) | Write::Move(id) | Write::Delete(id) | Write::BeforeDelete(id, _) => {
                 (bounded(id), known(id), None)
             }
-            Write::Entry => {
-                let entry = |whole: Option<&Value>| {
-                    document::entry(whole?, &member.kind.routes.document?, &part.member).map(canonical)
-                };
-                (String::new(), entry(snapshot.document.seen()), entry(call.body.as_ref()))
-            }
+            Write::DeleteEntryPoint(id) => return Some(entry_point_deleted(member, part, id, is_confirmed)),
             _ => return None,
         };
         let all_fields = || all_fields(member, before.as_ref(), after.as_ref());
         let (action, fields) = match &part.write {
-            Write::Update(..) => (Action::Update, Fields::of_diffs(&part.why)),
+            Write::Update(..) | Write::Move(_) => (Action::Update, Fields::of_diffs(&part.why)),
             Write::Create(_) if !part.why.is_empty() => (Action::Create, Fields::of_diffs(&part.why)),
             Write::BeforeDelete(_, doing) => {
                 (Action::Update, Fields { names: Vec::new(), text: (*doing).to_owned() })
             }
             _ if after.is_none() => (Action::Delete, all_fields()),
-            _ if before.is_none() => (Action::Create, all_fields()),
-            _ => (Action::Update, all_fields()),
+            _ => (Action::Create, all_fields()),
         };
         let (object_type, object) = describe(member, after.as_ref().or(before.as_ref()), &parents);
-        let cause = cause(member, part);
+        let cause = cause(snapshot, member, part);
         Some(ChangeRecord {
             resource: part.member.clone(),
             action,
@@ -69,6 +65,26 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
         })
     };
     act.parts.iter().enumerate().filter_map(record).collect()
+}
+
+/// Returns the ID of a new rule. The response is the whole entry point.
+fn created_rule_id(outcome: &Outcome, rule: &Value) -> String {
+    let Outcome::Done(Reply::Cloudflare(entry_point)) = outcome else { return String::new() };
+    let created = entry_point["rules"].as_array().into_iter().flatten().find(|it| it["ref"] == rule["ref"]);
+    bounded(created.and_then(|created| created["id"].as_str()).unwrap_or_default())
+}
+
+fn entry_point_deleted(member: &Member, part: &Part, id: &str, is_confirmed: bool) -> ChangeRecord {
+    ChangeRecord {
+        resource: part.member.clone(),
+        action: Action::Delete,
+        object_type: "entry point".to_owned(),
+        object: member.kind.phase(&member.object).unwrap_or_default().to_owned(),
+        id: bounded(id),
+        fields: Fields::default(),
+        cause: Cause::Deletion,
+        is_confirmed,
+    }
 }
 
 /// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
@@ -90,7 +106,7 @@ fn hash_at(member: &Member, generation: i64) -> String {
     digest(&json!([generation, ids]))
 }
 
-fn cause(member: &Member, part: &Part) -> Cause {
+fn cause(snapshot: &Snapshot, member: &Member, part: &Part) -> Cause {
     let object = &member.object;
     let is_newly_adopted = |id: &str| {
         policy::adopted_object(object, id) && object.status_str(member.kind.identity.status) != Some(id)
@@ -100,9 +116,16 @@ fn cause(member: &Member, part: &Part) -> Cause {
         // The only object that is deleted while its resource exists.
         Write::Delete(_) | Write::BeforeDelete(..) => Cause::Duplicate,
         Write::Update(id, _) if is_newly_adopted(id) => Cause::Adoption,
+        // A rule also moves when another rule is given a new priority.
+        Write::Move(_) if snapshot.members.values().any(is_newly_edited) => Cause::Spec,
         _ if was_in_sync(member) => Cause::Drift,
         _ => Cause::Spec,
     }
+}
+
+fn is_newly_edited(member: &Member) -> bool {
+    let object = &member.object;
+    object.observed_generation() != Some(object.metadata.generation) && !policy::is_paused(object)
 }
 
 /// Whether the current desired state has been in sync before. Unlike the `Ready` condition, the hash outlasts a failed
@@ -153,7 +176,7 @@ fn at<'v>(object: Option<&'v Value>, pointer: &str) -> &'v Value {
 }
 
 /// Returns the object's type and name, from the parts of its key. An object without a name, such as a tunnel's
-/// configuration, goes by its parent's.
+/// configuration, goes by its parent's, and a rule by its resource's.
 fn describe(member: &Member, canonical: Option<&Value>, parents: &Parents<'_>) -> (String, String) {
     let (kind, object) = (member.kind, &member.object);
     let hooks = &kind.hooks;
@@ -164,7 +187,8 @@ fn describe(member: &Member, canonical: Option<&Value>, parents: &Parents<'_>) -
         .map(|canonical| (hooks.loose_key)(&canonical))
         .unwrap_or_default();
     let part = |name: &str| key.get(name).map(String::as_str).filter(|part| !part.is_empty());
-    let parent = || parents.get(kind.parent()?.field)?.spec_str("/name");
+    let parent =
+        || parents.get(kind.parent()?.field)?.spec_str("/name").filter(|_| kind.routes.ruleset.is_none());
     let only_part = || {
         key.keys()
             .next()

@@ -12,6 +12,7 @@ use crate::limits;
 use crate::model::act::{Part, Write};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Member, ReadFault};
+use crate::shape::switches::is_switches;
 
 /// Describes a failed request for an error message.
 struct FailedCall<'w> {
@@ -63,9 +64,20 @@ pub(crate) fn hold_from_rejected_write(
 ) -> Hold {
     let list =
         part.why.first().and_then(|diff| member.kind.field(diff.field)).filter(|it| it.is_separate_set());
-    let doing = list.map_or_else(|| part.write.doing(), |list| format!("update the {}", list.name));
+    let doing = list.map_or_else(|| doing(member, &part.write), |list| format!("update the {}", list.name));
     let call = call_of(&part.write);
     from_error(member, error, &FailedCall { call, doing: &doing, needs: needed(member, part), advice })
+}
+
+/// Describes a write in a form that follows "cannot".
+pub(crate) fn doing(member: &Member, write: &Write) -> String {
+    match write {
+        Write::Delete(_) if is_switches(member.kind) => "reset the settings".to_owned(),
+        Write::Create(_) | Write::Update(..) if is_switches(member.kind) => "change the settings".to_owned(),
+        Write::DeleteEntryPoint(_) => write.doing(),
+        _ if member.kind.routes.ruleset.is_some() => format!("{} the rule", write.verb()),
+        _ => write.doing(),
+    }
 }
 
 /// Returns the type of a write in the kinds' error rules.
@@ -128,7 +140,9 @@ fn needed(member: &Member, part: &Part) -> Option<Permission> {
     match part.write {
         Write::Create(_) => permissions.create,
         Write::Update(..) => own_call().map(|call| call.permission).or(permissions.change),
-        Write::Delete(_) | Write::BeforeDelete(..) | Write::Entry => permissions.change,
+        Write::Delete(_) | Write::BeforeDelete(..) | Write::Move(_) | Write::DeleteEntryPoint(_) => {
+            permissions.change
+        }
         Write::Prepare
         | Write::Claim
         | Write::UpdateAnnotations

@@ -25,7 +25,7 @@ use crate::model::unit::MemberId;
 use crate::ownership::claim::proof_of;
 use crate::ownership::sharing::{self, DeletionOwner};
 use crate::ownership::{claim, protection};
-use crate::shape::{document, upload};
+use crate::shape::{ruleset, upload};
 
 /// Returns the next step for a member that is being deleted.
 pub(crate) fn step(
@@ -57,11 +57,8 @@ pub(crate) fn step(
     if !member.tenants.is_empty() {
         return Err(hold_for_tenants(member));
     }
-    if let Some(document) = member.kind.routes.document {
-        return match document::entry_step(snapshot, id, member, &context?, &document, None)? {
-            Step::Done => Ok(release(member)),
-            step => Ok(step),
-        };
+    if member.kind.routes.ruleset.is_some() {
+        return ruleset::delete(snapshot, id, member, &context?, now);
     }
     let (owned, mark) = match named(member)? {
         IdSource::By(owned, mark) => (owned, mark),
@@ -303,7 +300,8 @@ pub(crate) fn release(member: &Member) -> Step {
 }
 
 /// Joins names for a message, shortening a long list with "and N more".
-pub(crate) fn listed(names: &[String]) -> String {
+#[must_use]
+pub fn listed(names: &[String]) -> String {
     let shown = names.iter().take(limits::NAMES_SHOWN).map(String::as_str).collect::<Vec<_>>().join(", ");
     match names.len().saturating_sub(limits::NAMES_SHOWN) {
         0 => shown,

@@ -13,7 +13,7 @@ use crate::decide::adoption::{adopt_replacement, check_rename, recorded, take_ov
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::difference::{create_body, differences, request_body};
 use crate::decide::patches::{claim, clear_create_intent, prepare, renew_create_intent};
-use crate::decide::update::Target;
+use crate::decide::update::{Target, ensure_update_applied};
 use crate::decide::{deletion, quota};
 use crate::model::act::{Proof, Write};
 use crate::model::context::{self, Context, Desired};
@@ -29,7 +29,7 @@ use crate::observe::read::{guarded, is_named};
 use crate::ownership::claim::{ensure_owned, named, proof_of};
 use crate::ownership::fingerprint::{fingerprint, fingerprint_of_create};
 use crate::ownership::{claim, issued_secret, protection, sharing};
-use crate::shape::{document, singleton, sub_resource, upload};
+use crate::shape::{ruleset, singleton, sub_resource, switches, upload};
 
 /// Returns the next step for a member.
 #[must_use]
@@ -39,7 +39,7 @@ pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp)
         return Step::Ended;
     }
     if let Some(hold) = &progress.hold {
-        if let Some(step) = withdraw_create_intent(member) {
+        if let Some(step) = take_back_create_intent(member).filter(|_| progress.create_rejected) {
             return step;
         }
         // Remove the deleting annotation if the only delete it covers was rejected or not sent.
@@ -64,11 +64,11 @@ pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp)
     next.unwrap_or_else(Step::Held)
 }
 
-/// Takes back this reconcile's creating annotation if its create had no effect. Otherwise it would delay the next edit,
-/// and constant retries would keep it valid for an object that someone else creates.
-fn withdraw_create_intent(member: &Member) -> Option<Step> {
+/// Takes back this reconcile's creating annotation, for a create that had no effect. Otherwise it would delay the next
+/// edit, and constant retries would keep it valid for an object that someone else creates.
+pub(crate) fn take_back_create_intent(member: &Member) -> Option<Step> {
     let progress = &member.progress;
-    let current = CreateIntent::of(&member.object).filter(|_| progress.create_rejected)?;
+    let current = CreateIntent::of(&member.object)?;
     match (progress.marked?, &progress.earlier_intent) {
         // An earlier create may have produced the object that Cloudflare reports.
         (IntentOrigin::Again, _) if progress.exists.is_some() => None,
@@ -97,8 +97,8 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     // A claim on a name also holds while its object is missing, or another resource could take the name over.
     member.kind.name_id(&member.object).map_or(Ok(()), |name| ensure_no_conflict(snapshot, id, name))?;
     let desired = context::desired(member, &context)?;
-    if let Some(document) = member.kind.routes.document {
-        return document::entry_step(snapshot, id, member, &context, &document, Some(&desired.body));
+    if member.kind.routes.ruleset.is_some() {
+        return ruleset::apply(snapshot, id, member, &context, desired, now);
     }
     if let Some(step) = sub_resource::await_operation(member)? {
         return Ok(step);
@@ -210,20 +210,13 @@ fn owned(
         return Ok(step);
     }
     let Some(live) = &sub_resource::merged(member, live)? else { return Ok(Step::Reading) };
-    let diffs = differences(member.kind, &member.object, desired, live, &context.parents);
+    let compared = switches::compared(member.kind, desired, live)?;
+    let diffs = differences(member.kind, &member.object, desired, &compared, &context.parents);
     if diffs.is_empty() {
         return Ok(issued_secret::step(member)?.unwrap_or(Step::Done));
     }
     sharing::ensure_specs_agree(id, member, &diffs)?;
-    if let Some(diff) = diffs.iter().find(|diff| member.progress.updated.contains(diff.field)) {
-        return Err(Hold::new(
-            Reason::TerminalError,
-            format!(
-                "Cloudflare accepted {} but did not apply it: it is still {} instead of {}",
-                diff.field, diff.from, diff.to
-            ),
-        ));
-    }
+    ensure_update_applied(member, &diffs)?;
     sub_resource::ensure_applied(member, &diffs)?;
     let writes = Target { member, context, desired, live, external, proof }.updates(diffs)?;
     Ok(Step::Cloudflare(context.cred.clone(), writes))
@@ -368,6 +361,9 @@ fn acquire(
     match take_over(snapshot, id, member, context, desired, &standing) {
         Ok(Some(step)) => Ok(step),
         Ok(None) => {
+            if singleton::needs_no_write(member, context, desired)? {
+                return Ok(claim(member, desired, context.parent));
+            }
             no_create_in_flight(snapshot, id, desired, began)?;
             create(member, context, desired, mark, began, now)
         }
@@ -415,7 +411,7 @@ fn create(
 fn send_create(member: &Member, context: &Context<'_>, desired: &Desired) -> Result<Step, Hold> {
     let routes = &member.kind.routes;
     let (method, path, body) = match &routes.whole {
-        Some(shape) => (Method::Put, routes.item, singleton::body(member, shape, desired)),
+        Some(shape) => (singleton::method(shape), routes.item, singleton::body(member, shape, desired)),
         None => (Method::Post, routes.collection, create_body(member.kind, &desired.body, context.parent)),
     };
     if let Some(content) = &desired.upload {

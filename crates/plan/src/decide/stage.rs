@@ -18,9 +18,9 @@ use crate::model::act::{Act, CredId, Decision, Part, Patch, Proof, Request, Writ
 use crate::model::create_intent::CreateIntent;
 use crate::model::request::{reading_context, request};
 use crate::model::snapshot::{Member, Snapshot};
-use crate::model::step::{Planned, Step};
-use crate::model::unit::MemberId;
-use crate::shape::document;
+use crate::model::step::{MemberStep, Planned, Step};
+use crate::model::unit::{MemberId, UnitKey};
+use crate::shape::ruleset;
 
 /// Returns the next stage of writes for the unit, or [`Decision::Done`] if there are none.
 ///
@@ -31,10 +31,7 @@ use crate::shape::document;
 pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
     let mut patches = Vec::new();
     let mut calls = Vec::new();
-    let mut entries = Vec::new();
-    let by_priority = by_priority(snapshot).into_iter();
-    let steps: Vec<_> =
-        by_priority.map(|(id, member)| (id, member, step(snapshot, id, member, now))).collect();
+    let steps = steps(snapshot, by_priority(snapshot), now);
     // Skip a create if another member is about to update or create an object with the same key.
     let mut taken = BTreeSet::new();
     let mut beside = BTreeSet::new();
@@ -66,7 +63,6 @@ pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
             Step::Cloudflare(cred, planned) if !beside.contains(id) => {
                 calls.extend(planned.into_iter().map(|planned| (id, member, cred.clone(), planned)));
             }
-            Step::Entry(cred, entry) => entries.push((id, cred, entry)),
             Step::Cloudflare(..) | Step::Done | Step::Held(_) | Step::Ended | Step::Reading => {}
         }
     }
@@ -75,10 +71,19 @@ pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
         // No Kubernetes patches are left, except those that must wait until this batch completes.
         acts = cloudflare_acts(snapshot, calls);
     }
-    if acts.is_empty() {
-        acts.extend(document::write(snapshot, entries));
-    }
     if acts.is_empty() { Decision::Done } else { Decision::Stage(acts) }
+}
+
+/// Returns the next step of each of these members. The steps of rules depend on each other, through their order.
+pub(crate) fn steps<'s>(
+    snapshot: &'s Snapshot,
+    members: impl IntoIterator<Item = (&'s MemberId, &'s Member)>,
+    now: Timestamp,
+) -> Vec<MemberStep<'s>> {
+    let mut steps: Vec<_> =
+        members.into_iter().map(|(id, member)| (id, member, step(snapshot, id, member, now))).collect();
+    ruleset::arrange(snapshot, &mut steps);
+    steps
 }
 
 fn sends(step: &Step, is_it: impl Fn(&Write) -> bool) -> bool {
@@ -107,7 +112,7 @@ fn reserve_target(taken: &mut BTreeSet<String>, member: &Member, patch: &Patch) 
 /// creates the object, and the others then find it claimed.
 fn reserve_key(taken: &mut BTreeSet<String>, member: &Member) -> bool {
     match member.desired.get() {
-        Some(Ok(desired)) if member.kind.routes.document.is_none() => taken.insert(desired.key.clone()),
+        Some(Ok(desired)) if member.kind.routes.ruleset.is_none() => taken.insert(desired.key.clone()),
         _ => true,
     }
 }
@@ -148,6 +153,9 @@ fn plan_of(member: &Member) -> &str {
 type Ready<'s> = (&'s MemberId, &'s Member, CredId, Planned);
 
 fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<Ready<'_>>) -> Vec<Act> {
+    if matches!(snapshot.unit, UnitKey::Phase { .. }) {
+        return ruleset::first_write(calls, |(.., planned)| &planned.write).map(act).into_iter().collect();
+    }
     let mut single = Vec::new();
     let mut batches: BTreeMap<(CredId, usize), Vec<Ready<'_>>> = BTreeMap::new();
     for ready in calls {

@@ -16,6 +16,17 @@ use crate::model::snapshot::Member;
 use crate::model::step::Planned;
 use crate::shape::singleton;
 
+/// Fails if a field that this reconcile has updated still differs, so that the update is not repeated.
+pub(crate) fn ensure_update_applied(member: &Member, diffs: &[FieldDiff]) -> Result<(), Hold> {
+    match diffs.iter().find(|diff| member.progress.updated.contains(diff.field)) {
+        Some(FieldDiff { field, from, to }) => Err(Hold::new(
+            Reason::TerminalError,
+            format!("Cloudflare accepted {field} but did not apply it: it is still {from} instead of {to}"),
+        )),
+        None => Ok(()),
+    }
+}
+
 /// An existing object and what is needed to update it.
 pub(crate) struct Target<'t> {
     pub(crate) member: &'t Member,
@@ -76,7 +87,7 @@ impl Target<'_> {
         let Self { member, desired, live, .. } = *self;
         let (kind, resource) = (member.kind, &member.object);
         let (method, body) = match (kind.routes.update, kind.routes.whole) {
-            (Update::Put, Some(shape)) => (Method::Put, singleton::body(member, &shape, desired)),
+            (_, Some(shape)) => (singleton::method(&shape), singleton::body(member, &shape, desired)),
             (Update::Put, None) => (Method::Put, replacement_body(kind, resource, desired, live, &why)),
             _ => (Method::Patch, update_body(kind, resource, desired, live, &why)),
         };

@@ -199,8 +199,10 @@ pub enum Write {
     Update(String, Value),
     /// Deletes the Cloudflare object with this ID.
     Delete(String),
-    /// Adds, updates or removes the member's entry in the shared document.
-    Entry,
+    /// Moves the rule with this ID within its phase, without changing it.
+    Move(String),
+    /// Deletes the entry point with this ID, which the member's deletion has left without rules.
+    DeleteEntryPoint(String),
 }
 
 /// The proof of ownership that allows kflare to change or delete an object. Every planned write has one.
@@ -216,8 +218,13 @@ pub enum Proof {
     CreateIntent(String),
     /// The resource's adoption policy requests adoption of the object.
     AdoptionPolicy(String),
-    /// The entry in the shared document has this resource's ownership marker.
-    EntryMarker(String),
+    /// The rule has this ref, which is derived from the resource's kind, namespace and name.
+    RuleRef(String),
+    /// The entry point with this ID has no rules. It may be deleted even if kflare did not create it, because it keeps
+    /// Cloudflare's default protection turned off.
+    EmptyEntryPoint(String),
+    /// The resource manages the settings of the parent with this ID, so it may reset all of them, listed or not.
+    SettingsHolder(String),
     /// The Secret has an owner reference to the resource with this UID.
     OwnerReference(String),
     /// The object is a duplicate that only a delayed create request from kflare can explain. It was created while the
@@ -290,7 +297,8 @@ impl Write {
             Self::Create(_) => "create",
             Self::Update(..) => "update",
             Self::Delete(_) => "delete",
-            Self::Entry => "set its entry",
+            Self::Move(_) => "move",
+            Self::DeleteEntryPoint(_) => "delete the empty entry point",
         }
     }
 
@@ -298,7 +306,7 @@ impl Write {
     #[must_use]
     pub fn doing(&self) -> String {
         match self {
-            Self::Entry | Self::Issue | Self::Withdraw => self.verb().to_owned(),
+            Self::DeleteEntryPoint(_) | Self::Issue | Self::Withdraw => self.verb().to_owned(),
             Self::BeforeDelete(_, doing) => (*doing).to_owned(),
             _ => format!("{} the object", self.verb()),
         }
@@ -313,7 +321,9 @@ impl fmt::Display for Proof {
             Self::ClaimLabel(id) => write!(f, "label claims {id}"),
             Self::CreateIntent(id) => write!(f, "creating annotation matches {id}"),
             Self::AdoptionPolicy(id) => write!(f, "adoption policy selects {id}"),
-            Self::EntryMarker(mark) => write!(f, "entry has ownership marker {mark}"),
+            Self::RuleRef(reference) => write!(f, "rule has ref {reference}"),
+            Self::EmptyEntryPoint(id) => write!(f, "entry point {id} has no rules"),
+            Self::SettingsHolder(id) => write!(f, "resource manages the settings of {id}"),
             Self::OwnerReference(uid) => write!(f, "owned by the resource with UID {uid}"),
             Self::LateDuplicate(id) => write!(f, "{id} is a duplicate from a delayed create"),
             Self::Host(proof) => proof.fmt(f),

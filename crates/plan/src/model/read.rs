@@ -38,8 +38,8 @@ pub enum ReadTarget {
     Lookup,
     /// All objects under the unit's parent, such as all DNS records of a zone.
     List,
-    /// The document that the unit's members share.
-    Document,
+    /// The ruleset that holds the rules of the unit's phase.
+    EntryPoint,
     /// The status of the API token.
     Verify,
     /// The quota usage of the unit's parent.

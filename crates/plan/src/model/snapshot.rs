@@ -22,6 +22,7 @@ use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::unit::{MemberId, UnitKey};
+use crate::shape::ruleset::Phase;
 
 /// The result of looking up a Kubernetes object. An object that could not be read is never treated as missing.
 #[derive(Clone, Debug, PartialEq, Default)]
@@ -168,6 +169,8 @@ pub struct Member {
     pub object: Resource,
     /// The class of the API call budget that its calls are charged to. It depends on what triggered the reconcile.
     pub class: Class,
+    /// False for a rule that is in the snapshot only because another rule of its phase is due.
+    pub is_due: bool,
     /// The referenced resources, by the path of the reference in the spec.
     pub references: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
     /// The CloudflareAccount of each referenced resource that must be in the member's own account, by the same path.
@@ -226,6 +229,7 @@ impl Member {
             kind,
             object,
             class,
+            is_due: true,
             references: BTreeMap::new(),
             accounts: BTreeMap::new(),
             inputs: BTreeMap::new(),
@@ -327,7 +331,9 @@ pub struct Progress {
     pub removed_secrets: BTreeSet<String>,
     /// The ID of the asynchronous write that this reconcile started.
     pub operation: Option<String>,
-    /// Cloudflare did not find the object for an update, although it had been read.
+    /// This reconcile has moved the member's rule, or tried to.
+    pub moved: bool,
+    /// Cloudflare rejected a write in a way that suggests an outdated read, so the object was read again.
     pub update_missed: bool,
     /// Cloudflare's error message and code, if it rejected an update because another object has the new key.
     pub rename_rejected: Option<String>,
@@ -352,6 +358,8 @@ pub struct Memory {
     pub listed: Option<usize>,
     /// Whether the parent's quota was insufficient at the last check, or a create was rejected for exceeding it.
     pub full: bool,
+    /// The ID and version of a phase's entry point after the last write in `written`.
+    pub revision: Option<(String, u64)>,
 }
 
 /// The complete input of one reconcile.
@@ -365,10 +373,9 @@ pub struct Snapshot {
     pub claims: BTreeMap<String, Vec<Claim>>,
     /// The list that the members share, for a [`UnitKey::Children`] unit.
     pub listing: Observed<Listing>,
-    /// The document that the members share, for kinds that are stored as entries of one document.
-    pub document: Observed<Value>,
-    /// Whether all caches that supply members are synced, so that no member is missing. A document is written only if
-    /// this is true.
+    /// The entry point that the members share, for a [`UnitKey::Phase`] unit.
+    pub phase: Phase,
+    /// Whether no member of the unit is missing. An unclaimed singleton is written only if this is true.
     pub complete: bool,
     /// A description of another writer of the document that is not a resource of the unit's kind, such as the Ingresses
     /// that use a tunnel. Used in condition messages.
@@ -378,7 +385,7 @@ pub struct Snapshot {
     pub unanswered: BTreeMap<String, (MemberId, CreateIntent)>,
     /// Whether this reconcile has requested the parent's quota usage, successfully or not.
     pub usage_asked: bool,
-    /// The tokens that Cloudflare rejected for the shared list or document in this reconcile.
+    /// The tokens that Cloudflare rejected for the shared list or entry point in this reconcile.
     pub refused: BTreeSet<CredId>,
     /// The state kept between reconciles.
     pub memory: Memory,

@@ -2,10 +2,11 @@
 //! requests.
 
 use cf_api::request::Request as Call;
-use serde_json::Value;
 
 use super::act::{CredId, FieldDiff, Patch, Proof, Write};
 use super::hold::Hold;
+use super::snapshot::Member;
+use super::unit::MemberId;
 
 /// The next action for one member.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,9 +23,10 @@ pub enum Step {
     Kubernetes(Write, Patch),
     /// Calls to Cloudflare, independent of each other.
     Cloudflare(CredId, Vec<Planned>),
-    /// Sets the member's entry in the shared document to this value, or removes the entry if `None`.
-    Entry(CredId, Option<Value>),
 }
+
+/// A member and its next action.
+pub type MemberStep<'s> = (&'s MemberId, &'s Member, Step);
 
 /// One call to Cloudflare that a member needs.
 #[derive(Clone, Debug, PartialEq)]

@@ -116,6 +116,15 @@ pub enum UnitKey {
         /// The parent's Cloudflare ID.
         parent: String,
     },
+    /// All rules of one zone and Rulesets API phase.
+    Phase {
+        /// The kind's name.
+        kind: &'static str,
+        /// The zone's Cloudflare ID.
+        zone: String,
+        /// The phase's name.
+        phase: &'static str,
+    },
     /// State that is derived from many Kubernetes objects, such as the rules of a tunnel.
     Projection {
         /// The kind of derived state.
@@ -131,7 +140,7 @@ impl UnitKey {
     #[must_use]
     pub fn exclusion_key(&self) -> Option<(&'static str, &str)> {
         match self {
-            Self::Object(_) => None,
+            Self::Object(_) | Self::Phase { .. } => None,
             Self::Children { kind, parent } => Some((kind, parent)),
             Self::Projection { of, place } => Some((of.beside()?, &place.name)),
         }
@@ -143,6 +152,7 @@ impl fmt::Display for UnitKey {
         match self {
             Self::Object(member) => write!(f, "{member}"),
             Self::Children { kind, parent } => write!(f, "{kind} of {parent}"),
+            Self::Phase { zone, phase, .. } => write!(f, "{phase} of {zone}"),
             Self::Projection { of, place } => write!(f, "{} {place}", of.name()),
         }
     }

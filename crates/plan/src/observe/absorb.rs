@@ -9,15 +9,16 @@ use kinds::table::Update;
 use kinds::{Kind, Reason, Resource};
 use serde_json::Value;
 
+use crate::decide::api_error::doing;
 use crate::model::act::{Act, Outcome, Part, Reply, Request, Target, Write};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Claim, ExistingSecret, IntentOrigin, Lookup, Member, Observed, Snapshot};
-use crate::model::unit::MemberId;
+use crate::model::unit::{MemberId, UnitKey};
 use crate::observe::lag;
 use crate::observe::rejection::refused;
 use crate::ownership::issued_secret;
-use crate::shape::{document, sub_resource, upload};
+use crate::shape::{ruleset, sub_resource, switches, upload};
 
 /// Updates the snapshot with the outcome of an act.
 pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
@@ -27,15 +28,14 @@ pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timesta
                 kubernetes(snapshot, part, patch.target, &outcome, now);
             }
         }
+        (Request::Cloudflare { .. }, outcome) if matches!(snapshot.unit, UnitKey::Phase { .. }) => {
+            ruleset::absorb(snapshot, act, outcome, now);
+        }
         (Request::Cloudflare { .. }, Outcome::Done(Reply::Batch(results))) => {
             for (part, result) in act.parts.iter().zip(results) {
                 done(snapshot, part, result, now);
             }
             refresh_lookups(snapshot, act);
-        }
-        (Request::Cloudflare { .. }, Outcome::Done(Reply::Cloudflare(result))) if document::is_write(act) => {
-            // The response contains the whole updated document.
-            snapshot.document = Observed::Seen(result, now);
         }
         (Request::Cloudflare { .. }, Outcome::Done(Reply::Cloudflare(result))) => {
             for part in &act.parts {
@@ -169,9 +169,10 @@ fn patched(snapshot: &mut Snapshot, part: &Part, object: &Resource, now: Timesta
     count_claim(snapshot, &part.member);
 }
 
-/// Makes the object that was just claimed the member's live object.
+/// Makes the object that was just claimed the member's live object. A rule is found by its ref instead.
 fn taken(member: &mut Member) {
-    let Some(external) = member.kind.external_id(&member.object).map(str::to_owned) else { return };
+    let claimed = member.kind.external_id(&member.object).filter(|_| member.kind.routes.ruleset.is_none());
+    let Some(external) = claimed.map(str::to_owned) else { return };
     let is_it = |object: &&Value| {
         object.pointer(member.kind.identity.wire).and_then(Value::as_str) == Some(&external)
     };
@@ -202,11 +203,12 @@ fn count_claim(snapshot: &mut Snapshot, id: &MemberId) {
     }
 }
 
-fn done(snapshot: &mut Snapshot, part: &Part, result: Value, now: Timestamp) {
+fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp) {
     snapshot.memory.written.insert(part.member.clone(), now);
     snapshot.memory.quarantine.remove(&part.member);
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     member.progress.rejected_batch_size = None;
+    switches::identify(member, &mut result);
     lag::record_written_key(&mut snapshot.memory.made, member, part);
     let field = part.why.first().and_then(|diff| member.kind.field(diff.field));
     let own_list = field.filter(|field| field.is_separate_set()).and_then(|field| field.own_call);
@@ -302,9 +304,10 @@ pub(super) fn deleted(member: &mut Member, external: &str, now: Timestamp) {
     }
 }
 
-fn unanswered(snapshot: &mut Snapshot, part: &Part, outcome: &Outcome, now: Timestamp) {
+/// Applies the outcome of a write that got no response.
+pub(crate) fn unanswered(snapshot: &mut Snapshot, part: &Part, outcome: &Outcome, now: Timestamp) {
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
-    let doing = part.write.doing();
+    let doing = doing(member, &part.write);
     let hold = match outcome {
         Outcome::NotSent(cause) => {
             member.progress.create_rejected = matches!(part.write, Write::Create(_));

@@ -16,19 +16,21 @@ use crate::model::snapshot::{Member, Observed, ReadFault, Snapshot};
 use crate::model::unit::MemberId;
 use crate::observe::lag;
 use crate::observe::listing::{self, exists};
-use crate::observe::read::{Need, need, uses_document};
+use crate::observe::read::{Need, need};
 use crate::ownership::issued_secret;
+use crate::shape::{ruleset, switches};
 
 /// Updates the snapshot with the response to a read that started at `began`.
-pub fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: Timestamp) {
+pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, began: Timestamp) {
+    if let (ReadResponse::One(response), [id]) = (&mut answer, read.members.as_slice())
+        && let Some(member) = snapshot.members.get(id)
+    {
+        switches::identify(member, response);
+    }
     match read.what {
         ReadTarget::List => listing::fold_list(snapshot, read, answer, began),
         ReadTarget::Usage => quota::fold(snapshot, read, &answer, began),
-        ReadTarget::Document => match answer {
-            ReadResponse::One(document) => snapshot.document = Observed::Seen(document, began),
-            ReadResponse::Many { .. } => shared_read_failed(snapshot, read, &unexpected_response()),
-            ReadResponse::Failed(fault) => shared_read_failed(snapshot, read, &fault),
-        },
+        ReadTarget::EntryPoint => ruleset::fold(snapshot, read, answer, began),
         ReadTarget::Item => {
             each(snapshot, read, |member| {
                 let asked =
@@ -161,34 +163,29 @@ fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Obse
     }
 }
 
-/// Handles a failed read of the shared list or document. If Cloudflare rejected the token, only the members that use
+/// Handles a failed read of the shared list or entry point. If Cloudflare rejected the token, only the members that use
 /// that token get a hold, and the read is retried with the next token. Any other failure puts a hold on all members
 /// that need the result. Members that are paused, waiting, or can be released without the result are unaffected.
-pub(crate) fn shared_read_failed(snapshot: &mut Snapshot, read: &Read, fault: &ReadFault) {
+pub(crate) fn shared_read_failed(snapshot: &mut Snapshot, read: &Read, fault: &ReadFault, doing: &str) {
     let refused = matches!(fault, ReadFault::Api(error)
         if matches!(error.class(), ErrorClass::Unauthorized | ErrorClass::Forbidden));
     if refused {
         snapshot.refused.insert(read.cred.clone());
-    } else if read.what == ReadTarget::Document {
-        snapshot.document = Observed::Failed(fault.clone());
+    } else if read.what == ReadTarget::EntryPoint {
+        snapshot.phase.entry_point = Observed::Failed(fault.clone());
     } else {
         snapshot.listing = Observed::Failed(fault.clone());
     }
     let needs = |member: &Member| {
         let context = reading_context(member).ok().filter(|context| !refused || *context.cred == read.cred);
         context.is_some_and(|context| {
-            uses_document(snapshot, member) || need(snapshot, member, &context) != Need::Nothing
+            ruleset::needs_entry_point(snapshot, member) || need(snapshot, member, &context) != Need::Nothing
         })
     };
     let concerned: Vec<MemberId> =
         snapshot.members.iter().filter(|(_, member)| needs(member)).map(|(id, _)| id.clone()).collect();
     for id in concerned {
         if let Some(member) = snapshot.members.get_mut(&id) {
-            let doing = if read.what == ReadTarget::Document {
-                "read the shared document"
-            } else {
-                "list the existing objects"
-            };
             let hold = hold_from_fault(member, fault, doing);
             member.progress.hold.get_or_insert(hold);
         }

@@ -32,10 +32,11 @@ pub(crate) fn exists(kind: &Kind, object: &Value) -> bool {
 
 /// Applies the response for the shared list to the snapshot.
 pub(crate) fn fold_list(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: Timestamp) {
+    const DOING: &str = "list the existing objects";
     match answer {
         ReadResponse::Many { items, one_page } => List::of(snapshot, items, one_page, began).show(snapshot),
-        ReadResponse::One(_) => shared_read_failed(snapshot, read, &unexpected_response()),
-        ReadResponse::Failed(fault) => shared_read_failed(snapshot, read, &fault),
+        ReadResponse::One(_) => shared_read_failed(snapshot, read, &unexpected_response(), DOING),
+        ReadResponse::Failed(fault) => shared_read_failed(snapshot, read, &fault, DOING),
     }
 }
 

@@ -5,4 +5,4 @@ pub mod fold;
 pub(crate) mod lag;
 pub mod listing;
 pub mod read;
-mod rejection;
+pub(crate) mod rejection;

@@ -21,7 +21,7 @@ use crate::model::snapshot::{IntentOrigin, Member, Observed, Snapshot};
 use crate::model::unit::{MemberId, UnitKey};
 use crate::observe::listing::filtered;
 use crate::ownership::{claim, issued_secret};
-use crate::shape::{singleton, sub_resource, upload};
+use crate::shape::{ruleset, singleton, sub_resource, upload};
 
 /// The next read that a member needs.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,8 +40,8 @@ pub(crate) enum Need {
 /// snapshot has all required data.
 #[must_use]
 pub fn reads(snapshot: &Snapshot) -> Vec<Read> {
-    if let Some(read) = document_read(snapshot) {
-        return vec![read];
+    if matches!(snapshot.unit, UnitKey::Phase { .. }) {
+        return ruleset::read(snapshot).into_iter().collect();
     }
     let mut single = Vec::new();
     for (id, member) in &snapshot.members {
@@ -116,27 +116,9 @@ fn single_request(
     })
 }
 
-/// Returns the read of the shared document, if it has not been read yet and any member needs it.
-fn document_read(snapshot: &Snapshot) -> Option<Read> {
-    if !matches!(snapshot.document, Observed::Unread) {
-        return None;
-    }
-    let (member, context) = snapshot.members.values().find_map(|member| {
-        let usable = uses_document(snapshot, member);
-        let context =
-            reading_context(member).ok().filter(|context| !snapshot.refused.contains(context.cred))?;
-        usable.then_some((member, context))
-    })?;
-    let members = snapshot.members.keys().cloned().collect();
-    let cred = context.cred.clone();
-    let request = request(Method::Get, member.kind.routes.collection, &context, "")?;
-    let class = snapshot.members.values().map(|member| member.class).min().unwrap_or(Class::Drift);
-    Some(Read { cred, members, what: ReadTarget::Document, request, paging: None, class })
-}
-
-pub(crate) fn uses_document(snapshot: &Snapshot, member: &Member) -> bool {
-    let is_idle = is_settled(member) || policy::is_paused(&member.object) || stays(snapshot, member);
-    member.kind.routes.document.is_some() && !is_idle
+/// Returns true if the member needs nothing more from Cloudflare in this reconcile.
+pub(crate) fn is_idle(snapshot: &Snapshot, member: &Member) -> bool {
+    is_settled(member) || policy::is_paused(&member.object) || stays(snapshot, member)
 }
 
 /// Returns true if the member is being deleted but its Cloudflare object will not be, so no read is needed. This is the
@@ -148,7 +130,7 @@ fn stays(snapshot: &Snapshot, member: &Member) -> bool {
 
 /// Returns true if a request can be built for the next read that the member needs.
 pub(crate) fn is_readable(snapshot: &Snapshot, member: &Member) -> bool {
-    if member.kind.routes.document.is_some() {
+    if member.kind.routes.ruleset.is_some() {
         return true;
     }
     let Ok(context) = reading_context(member) else { return false };
@@ -202,8 +184,7 @@ pub(crate) fn is_settled(member: &Member) -> bool {
 }
 
 pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) -> Need {
-    let is_idle = is_settled(member) || policy::is_paused(&member.object) || stays(snapshot, member);
-    if is_idle || member.kind.routes.document.is_some() {
+    if is_idle(snapshot, member) || member.kind.routes.ruleset.is_some() {
         return Need::Nothing;
     }
     if member.object.is_deleting() {

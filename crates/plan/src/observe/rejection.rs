@@ -16,13 +16,13 @@ use crate::observe::absorb::deleted;
 use crate::observe::lag;
 
 /// Applies the error to one part of a request that had `parts` parts.
-pub(super) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, parts: usize) {
+pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, parts: usize) {
     let class = error.class();
     let retriable = matches!(class, ErrorClass::RateLimited | ErrorClass::Transient);
     // An error about the token or the parent applies to the whole request, not to one part of a batch.
     let concerns_all =
         matches!(class, ErrorClass::Unauthorized | ErrorClass::Forbidden) || error.doubts_identifier();
-    if parts > 1 && part.write != Write::Entry && !retriable && !concerns_all {
+    if parts > 1 && !retriable && !concerns_all {
         // Cloudflare does not document how to identify the rejected part, so retry with smaller batches.
         if let Some(member) = snapshot.members.get_mut(&part.member) {
             member.progress.rejected_batch_size = Some(parts);

@@ -1,7 +1,7 @@
 //! Plans writes to a singleton document: an object that exists once per parent and is managed by one resource, such as
 //! a tunnel's configuration.
 //!
-//! The resource manages one list in the document, and the fields next to that list are preserved. `lifecycle` and
+//! The resource manages one list in the document, or some of its `switches`, and the rest is preserved. `lifecycle` and
 //! `deletion` treat the document like any other object: the first write is its create, and a reset is its delete.
 
 use std::borrow::Cow;
@@ -21,6 +21,7 @@ use crate::model::request::request;
 use crate::model::snapshot::{Lookup, Member, Observed, Snapshot};
 use crate::model::step::{Planned, Step};
 use crate::model::unit::MemberId;
+use crate::shape::switches;
 
 /// Returns the object ID that the resource records, unless it identifies the document of a previous parent.
 pub(crate) fn named_id<'m>(member: &'m Member, context: &Context<'_>) -> Option<&'m str> {
@@ -85,27 +86,53 @@ fn parent(member: &Member) -> &'static str {
     member.kind.parent().map_or("parent", |parent| parent.kind)
 }
 
-/// Returns the adoption candidates in `found`. A singleton counts only if it has more entries than an empty document.
+/// Returns the adoption candidates in `found`. A singleton counts only if someone has configured it.
 pub(crate) fn adoption_candidates<'f>(member: &Member, found: &'f [Value]) -> Cow<'f, [Value]> {
+    let is_configured = |shape: &Singleton, live: &Value| match shape {
+        Singleton::List { entries, empty } => length(live.pointer(entries)) > length(Some(&parsed(empty))),
+        Singleton::Switches => switches::is_any_on(member.kind, live),
+    };
     match &member.kind.routes.whole {
-        Some(shape) => found.iter().filter(|live| is_set(shape, live)).cloned().collect(),
+        Some(shape) => found.iter().filter(|live| is_configured(shape, live)).cloned().collect(),
         None => Cow::Borrowed(found),
     }
 }
 
-fn is_set(shape: &Singleton, live: &Value) -> bool {
-    let standing = live.pointer(shape.entries).and_then(Value::as_array).map_or(0, Vec::len);
-    standing > empty(shape).as_array().map_or(0, Vec::len)
+fn length(list: Option<&Value>) -> usize {
+    list.and_then(Value::as_array).map_or(0, Vec::len)
 }
 
-fn empty(shape: &Singleton) -> Value {
-    serde_json::from_str(shape.empty).unwrap_or_default()
+fn parsed(json: &str) -> Value {
+    serde_json::from_str(json).unwrap_or_default()
 }
 
-/// Builds the document to write: the desired list plus the existing fields next to it.
+/// Returns true if the switches of an unconfigured parent already match the spec, so that claiming them is enough.
+pub(crate) fn needs_no_write(
+    member: &Member,
+    context: &Context<'_>,
+    desired: &Desired,
+) -> Result<bool, Hold> {
+    let Some(live) = seen(member).filter(|_| switches::is_switches(member.kind)) else { return Ok(false) };
+    let compared = switches::compared(member.kind, desired, live)?;
+    Ok((member.kind.hooks.canonical)(&compared, &context.parents) == desired.canonical)
+}
+
+/// Returns the method of a write.
+pub(crate) const fn method(shape: &Singleton) -> Method {
+    match shape {
+        Singleton::List { .. } => Method::Put,
+        Singleton::Switches => Method::Patch,
+    }
+}
+
+/// Builds the document to write: the desired state plus what must be preserved.
 pub(crate) fn body(member: &Member, shape: &Singleton, desired: &Desired) -> Value {
-    let entries = desired.body.pointer(shape.entries).cloned().unwrap_or_default();
-    with_entries(shape, seen(member), entries)
+    match shape {
+        Singleton::List { entries, .. } => {
+            with_entries(entries, seen(member), desired.body.pointer(entries).cloned().unwrap_or_default())
+        }
+        Singleton::Switches => switches::body(member.kind, desired, seen(member)),
+    }
 }
 
 /// Returns the document as it was read in this reconcile.
@@ -117,17 +144,17 @@ fn seen(member: &Member) -> Option<&Value> {
     member.live.seen().or_else(|| member.recorded.seen()).or(found)
 }
 
-fn with_entries(shape: &Singleton, live: Option<&Value>, entries: Value) -> Value {
-    let beside = shape.entries.rsplit_once('/').map_or("", |(above, _)| above);
+fn with_entries(pointer: &str, live: Option<&Value>, entries: Value) -> Value {
+    let beside = pointer.rsplit_once('/').map_or("", |(above, _)| above);
     let mut whole = Value::Object(Map::new());
     if let Some(kept) = live.and_then(|live| live.pointer(beside)).filter(|kept| kept.is_object()) {
         put(&mut whole, beside, kept.clone());
     }
-    put(&mut whole, shape.entries, entries);
+    put(&mut whole, pointer, entries);
     whole
 }
 
-/// Plans the write that resets the managed list to its empty value. Returns `None` if there is nothing to reset.
+/// Plans the write that resets the document. Returns `None` if there is nothing to reset.
 pub(crate) fn reset(
     member: &Member,
     context: &Context<'_>,
@@ -136,12 +163,18 @@ pub(crate) fn reset(
     proof: Proof,
 ) -> Option<Step> {
     let live = seen(member).filter(|_| external == context.parent)?;
-    let body = with_entries(shape, Some(live), empty(shape));
-    let canonical = |whole: &Value| (member.kind.hooks.canonical)(whole, &context.parents);
-    if canonical(live) == canonical(&body) {
-        return None;
-    }
-    let call = request(Method::Put, member.kind.routes.item, context, external)?.body(body);
+    let call = |method| request(method, member.kind.routes.item, context, external);
+    let (call, proof) = match shape {
+        Singleton::List { entries, empty } => {
+            let body = with_entries(entries, Some(live), parsed(empty));
+            let canonical = |whole: &Value| (member.kind.hooks.canonical)(whole, &context.parents);
+            (call(Method::Put).filter(|_| canonical(live) != canonical(&body))?.body(body), proof)
+        }
+        Singleton::Switches => {
+            let call = call(Method::Delete).filter(|_| switches::is_any_on(member.kind, live))?;
+            (call, Proof::SettingsHolder(external.to_owned()))
+        }
+    };
     let write = Write::Delete(external.to_owned());
     let planned = Planned { write, call, batchable: false, why: Vec::new(), proof };
     Some(Step::Cloudflare(context.cred.clone(), vec![planned]))

@@ -3,7 +3,6 @@
 
 use expect_test::{Expect, expect};
 
-use super::document::TOY;
 use super::harness::{Tested, World};
 
 const RECORD: &str = "
@@ -149,24 +148,6 @@ fn a_delete_that_is_refused_names_the_permission_and_the_way_out() {
         &expect![[r#"
             status: DNSRecord apps/www Ready=False TerminalError: cannot delete the object; if the object no longer exists, annotate the resource with kflare.dev/deletion-policy: retain to finish the deletion: refused because of DELETE (7003)
             next: DNSRecord apps/www After(600s, Drift)
-        "#]],
-    );
-}
-
-#[test]
-fn a_document_that_may_not_be_written_names_the_permission() {
-    let toy = "
-objects:
-- {metadata: {name: a, namespace: apps, finalizers: [kflare.dev/finalizer]}, spec: {zoneRef: {name: example-com}, color: red}}
-document: {toys: []}
-";
-    check(
-        &TOY,
-        toy,
-        "refuses: {PUT: 10000}\nrefusal_status: 403\n",
-        &expect![[r#"
-            status: Toy apps/a Ready=False TerminalError: cannot set its entry with the token of CloudflareAccount acct (Secret kflare/token/CF_API_TOKEN), which needs the permission "Toys: Edit" on the zone: refused because of PUT (10000)
-            next: Toy apps/a After(600s, Drift)
         "#]],
     );
 }

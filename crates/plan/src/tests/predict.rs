@@ -31,7 +31,7 @@ fn snapshot(kind: &str, object: Value, live: Value) -> Snapshot {
         members: [(id(kind), member)].into(),
         claims: Default::default(),
         listing: Observed::Unread,
-        document: Observed::Unread,
+        phase: Default::default(),
         complete: true,
         rival: Lookup::Missing,
         usage_asked: false,

@@ -7,6 +7,7 @@ mod ingresses;
 mod limits;
 mod output;
 mod rejected;
+mod rules;
 mod same;
 mod tunnels;
 mod upgrade;
@@ -26,11 +27,20 @@ struct Ask<'a> {
     no_cluster: bool,
     namespace: Option<&'a str>,
     urls: &'a [&'a str],
+    validates_rules: bool,
 }
 
 impl<'a> Ask<'a> {
     const fn apply(manifests: &'a str) -> Self {
-        Self { manifests, intent: Intent::Apply, all: false, no_cluster: false, namespace: None, urls: &[] }
+        Self {
+            manifests,
+            intent: Intent::Apply,
+            all: false,
+            no_cluster: false,
+            namespace: None,
+            urls: &[],
+            validates_rules: false,
+        }
     }
 
     const fn delete(manifests: &'a str) -> Self {
@@ -41,7 +51,10 @@ impl<'a> Ask<'a> {
 /// Runs a plan against the test world, which it must leave unchanged.
 async fn ask(world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
     let manifests = manifest::parse("a.yaml", ask.manifests)?;
-    let writes = || (world.cloudflare.log().writes(), world.kubernetes.log().writes());
+    // A validation counts as a write request, so only Cloudflare's state shows that it changed nothing.
+    let requests = || (!ask.validates_rules).then(|| world.cloudflare.log().writes());
+    let state = || ask.validates_rules.then(|| world.cloudflare.objects());
+    let writes = || (requests(), state(), world.kubernetes.log().writes());
     let before = writes();
     let (client, cloudflare, config) = world.ways();
     let inventory = match ask.no_cluster {
@@ -60,6 +73,7 @@ async fn ask(world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
         namespace: ask.namespace,
         token,
         urls: &urls,
+        validates_rules: ask.validates_rules,
     };
     let found = find(question, inventory.as_ref(), cloudflare, &config, world.clock.now()).await;
     assert_eq!(writes(), before, "a plan writes");

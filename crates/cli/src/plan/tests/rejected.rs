@@ -55,6 +55,7 @@ spec: {name: example.org, accountRef: {name: main}}
         let tokenless =
             manifest::parse("a.yaml", &account().replace("kind: Secret", "kind: ConfigMap")).unwrap();
         let question = PlanRequest {
+            validates_rules: false,
             manifests: tokenless,
             intent: Intent::Apply,
             all: false,

@@ -13,7 +13,15 @@ async fn planned(world: &World, client: kube::Client, text: &str) -> Result<Find
     let manifests = manifest::parse("a.yaml", text).unwrap();
     let found = inventory(&manifests, client, "http://x".to_owned(), &ProgressHandle::default()).await?;
     let (intent, urls) = (Intent::Apply, &[][..]);
-    let question = PlanRequest { manifests, intent, all: false, namespace: None, token: None, urls };
+    let question = PlanRequest {
+        manifests,
+        intent,
+        all: false,
+        namespace: None,
+        token: None,
+        urls,
+        validates_rules: false,
+    };
     let (_, cloudflare, config) = world.ways();
     Ok(find(question, Some(&found), cloudflare, &config, world.clock.now()).await.unwrap())
 }

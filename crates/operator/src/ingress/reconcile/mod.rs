@@ -38,7 +38,7 @@ pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
                 None => Requeue::Forget,
             }
         }
-        UnitKey::Object(_) | UnitKey::Children { .. } => Requeue::Forget,
+        UnitKey::Object(_) | UnitKey::Children { .. } | UnitKey::Phase { .. } => Requeue::Forget,
     };
     slice.members.keys().map(|member| (member.clone(), again)).collect()
 }

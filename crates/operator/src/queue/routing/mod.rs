@@ -27,7 +27,11 @@ pub fn unit_of(cache: &Cache, member: &MemberId) -> UnitKey {
         let (kind, key) = cache.references(member).iter().find(|(kind, _)| *kind == parent.kind)?;
         cache.external_id(kind, key)
     });
-    parent.map_or_else(alone, |id| UnitKey::Children { kind: kind.name, parent: id.to_owned() })
+    match (parent.map(str::to_owned), cache.phase(member)) {
+        (Some(zone), Some(phase)) => UnitKey::Phase { kind: kind.name, zone, phase },
+        (Some(parent), None) => UnitKey::Children { kind: kind.name, parent },
+        (None, _) => alone(),
+    }
 }
 
 /// Returns the nearest ancestor that is not Ready and is queued or being reconciled. The member should wait for it,
@@ -106,6 +110,7 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
         let blocked = cache.blocked_by_cloudflare(change.member.kind, after.wants);
         woken.extend(blocked.filter(|other| *other != change.member));
     }
+    woken.extend(cache.waiting_on_lists(change));
     if change.after.is_none() {
         queue.forget(&change.member, now);
         woken.remove(&change.member);

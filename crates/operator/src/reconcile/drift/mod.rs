@@ -183,7 +183,7 @@ fn own_reads(cache: &Cache, kind: &Kind, member: &MemberId) -> u64 {
 /// Returns the number of requests needed to read every member of a unit once.
 fn calls_of(unit: &UnitKey, members: usize, listed: Option<usize>) -> u64 {
     let kind = match unit {
-        UnitKey::Object(_) | UnitKey::Projection { .. } => return 1,
+        UnitKey::Object(_) | UnitKey::Phase { .. } | UnitKey::Projection { .. } => return 1,
         UnitKey::Children { kind, .. } => kinds::kind(kind),
     };
     let Some(kind) = kind.filter(|kind| kind.grouping != Grouping::ParentDocument) else { return 1 };

@@ -23,6 +23,7 @@ use plan::model::create_intent::CreateIntent;
 use plan::model::policy;
 use plan::model::snapshot::{Claim, Credential, Lookup, Member, Observed, SecretMetadata, Snapshot};
 use plan::ownership::{issued_secret, protection};
+use plan::shape::ruleset::Phase;
 use plan::{CredId, MemberId, ReadResponse, UnitKey};
 use serde_json::Value;
 use tokio::time::Instant;
@@ -48,7 +49,7 @@ pub fn begin(
         members: BTreeMap::new(),
         claims: BTreeMap::new(),
         listing: Observed::Unread,
-        document: Observed::Unread,
+        phase: Phase::default(),
         complete: slice.complete,
         rival: state.rival(&slice.unit),
         refused: BTreeSet::new(),
@@ -92,6 +93,7 @@ pub fn from_caches<'d>(
         };
         claiming = claiming.or(kind.identity.spec.is_none().then_some(kind.name));
         let mut member = Member::new(kind, object, due.class);
+        member.is_due = !due.is_joined || kind.routes.ruleset.is_none();
         known.fill(&mut member);
         member.sharers = known.sharers(&member, kind.external_id(&member.object));
         if kind.secret.is_some() {

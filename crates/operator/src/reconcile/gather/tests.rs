@@ -47,7 +47,7 @@ async fn an_object_that_another_namespace_claims_is_known_as_claimed_once_it_is_
     let shared = shared();
     let mut state = shared.lock();
     let member = MemberId { kind: "DNSRecord", key: Key::new("mine", "a") };
-    let due = Due { class: Class::User, asked: Instant::now() };
+    let due = Due { class: Class::User, asked: Instant::now(), is_joined: false };
     let slice = Slice {
         unit: UnitKey::Children { kind: "DNSRecord", parent: "zone".to_owned() },
         members: BTreeMap::from([(member, due)]),

@@ -4,6 +4,7 @@
 //! from the overlay or adjusted by it, so they show Cloudflare and Kubernetes as if the writes had been applied. The
 //! overlay has no API client and cannot send requests.
 
+mod phases;
 mod predicted;
 mod projection;
 
@@ -24,6 +25,7 @@ use plan::predict::{self, KNOWN_AFTER_APPLY};
 use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, Snapshot, UnitKey, Write};
 use serde_json::{Value, json};
 
+pub use self::phases::PhaseOrder;
 pub(crate) use self::predicted::PredictedState;
 use crate::cache::object;
 use crate::reconcile::send::WriteError;
@@ -46,6 +48,8 @@ pub(crate) type Collection = (&'static str, String);
 #[derive(Clone, Debug, Default)]
 pub struct Overlay {
     inner: Arc<Mutex<Inner>>,
+    /// Whether Cloudflare validates each new or changed rule before its write is simulated.
+    validates_rules: bool,
 }
 
 #[derive(Debug, Default)]
@@ -54,8 +58,10 @@ struct Inner {
     objects: BTreeMap<Collection, BTreeMap<String, Option<Value>>>,
     /// The created objects whose ID is their name instead of a placeholder.
     named: BTreeSet<(Collection, String)>,
-    /// Written documents and separate lists by request path.
+    /// Written separate lists by request path.
     documents: BTreeMap<String, Value>,
+    /// Written entry points and the order of their rules. JSON null means that the entry point was deleted.
+    phases: BTreeMap<UnitKey, (Value, PhaseOrder)>,
     secrets: BTreeMap<Key, Resource>,
     /// Written Secrets that kflare manages for a resource, such as a tunnel token. `None` means deleted.
     kept: BTreeMap<Key, Option<WrittenSecret>>,
@@ -80,7 +86,8 @@ impl Overlay {
     /// `None` if the read must be sent to Cloudflare.
     #[must_use]
     pub fn answer(&self, snapshot: &Snapshot, read: &Read) -> Option<ReadResponse> {
-        self.answer_at(&collection_of(snapshot, read)?, read)
+        self.written_entry_point(&snapshot.unit)
+            .or_else(|| self.answer_at(&collection_of(snapshot, read)?, read))
     }
 
     fn answer_at(&self, place: &Collection, read: &Read) -> Option<ReadResponse> {
@@ -95,10 +102,7 @@ impl Overlay {
                 .split('/')
                 .find(|part| is_placeholder_id(part))
                 .map(|id| ReadResponse::One(Value::String(id.replace('~', "-")))),
-            ReadTarget::Document => {
-                let written = inner.documents.get(&read.request.path).cloned();
-                written.or_else(|| is_new.then(|| json!({}))).map(ReadResponse::One)
-            }
+            ReadTarget::EntryPoint => is_new.then(absent),
             // The separate lists of a new object are empty.
             ReadTarget::Detail(_) => {
                 let is_new = || read.request.path.split('/').any(|part| inner.is_made(place, part));
@@ -185,13 +189,17 @@ impl Overlay {
                 }
                 Target::Kind(_) | Target::Ingress | Target::IngressStatus => {}
             },
+            (_, Outcome::Done(Reply::Cloudflare(result)))
+                if matches!(snapshot.unit, UnitKey::Phase { .. }) =>
+            {
+                inner.write_entry_point(snapshot, result);
+            }
             (Request::Cloudflare { call, .. }, Outcome::Done(Reply::Cloudflare(result))) => {
                 match act.parts.as_slice() {
                     [_] if call.body.as_ref().is_some_and(Value::is_array) => {
                         inner.documents.insert(call.path.clone(), call.body.clone().unwrap_or_default());
                     }
-                    [part] if part.write != Write::Entry => inner.write(snapshot, part, result),
-                    _ => drop(inner.documents.insert(call.path.clone(), result.clone())),
+                    parts => parts.iter().for_each(|part| inner.write(snapshot, part, result)),
                 }
             }
             (Request::Cloudflare { .. }, Outcome::Done(Reply::Batch(results))) => {

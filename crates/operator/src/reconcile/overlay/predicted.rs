@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::Overlay;
 use crate::credentials::Tokens;
 
-/// The details collected from the Ingress reconciles of a dry run.
+/// The details collected from the reconciles of a dry run.
 #[derive(Debug, Default)]
 pub(crate) struct PredictedState {
     /// Each tunnel's configuration before any write, by tunnel ID.
@@ -30,6 +30,8 @@ pub(crate) struct PredictedState {
     pub(crate) tokens: Tokens,
     /// Error messages of optional reads that failed. The preview continued without their results.
     pub(crate) unread: BTreeSet<String>,
+    /// The rule resources that Cloudflare should have validated, but could not.
+    pub(crate) unvalidated: BTreeSet<MemberId>,
 }
 
 impl Overlay {

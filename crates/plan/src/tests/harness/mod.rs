@@ -71,8 +71,6 @@ pub(super) struct World {
     pub(super) placeholder: bool,
     /// The default deletion policy.
     pub(super) retain: bool,
-    /// The shared document.
-    pub(super) document: Value,
     /// Who else decides a document that one resource decides; `unknown`: that cannot be told.
     pub(super) rival: Option<String>,
     /// A cache is not synced.
@@ -155,7 +153,7 @@ pub(super) fn check_once(kind: impl Tested, yaml: &str, expected: &Expect) -> Wo
 }
 
 impl World {
-    fn now(&self) -> Timestamp {
+    pub(super) fn now(&self) -> Timestamp {
         Timestamp::from_second(TIME_ZERO + self.clock).unwrap()
     }
 
@@ -232,7 +230,7 @@ impl World {
         );
     }
 
-    fn tell(&mut self, id: &MemberId, report: &crate::Report, out: &mut String) {
+    pub(super) fn tell(&mut self, id: &MemberId, report: &crate::Report, out: &mut String) {
         if let Some(status) = &report.status {
             let condition = &status["conditions"][0];
             let text = |name: &str| condition[name].as_str().unwrap_or_default().to_owned();
@@ -257,9 +255,9 @@ impl World {
         found.expect("an object of the table")
     }
 
-    fn gather(&mut self, kind: &'static kinds::Kind) -> Snapshot {
+    pub(super) fn gather(&mut self, kind: &'static kinds::Kind) -> Snapshot {
         let unit = match kind.name {
-            "DNSRecord" | "Toy" => UnitKey::Children { kind: kind.name, parent: ZONE.to_owned() },
+            "DNSRecord" => UnitKey::Children { kind: kind.name, parent: ZONE.to_owned() },
             _ if kind.routes.whole.is_some() => {
                 UnitKey::Children { kind: kind.name, parent: TUNNEL.to_owned() }
             }
@@ -299,7 +297,7 @@ impl World {
             members,
             claims,
             listing: crate::Observed::Unread,
-            document: crate::Observed::Unread,
+            phase: Default::default(),
             complete: !self.incomplete,
             rival: match self.rival.as_deref() {
                 None => Lookup::Missing,
@@ -387,7 +385,7 @@ impl World {
                 }
                 status => ReadResponse::One(json!({"id": "t", "status": status.unwrap_or("active")})),
             },
-            ReadTarget::Document => ReadResponse::One(self.document.clone()),
+            ReadTarget::EntryPoint => panic!("the tests of rules answer this read themselves"),
             ReadTarget::Issued => self.issue(read.request.path.rsplit('/').nth(1).unwrap_or_default()),
             ReadTarget::Detail(path) => panic!("no kind in these tests reads {path}"),
             ReadTarget::Usage => {
@@ -416,7 +414,7 @@ impl World {
         }
     }
 
-    fn send(&mut self, act: &Act) -> Outcome {
+    pub(super) fn send(&mut self, act: &Act) -> Outcome {
         match &act.request {
             Request::Kubernetes(patch) if matches!(act.parts[0].write, Write::Issue | Write::Withdraw) => {
                 self.keep(patch)
@@ -445,10 +443,6 @@ impl World {
                         *code,
                         &format!("refused because of {word}"),
                     ));
-                }
-                if crate::shape::document::is_write(act) {
-                    self.document = call.body.clone().unwrap();
-                    return Outcome::Done(Reply::Cloudflare(self.document.clone()));
                 }
                 if is_whole(&call.path) {
                     return self.write_whole(call.body.as_ref().expect("a document"));

@@ -1,0 +1,96 @@
+//! Tests plans of rules: the order of a phase before and after, and validation by Cloudflare.
+
+use expect_test::expect;
+use serde_json::json;
+
+use super::*;
+
+const ZONE: &str = "
+apiVersion: kflare.dev/v1alpha1
+kind: Zone
+metadata: {name: example-com}
+spec: {name: example.com, accountRef: {name: main}, plan: enterprise}
+";
+
+const LIST: &str = "
+---
+apiVersion: kflare.dev/v1alpha1
+kind: IPList
+metadata: {name: office}
+spec: {accountRef: {name: main}, name: office}
+";
+
+fn rule(name: &str, priority: usize, expression: &str) -> String {
+    format!(
+        "---\napiVersion: kflare.dev/v1alpha1\nkind: WAFCustomRule\nmetadata: {{name: {name}, namespace: default}}\n\
+         spec: {{zoneRef: {{name: example-com}}, action: block, priority: {priority}, expression: '{expression}'}}\n"
+    )
+}
+
+/// Deploys the zone with a dashboard rule, followed by these rules.
+async fn deploy(world: &mut World, rules: &str) {
+    apply(world, &ZONE.replace("{name: example-com}", "{name: example-com, namespace: default}"));
+    run(world).await;
+    let zone = world.cloudflare.objects_of("zone").remove(0).id;
+    let foreign = json!({"ref": "office", "description": "Allow the\u{1b}[31m office"});
+    world.cloudflare.put_object("rule", &zone, &foreign).unwrap();
+    apply(world, rules);
+    run(world).await;
+}
+
+#[test]
+fn the_order_is_shown_before_and_after_and_the_operator_sends_the_same_writes() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &[rule("a", 10, "ssl"), rule("b", 20, "ssl"), rule("c", 30, "ssl")].concat()).await;
+        let edits = [rule("c", 5, "ssl"), rule("d", 15, "not ssl")].concat();
+        let findings = ask(world, Ask::apply(&edits)).await.unwrap();
+        expect![""].assert_eq(&text::changes(&findings, Style::default()));
+        let phase = &json::render(&findings)["phases"][0];
+        assert_eq!(
+            (&phase["before"][0]["ref"], &phase["before"][0]["resource"]),
+            (&json!("office"), &json!(null))
+        );
+        assert_eq!(phase["after"][3]["resource"]["name"], "d");
+        let deletion = ask(world, Ask::delete(&rule("b", 20, "ssl"))).await.unwrap();
+        assert!(
+            text::changes(&deletion, Style::default()).contains("-      3      -  WAFCustomRule default/b")
+        );
+        let before = world.cloudflare.log().writes();
+        apply(world, &edits);
+        run(world).await;
+        assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64);
+        assert!(ask(world, Ask::apply(&edits)).await.unwrap().is_at_rest());
+    });
+}
+
+#[test]
+fn a_long_phase_shows_only_the_rules_near_a_change() {
+    in_world(Options::default(), async |world| {
+        deploy(
+            world,
+            &(0..30).map(|number| rule(&format!("r{number}"), number * 2, "ssl")).collect::<String>(),
+        )
+        .await;
+        let findings = ask(world, Ask::apply(&rule("r29", 21, "ssl"))).await.unwrap();
+        expect![""].assert_eq(&text::changes(&findings, Style::default()));
+    });
+}
+
+#[test]
+fn validation_blocks_a_bad_expression_and_changes_nothing() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &rule("a", 10, "ssl")).await;
+        let edits = [rule("a", 10, "(ssl"), rule("b", 5, "ssl"), rule("c", 6, "ip.src in $typo")].concat();
+        let edits = edits + &rule("d", 7, "ip.src in $office") + LIST;
+        assert!(!ask(world, Ask::apply(&edits)).await.unwrap().is_blocked());
+        let findings = ask(world, Ask { validates_rules: true, ..Ask::apply(&edits) }).await.unwrap();
+        let blocked = findings
+            .objects
+            .iter()
+            .filter_map(|it| Some((it.member.key.name.as_str(), it.blocker.as_ref()?)));
+        let blocked: Vec<_> =
+            blocked.map(|(name, blocker)| (name, blocker.message.contains("(20127)"))).collect();
+        assert_eq!(blocked, [("a", true), ("c", true)]);
+        assert!(findings.notes.iter().any(|note| note.ends_with("not validated: WAFCustomRule default/d")));
+    });
+}

@@ -1,0 +1,173 @@
+//! Applies the desired order to the steps of a phase's resources, and chooses the one write to send next.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cf_api::request::Method;
+use kinds::Reason;
+use kinds::hooks::rule::REF_PREFIX;
+use serde_json::{Value, json};
+
+use super::entry_point::text;
+use super::lifecycle::{proof, write};
+use super::order::{self, Position, Rule, State};
+use super::request::{POSITION, Target};
+use crate::model::act::{FieldDiff, Write};
+use crate::model::context;
+use crate::model::hold::Hold;
+use crate::model::snapshot::{Member, Snapshot};
+use crate::model::step::{MemberStep, Step};
+use crate::model::unit::MemberId;
+
+/// The status field that stores the priority at which the rule was last in sync.
+const APPLIED_PRIORITY: &str = "appliedPriority";
+
+/// Sorts the steps into the desired order of their rules. Adds a position to the creates and updates that need one, and
+/// plans a move for each other rule that is out of order.
+pub(crate) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
+    let Some(target) = Target::of(snapshot) else { return };
+    steps.sort_by_cached_key(|(id, member, step)| (priority(member, step), *id));
+    let (phase, live) = (&snapshot.phase, snapshot.phase.rules());
+    let indexes: BTreeMap<&str, usize> =
+        live.iter().enumerate().map(|(at, rule)| (text(rule, "id"), at)).collect();
+    let (mut rules, mut owners) = (Vec::new(), Vec::new());
+    for (at, (id, member, step)) in steps.iter().enumerate() {
+        let index = member.live.seen().and_then(|rule| indexes.get(text(rule, "id"))).copied();
+        let state = state(snapshot, id, member, step);
+        if !member.object.is_deleting() && (index.is_some() || state == State::Written) {
+            rules.push(Rule { index, anchor: anchor(snapshot, member).unwrap_or_default(), state });
+            owners.push(at);
+        }
+    }
+    let is_shared = |rule: &Value| phase.owner(rule).is_none() && text(rule, "ref").starts_with(REF_PREFIX);
+    let shared: BTreeSet<usize> = (0..live.len()).filter(|at| is_shared(&live[*at])).collect();
+    for (rank, position) in order::positions(&rules, &shared) {
+        let (_, member, step) = &mut steps[owners[rank]];
+        let (side, other, gap) = match position {
+            Position::Before(other) => ("before", other, other),
+            Position::After(other) => ("after", other, other + 1),
+        };
+        let body = json!({side: text(&live[other], "id")});
+        // Positions are shown counting from 1, as in the dashboard.
+        let diff = rules[rank].index.map(|index| FieldDiff {
+            field: POSITION,
+            from: json!(index + 1),
+            to: json!(if index < gap { gap } else { gap + 1 }),
+        });
+        place(target, member, step, body, diff);
+    }
+}
+
+/// Adds a position to a step, or replaces the step with a move.
+fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, diff: Option<FieldDiff>) {
+    match step {
+        Step::Cloudflare(_, planned) => {
+            for planned in planned {
+                planned.why.extend(diff.clone());
+                if let Some(body) = &mut planned.call.body {
+                    body[POSITION] = position.clone();
+                }
+            }
+        }
+        Step::Done if member.progress.moved => {
+            let message =
+                "the rule is out of order again after it was moved; check whether another tool reorders it";
+            *step = Step::Held(Hold::new(Reason::APIError, message));
+        }
+        Step::Done | Step::Held(_) => {
+            let (Some(live), Ok(context)) = (member.live.seen(), context::for_apply(member)) else { return };
+            if let Ok(call) = target.rule(Method::Patch, member, live) {
+                let (moving, body) = (Write::Move(text(live, "id").to_owned()), json!({POSITION: position}));
+                *step = write(&context, moving, call.body(body), diff.into_iter().collect(), proof(live));
+            }
+        }
+        Step::Kubernetes(..) | Step::Ended | Step::Reading => {}
+    }
+}
+
+/// Returns the write to send next, from steps that `arrange` has sorted.
+///
+/// Deletes come first, because they free quota. Moves follow the writes that Cloudflare may reject, so that nothing is
+/// moved for a rejected one. An emptied entry point is deleted only if no other rule can be written to it.
+pub(crate) fn first_write<T>(writes: Vec<T>, write: impl Fn(&T) -> &Write) -> Option<T> {
+    writes.into_iter().min_by_key(|planned| match write(planned) {
+        Write::Delete(_) => 0,
+        Write::Update(..) => 1,
+        Write::Create(_) => 2,
+        Write::Move(_) => 3,
+        _ => 4,
+    })
+}
+
+fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> State {
+    let object = &member.object;
+    match step {
+        Step::Cloudflare(..) => State::Written,
+        Step::Done | Step::Kubernetes(..) if object.status[APPLIED_PRIORITY] == spec_priority(member) => {
+            State::Unchanged
+        }
+        Step::Done | Step::Kubernetes(..) => State::Edited,
+        Step::Held(hold)
+            if hold.reason == Reason::TerminalError
+                && snapshot.memory.quarantine.get(id) == Some(&object.metadata.generation)
+                && object.status[APPLIED_PRIORITY].is_i64()
+                && object.spec[POSITION].is_null()
+                && !member.progress.moved =>
+        {
+            State::Rejected
+        }
+        Step::Held(_) | Step::Ended | Step::Reading => State::Fixed,
+    }
+}
+
+/// A rule that cannot be written keeps its last priority, so that a rejected edit takes no effect at all.
+fn priority(member: &Member, step: &Step) -> i64 {
+    let applied = member.object.status[APPLIED_PRIORITY].as_i64().filter(|_| matches!(step, Step::Held(_)));
+    applied.unwrap_or_else(|| spec_priority(member))
+}
+
+fn spec_priority(member: &Member) -> i64 {
+    member.object.spec["priority"].as_i64().unwrap_or_default()
+}
+
+/// Records the priority of a rule that is in sync. One with a position is not ordered among the others, and has none.
+pub(crate) fn record_priority(member: &Member, status: &mut Value) {
+    let Some(status) = status.as_object_mut().filter(|_| member.kind.routes.ruleset.is_some()) else {
+        return;
+    };
+    if member.object.spec[POSITION].is_null() {
+        status.insert(APPLIED_PRIORITY.to_owned(), json!(spec_priority(member)));
+    } else {
+        status.remove(APPLIED_PRIORITY);
+    }
+}
+
+/// Returns true if these differences move the rule.
+pub(super) fn has_moved(why: &[FieldDiff]) -> bool {
+    why.iter().any(|diff| diff.field == POSITION)
+}
+
+/// Resolves `spec.position`, which must name a rule that no resource manages.
+pub(super) fn anchor(snapshot: &Snapshot, member: &Member) -> Result<Option<Position>, Hold> {
+    let named = |side: &'static str| Some((side, member.object.spec[POSITION][side].as_str()?));
+    let Some((side, name)) = named("before").or_else(|| named("after")) else { return Ok(None) };
+    let (phase, rules) = (&snapshot.phase, snapshot.phase.rules());
+    let index = rules.iter().position(|rule| rule["ref"] == name || rule["id"] == name);
+    if let Some(owner) = index.map_or_else(|| phase.owners.get(name), |index| phase.owner(&rules[index])) {
+        let message = format!(
+            "spec.position.{side} names the rule of {owner}; remove spec.position, and order the two with spec.priority"
+        );
+        return Err(Hold::new(Reason::InvalidSpec, message));
+    }
+    match index {
+        Some(index) if side == "before" => Ok(Some(Position::Before(index))),
+        Some(index) => Ok(Some(Position::After(index))),
+        None => {
+            let phase = member.kind.phase(&member.object).unwrap_or_default();
+            let message = format!(
+                "spec.position.{side} is {name:?}, but the zone has no rule with this ref or ID in the phase {phase}; \
+                 correct or remove spec.position"
+            );
+            Err(Hold::new(Reason::PositionNotFound, message))
+        }
+    }
+}

@@ -1,0 +1,228 @@
+//! Chooses the next step for one rule resource from the content of its rule. `arrange` adds the order.
+
+use cf_api::request::{Method, Request as Call};
+use jiff::Timestamp;
+use kinds::hooks::rule::refs;
+use kinds::{Reason, names};
+use serde_json::{Value, json};
+
+use super::arrange::anchor;
+use super::difference::differences;
+use super::entry_point::text;
+use super::request::Target;
+use crate::decide::api_error::hold_from_fault;
+use crate::decide::deletion::release;
+use crate::decide::lifecycle::{await_create, take_back_create_intent};
+use crate::decide::patches::{clear_create_intent, prepare};
+use crate::decide::update::ensure_update_applied;
+use crate::model::act::{FieldDiff, Proof, Write};
+use crate::model::context::{Context, Desired};
+use crate::model::create_intent::CreateIntent;
+use crate::model::hold::Hold;
+use crate::model::snapshot::{Member, Observed, Snapshot};
+use crate::model::step::{Planned, Step};
+use crate::model::unit::MemberId;
+use crate::observe::lag::recently_written;
+use crate::ownership::fingerprint::digest;
+
+/// The action of a failed read, worded to follow "cannot".
+pub(super) const READING: &str = "read the zone's rules";
+
+/// Returns the step that gives the member's rule the content of its spec.
+pub(crate) fn apply(
+    snapshot: &Snapshot,
+    id: &MemberId,
+    member: &Member,
+    context: &Context<'_>,
+    desired: &Desired,
+    now: Timestamp,
+) -> Result<Step, Hold> {
+    let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
+    let live = member.live.seen();
+    if live.is_some() && !member.object.has_finalizer() {
+        return Ok(prepare(member, Vec::new(), None));
+    }
+    if live.is_some() && CreateIntent::of(&member.object).is_some() {
+        return Ok(clear_create_intent(member));
+    }
+    anchor(snapshot, member)?;
+    let Some(live) = live else {
+        ensure_exclusive(snapshot, id, member, desired)?;
+        return create(snapshot, target, member, context, desired, now);
+    };
+    let canonical = (member.kind.hooks.canonical)(live, &context.parents);
+    let why = differences(member.kind, &canonical, &desired.canonical);
+    if why.is_empty() {
+        return Ok(Step::Done);
+    }
+    ensure_exclusive(snapshot, id, member, desired)?;
+    ensure_update_applied(member, &why)?;
+    ensure_due(member)?;
+    let rule = with_ref(desired, text(live, "ref"));
+    let call = target.rule(Method::Patch, member, live)?.body(rule.clone());
+    Ok(write(context, Write::Update(text(live, "id").to_owned(), rule), call, why, proof(live)))
+}
+
+/// Returns the step that deletes the member's rule, or removes its finalizer once nothing of it is left.
+pub(crate) fn delete(
+    snapshot: &Snapshot,
+    id: &MemberId,
+    member: &Member,
+    context: &Context<'_>,
+    now: Timestamp,
+) -> Result<Step, Hold> {
+    let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
+    match &member.live {
+        Observed::Seen(live, _) => {
+            ensure_due(member)?;
+            let call = target.rule(Method::Delete, member, live)?;
+            return Ok(write(
+                context,
+                Write::Delete(text(live, "id").to_owned()),
+                call,
+                Vec::new(),
+                proof(live),
+            ));
+        }
+        Observed::Absent(began) if !member.progress.deleted => {
+            if let Some(intent) = CreateIntent::of(&member.object).filter(|intent| !intent.is_over(*began)) {
+                return await_create(member, &intent, now);
+            }
+            // A read that is at least as new as this process's last write cannot hide the rule.
+            let is_current =
+                snapshot.memory.revision.is_some() && snapshot.phase.entry_point.seen().is_some();
+            if !is_current {
+                recently_written(snapshot, id, *began)
+                    .or_else(|hold| never_had_rule(snapshot, id, member, hold))?;
+            }
+        }
+        _ => {}
+    }
+    let deletes_emptied = member.kind.routes.ruleset.is_some_and(|ruleset| ruleset.deletes_emptied);
+    match snapshot.phase.entry_point.seen() {
+        Some(emptied) if deletes_emptied && emptied.rules.is_empty() => {
+            ensure_due(member)?;
+            let (id, call) = (emptied.id.clone(), target.delete_entry_point()?);
+            Ok(write(
+                context,
+                Write::DeleteEntryPoint(id.clone()),
+                call,
+                Vec::new(),
+                Proof::EmptyEntryPoint(id),
+            ))
+        }
+        _ => Ok(release(member)),
+    }
+}
+
+/// Drops the wait for a lagging read if Cloudflare has only ever rejected the member's rule.
+fn never_had_rule(snapshot: &Snapshot, id: &MemberId, member: &Member, hold: Hold) -> Result<(), Hold> {
+    let has_none = member.kind.external_id(&member.object).is_none()
+        && member.object.ready() == Some("False")
+        && !snapshot.memory.written.contains_key(id);
+    if has_none { Ok(()) } else { Err(hold) }
+}
+
+/// Returns the target of the member's requests, or `None` while the entry point must be read.
+fn target<'s>(
+    snapshot: &'s Snapshot,
+    member: &Member,
+    context: &Context<'_>,
+) -> Result<Option<Target<'s>>, Hold> {
+    // The Zone may have got another ID since the member was queued.
+    let Some(target) = Target::of(snapshot).filter(|target| target.zone() == context.parent) else {
+        return Err(Hold::new(Reason::APIError, "the Zone's ID has just changed, so kflare will retry"));
+    };
+    match &snapshot.phase.entry_point {
+        Observed::Unread => target.read().map(|_| None),
+        Observed::Failed(fault) => Err(hold_from_fault(member, fault, READING)),
+        Observed::Seen(..) | Observed::Absent(_) => Ok(Some(target)),
+    }
+}
+
+/// Writes the creating annotation, then plans the create on the next call. The ref identifies the rule in any case. The
+/// annotation makes a deletion wait for a create that got no response.
+fn create(
+    snapshot: &Snapshot,
+    target: Target<'_>,
+    member: &Member,
+    context: &Context<'_>,
+    desired: &Desired,
+    now: Timestamp,
+) -> Result<Step, Hold> {
+    if member.progress.created {
+        return Err(Hold::new(Reason::APIError, "Cloudflare accepted the rule but does not show it"));
+    }
+    ensure_due(member)?;
+    if let Some(hold) = &snapshot.phase.full {
+        return take_back_create_intent(member).ok_or_else(|| hold.clone());
+    }
+    let [reference, _] = refs(member.kind.name, &member.object.key());
+    if member.progress.marked.is_none() {
+        let intent = CreateIntent::for_create(format!("ref={reference}"), digest(&desired.canonical), now);
+        return Ok(prepare(member, vec![(names::CREATING, json!(intent.to_string()))], None));
+    }
+    let rule = with_ref(desired, &reference);
+    let call = target.create(member, rule.clone())?;
+    Ok(write(context, Write::Create(rule), call, Vec::new(), Proof::NotNeeded))
+}
+
+/// Keeps the failure that a member reports until its own retry is due. Otherwise every reconcile of a neighbour would
+/// repeat the failed write.
+fn ensure_due(member: &Member) -> Result<(), Hold> {
+    let object = &member.object;
+    let is_current = object.observed_generation() == Some(object.metadata.generation);
+    let Some(condition) = object.condition().filter(|_| !member.is_due && is_current) else { return Ok(()) };
+    let mut failures = [Reason::TerminalError, Reason::APIError].into_iter();
+    match failures.find(|reason| condition["reason"] == reason.name()) {
+        Some(reason) => Err(Hold::new(reason, text(condition, "message"))),
+        None => Ok(()),
+    }
+}
+
+/// Fails if another rule has a value that only one rule may have, such as the managed ruleset that it deploys.
+fn ensure_exclusive(
+    snapshot: &Snapshot,
+    id: &MemberId,
+    member: &Member,
+    desired: &Desired,
+) -> Result<(), Hold> {
+    let Some(pointer) = member.kind.routes.ruleset.and_then(|ruleset| ruleset.exclusive) else {
+        return Ok(());
+    };
+    let Some(value) = desired.body.pointer(pointer) else { return Ok(()) };
+    let phase = &snapshot.phase;
+    let mut others = phase.rules().iter().filter(|rule| phase.owner(rule) != Some(id));
+    let Some(other) = others.find(|rule| rule.pointer(pointer) == Some(value)) else { return Ok(()) };
+    let message = match phase.owner(other) {
+        Some(owner) => {
+            format!("{owner} already deploys {value} in this zone; delete one of the two resources")
+        }
+        None => format!(
+            "the rule {}, which no resource manages, already deploys {value} in this zone; delete that rule or this \
+             resource",
+            text(other, "id")
+        ),
+    };
+    Err(Hold::new(member.kind.identity.conflict, message))
+}
+
+fn with_ref(desired: &Desired, reference: &str) -> Value {
+    let mut rule = desired.body.clone();
+    rule["ref"] = json!(reference);
+    rule
+}
+
+pub(super) fn proof(rule: &Value) -> Proof {
+    Proof::RuleRef(text(rule, "ref").to_owned())
+}
+
+pub(super) fn write(
+    context: &Context<'_>,
+    write: Write,
+    call: Call,
+    why: Vec<FieldDiff>,
+    proof: Proof,
+) -> Step {
+    Step::Cloudflare(context.cred.clone(), vec![Planned { write, call, batchable: false, why, proof }])
+}

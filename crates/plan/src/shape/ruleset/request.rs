@@ -1,0 +1,97 @@
+//! Builds the requests of Cloudflare's Rulesets API.
+
+use cf_api::request::{Method, Request as Call};
+use serde_json::{Value, json};
+
+use super::entry_point::text;
+use crate::decide::lifecycle::unusable_id;
+use crate::model::act::{Act, Request, Write};
+use crate::model::hold::Hold;
+use crate::model::request::is_placeholder_id;
+use crate::model::snapshot::{Member, Snapshot};
+use crate::model::unit::UnitKey;
+
+const RULESETS: &str = "/zones/{parent}/rulesets";
+const RULESET: &str = "/zones/{parent}/rulesets/{ruleset}";
+const ENTRY_POINT: &str = "/zones/{parent}/rulesets/phases/{phase}/entrypoint";
+
+/// The name that the dashboard gives to an entry point.
+const ENTRY_POINT_NAME: &str = "default";
+
+/// The member of a request body that says where the rule goes.
+pub(super) const POSITION: &str = "position";
+
+/// The zone and phase of a unit, and the ID of their entry point if it exists.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Target<'s> {
+    zone: &'s str,
+    phase: &'s str,
+    ruleset: Option<&'s str>,
+}
+
+impl<'s> Target<'s> {
+    /// Returns the target of a snapshot's requests, or `None` if its unit is not a phase.
+    pub(super) fn of(snapshot: &'s Snapshot) -> Option<Self> {
+        let UnitKey::Phase { zone, phase, .. } = &snapshot.unit else { return None };
+        let ruleset = snapshot.phase.entry_point.seen().map(|entry_point| entry_point.id.as_str());
+        Some(Self { zone, phase, ruleset })
+    }
+
+    pub(super) const fn zone(self) -> &'s str {
+        self.zone
+    }
+
+    pub(super) fn read(self) -> Result<Call, Hold> {
+        call(Method::Get, ENTRY_POINT, &[self.zone, self.phase])
+    }
+
+    /// Adds a rule. A missing entry point is created together with the rule, because an empty one in the managed phase
+    /// would turn off Cloudflare's default protection.
+    pub(super) fn create(self, member: &Member, rule: Value) -> Result<Call, Hold> {
+        let Some(ruleset) = self.ruleset else {
+            let body =
+                json!({"name": ENTRY_POINT_NAME, "kind": "zone", "phase": self.phase, "rules": [rule]});
+            return Ok(call(Method::Post, RULESETS, &[self.zone])?.body(body));
+        };
+        Ok(call(Method::Post, member.kind.routes.collection, &[self.zone, ruleset])?.body(rule))
+    }
+
+    /// Builds a request for one rule.
+    pub(super) fn rule(self, method: Method, member: &Member, rule: &Value) -> Result<Call, Hold> {
+        call(
+            method,
+            member.kind.routes.item,
+            &[self.zone, self.ruleset.unwrap_or_default(), text(rule, "id")],
+        )
+    }
+
+    pub(super) fn delete_entry_point(self) -> Result<Call, Hold> {
+        call(Method::Delete, RULESET, &[self.zone, self.ruleset.unwrap_or_default()])
+    }
+}
+
+fn call(method: Method, template: &'static str, ids: &[&str]) -> Result<Call, Hold> {
+    Call::new(method, template, ids).map_err(|_| unusable_id(&ids.join("/")))
+}
+
+/// Returns a request that makes Cloudflare validate the rule that `act` creates or updates, without storing it. Returns
+/// `None` for other acts, and if the zone does not exist yet.
+#[must_use]
+pub fn validation_request(snapshot: &Snapshot, act: &Act) -> Option<Act> {
+    let (Request::Cloudflare { cred, .. }, [part]) = (&act.request, act.parts.as_slice()) else {
+        return None;
+    };
+    let member = snapshot.members.get(&part.member)?;
+    let mut target = Target::of(snapshot).filter(|target| !is_placeholder_id(target.zone))?;
+    target.ruleset = target.ruleset.filter(|ruleset| !is_placeholder_id(ruleset));
+    // The position is left out, because it may name a rule that exists only in the plan.
+    let call = match &part.write {
+        Write::Create(rule) => target.create(member, rule.clone()).ok()?,
+        Write::Update(_, rule) => {
+            target.rule(Method::Patch, member, member.live.seen()?).ok()?.body(rule.clone())
+        }
+        _ => return None,
+    };
+    let request = Request::Cloudflare { cred: cred.clone(), call: call.query("dry_run", "true") };
+    Some(Act { request, parts: act.parts.clone(), send_by: None })
+}
