@@ -439,9 +439,3 @@
   facts: document
   why: Managed transforms are part of the Rulesets API, many of whose errors have no code.
   source: Observed on the live API, for rulesets, by the authors of the Go kflare
-- operation: "GET /zones/{}/rulesets/{}"
-  side: answer
-  at: [/result/rules/*/expression]
-  flaw: missing
-  why: The rules of a managed ruleset are returned without their expressions.
-  source: Cloudflare's documentation of viewing a managed ruleset

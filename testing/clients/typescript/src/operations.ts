@@ -59,8 +59,21 @@ type InZone = 'zone_id';
 type InAccount = 'account_id';
 type NotInRulesetBody = InZone | InAccount | 'ruleset_id' | 'dry_run';
 type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
-/** The SDK repeats this type for every call that returns a ruleset. */
-type Ruleset = Single<Rulesets.RulesetGetResponse>;
+/** The rules that the sandbox simulates. Most rule types of `RulesetGetResponse` allow any action, and these do not. */
+type Rule =
+  | Rules.BlockRule
+  | Rules.ExecuteRule
+  | Rules.LogRule
+  | Rules.ManagedChallengeRule
+  | Rules.RedirectRule
+  | Rules.RewriteRule
+  | Rules.RouteRule
+  | Rules.SetCacheSettingsRule
+  | Rules.SetConfigRule
+  | Rules.SkipRule
+  | Rulesets.RulesetGetResponse.ChallengeRule
+  | Rulesets.RulesetGetResponse.JavaScriptChallengeRule;
+type Ruleset = Single<Omit<Rulesets.RulesetGetResponse, 'rules'> & { rules: Rule[] }>;
 
 /** `answer` is that of a call that succeeds; `query` and `body` stand where the client sends some. */
 export interface Operations {

@@ -169,7 +169,8 @@ fn pointers(pointer: String, value: &Value) -> Vec<String> {
 async fn odd_values_in_any_field_are_refused_or_stored_validly() {
     let scene = Scene::new(Plan::Enterprise);
     scene.switch(|switches| switches.rate_limit = false);
-    let odd = odd_values();
+    // Long texts have their own test, and would make this one slow.
+    let odd: Vec<Value> = odd_values().into_iter().filter(|value| value.to_string().len() < 100).collect();
     for (phase, rule) in samples() {
         let (path, valid) = (scene.entry_point(&phase), json!({ "rules": [rule] }));
         for (pointer, value) in
