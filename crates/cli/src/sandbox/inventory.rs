@@ -257,6 +257,29 @@ mod tests {
     }
 
     #[test]
+    fn rules_follow_their_ruleset_in_its_order() {
+        let clock = sandbox::clock::Clock::starting_at("2026-11-01T00:00:00Z".parse().unwrap());
+        let cloudflare = Cloudflare::new(clock, 1);
+        let zone = cloudflare.add_zone("account", "example.com", sandbox::cloudflare::Plan::Free);
+        for (product, json) in [
+            ("rule", json!({ "ref": "office", "expression": "ip.src eq 192.0.2.1" })),
+            ("rule", json!({ "ref": "all", "action": "challenge", "enabled": false })),
+            ("ruleset", json!({ "phase": "http_request_origin" })),
+            ("managed-transforms", json!({ "enabled": ["add_security_headers"] })),
+        ] {
+            cloudflare.put_object(product, &zone, &json).unwrap();
+        }
+        expect![[r#"
+            PRODUCT             NAME                          DETAILS
+            ruleset             http_request_firewall_custom  rules: 2
+            rule                office                        1. block if ip.src eq 192.0.2.1
+            rule                all                           2. (disabled) challenge if true
+            ruleset             http_request_origin           rules: 0
+            managed-transforms  example.com                   enabled: add_security_headers"#]]
+        .assert_eq(&object_table(&products::summaries(&cloudflare), TableStyle::default()).join("\n"));
+    }
+
+    #[test]
     fn tunnels_look_as_people_know_them() {
         let tunnel = json!({ "name": "web", "id": "u", "config_src": "cloudflare", "status": "healthy" });
         let rules_of_it = json!([

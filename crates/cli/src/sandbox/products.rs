@@ -8,6 +8,7 @@ use serde_json::Value;
 
 /// The products that have their own table in the inventory.
 const WITH_OWN_TABLE: [&str; 4] = ["zone", "record", "tunnel", "tunnel-configuration"];
+const RULE: &str = "rule";
 
 /// One Cloudflare object, in a form that is safe to print.
 #[derive(Debug, Serialize)]
@@ -16,22 +17,38 @@ pub(super) struct Summary {
     /// The ID of its account or zone.
     scope: String,
     id: String,
-    /// Its name, title or pattern.
+    /// Its name, title, pattern, phase or ref.
     pub(super) name: String,
     pub(super) details: String,
 }
 
-/// Returns the objects of every product that has no table of its own.
+/// Returns the objects of every product that has no table of its own. Rules follow their ruleset, in its order.
 pub(super) fn summaries(cloudflare: &Cloudflare) -> Vec<Summary> {
-    let products = PRODUCTS.iter().filter(|product| !WITH_OWN_TABLE.contains(product));
-    let summary = |object: CloudObject| Summary {
-        details: details(&object),
-        product: object.product,
-        scope: object.scope,
-        id: object.id,
-        name: object.key,
+    let products = PRODUCTS.iter().filter(|product| !WITH_OWN_TABLE.contains(product) && **product != RULE);
+    let mut summaries = Vec::new();
+    for object in products.flat_map(|product| cloudflare.objects_of(product)) {
+        let (details, rules) = (details(&object), rules(&object));
+        let CloudObject { product, scope, id, key, .. } = object;
+        summaries.push(Summary { product, scope, id, name: key, details });
+        summaries.extend(rules);
+    }
+    summaries
+}
+
+/// Returns the rules of a ruleset. Other objects have none.
+fn rules(ruleset: &CloudObject) -> Vec<Summary> {
+    let summary = |(rule, number): (&Value, usize)| {
+        let text = |field: &str| rule[field].as_str().unwrap_or_default();
+        let state = if rule["enabled"] == false { "(disabled) " } else { "" };
+        Summary {
+            product: RULE,
+            scope: ruleset.scope.clone(),
+            id: text("id").to_owned(),
+            name: text("ref").to_owned(),
+            details: format!("{number}. {state}{} if {}", text("action"), text("expression")),
+        }
     };
-    products.flat_map(|product| cloudflare.objects_of(product)).map(summary).collect()
+    ruleset.json["rules"].as_array().into_iter().flatten().zip(1..).map(summary).collect()
 }
 
 fn details(CloudObject { product, id, json, .. }: &CloudObject) -> String {
@@ -40,6 +57,10 @@ fn details(CloudObject { product, id, json, .. }: &CloudObject) -> String {
     match *product {
         "r2" => format!("{} in {}", text("storage_class"), text("location")),
         "list" => format!("items: {}", entries("items").len()),
+        "ruleset" => format!("rules: {}", entries("rules").len()),
+        "managed-transforms" => {
+            labelled("enabled", entries("enabled").iter().filter_map(Value::as_str)).unwrap_or_default()
+        }
         "worker-route" => format!("Worker: {}", json["script"].as_str().unwrap_or("none")),
         "worker" => {
             let modules = json["modules"].as_object().into_iter().flatten().map(|(name, _)| name.as_str());
