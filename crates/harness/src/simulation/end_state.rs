@@ -13,8 +13,11 @@ const SHOWN_MAX: usize = 12;
 
 /// Fields of Cloudflare's objects that differ from run to run, apart from the times, whose names end in `_on` or `_at`.
 /// A repeated write changes a `version` or `deployment_id`, and is harmless.
-const VOLATILE: [&str; 6] =
-    ["id", "name_servers", "creation_date", "version", "deployment_id", "connections"];
+const VOLATILE: [&str; 7] =
+    ["id", "name_servers", "creation_date", "last_updated", "version", "deployment_id", "connections"];
+
+/// A field that is compared as it is. The IDs in it are those of Cloudflare's managed rules, which no run changes.
+const VERBATIM: &str = "action_parameters";
 
 /// The lengths of the groups of hexadecimal digits in Cloudflare's two forms of IDs.
 const ID_FORMS: [&[usize]; 2] = [&[32], &[8, 4, 4, 4, 12]];
@@ -57,7 +60,8 @@ impl EndState {
         let keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
         for CloudObject { product, scope, key, json, .. } in &objects {
             let scope = keys.get(scope.as_str()).copied().unwrap_or(scope);
-            add(format!("cloudflare {product} {key} in {scope} {}", steady(json, &keys)));
+            // A rule that was created without a ref has its ID as its key.
+            add(format!("cloudflare {product} {} in {scope} {}", without_ids(key), steady(json, &keys)));
         }
         // Cloudflare remembers deleted tunnels, which shows a duplicate that was cleaned up.
         for tunnel in world.cloudflare.tunnels().iter().filter(|tunnel| tunnel["deleted_at"].is_string()) {
@@ -125,13 +129,14 @@ fn sorted(list: &Value) -> Value {
 fn steady(value: &Value, keys: &BTreeMap<&str, &str>) -> Value {
     let is_volatile = |name: &str| VOLATILE.contains(&name) || name.ends_with("_on") || name.ends_with("_at");
     match value {
-        Value::String(text) => {
-            keys.get(text.as_str()).map_or_else(|| without_ids(text), |key| (*key).to_owned()).into()
-        }
+        Value::String(text) => without_ids(keys.get(text.as_str()).copied().unwrap_or(text)).into(),
         Value::Array(items) => items.iter().map(|item| steady(item, keys)).collect(),
         Value::Object(fields) => {
             let kept = fields.iter().filter(|(name, _)| !is_volatile(name));
-            kept.map(|(name, field)| (name.clone(), steady(field, keys))).collect()
+            let shown = |name: &str, field: &Value| {
+                if name == VERBATIM { field.clone() } else { steady(field, keys) }
+            };
+            kept.map(|(name, field)| (name.clone(), shown(name, field))).collect()
         }
         _ => value.clone(),
     }
@@ -163,6 +168,9 @@ mod tests {
         assert_eq!(without_ids(&format!("a {id}, bad dé {id}")), "a <id>, bad dé <id>");
     }
 
+    /// The Free Managed Ruleset.
+    const FREE: &str = "77454fe2d30c4220b5701f6fdfb893ba";
+
     fn end_of(seed: u64, more: &str) -> EndState {
         let text = format!(
             r#"world stopped cf.tunnel-names-repeat=on
@@ -177,6 +185,12 @@ mod tests {
             cf create list office
             cf create worker api {{"bindings": [{{"type": "kv_namespace", "name": "KV", "namespace_id": "@kv/one"}}]}}
             cf create worker-route example.com/* script=api
+            cf set zone example.com plan=enterprise
+            cf create rule wafcustomrule/first
+            cf create rule second
+            cf create rule {{"expression": "ssl"}}
+            cf create rule managed phase=http_request_firewall_managed action=execute action_parameters.id={FREE}
+            cf create managed-transforms example.com {{"enabled": ["add_security_headers"]}}
             advance 1h
             {more}"#
         );
@@ -192,7 +206,9 @@ mod tests {
     #[test]
     fn every_product_counts_but_ids_times_and_repeated_writes_do_not() {
         let expected = end_of(1, "");
-        assert_eq!(expected.difference(&end_of(2, "cf set worker api\ncf set list office")), None);
+        let repeated = "cf set worker api\ncf set list office\ncf set rule second enabled=false\n\
+                        cf set rule second enabled=true";
+        assert_eq!(expected.difference(&end_of(2, repeated)), None);
         for line in [
             "cf create tunnel edge",
             "cf create kv three",
@@ -203,6 +219,11 @@ mod tests {
             r#"cf set worker api {"bindings": [{"type": "kv_namespace", "name": "KV", "namespace_id": "@kv/two"}]}"#,
             "cf set worker api secrets.KEY=x",
             "cf set worker-route example.com/* script=null",
+            "cf set rule second position.before=wafcustomrule/first",
+            "cf set rule second enabled=false",
+            "cf set rule managed action_parameters.id=efb7b8c949ac4650a09736fc376e9aee",
+            "cf create ruleset http_ratelimit",
+            r#"cf set managed-transforms example.com {"enabled": ["remove_x-powered-by_header"]}"#,
         ] {
             assert!(expected.difference(&end_of(1, line)).is_some(), "{line}");
         }

@@ -60,6 +60,16 @@ impl Versions {
         self.versions.last().map_or(&Value::Null, |version| &version.object)
     }
 
+    /// When the object was created.
+    pub(super) fn began(&self) -> Timestamp {
+        self.versions.first().map_or(Timestamp::MAX, |version| version.at)
+    }
+
+    /// When the object was removed, if it was.
+    pub(super) fn ended(&self) -> Option<Timestamp> {
+        self.versions.last().filter(|version| version.is_last).map(|version| version.at)
+    }
+
     /// Every version that counted at some time between the two.
     pub(super) fn between(&self, from: Timestamp, to: Timestamp) -> impl Iterator<Item = &Version> {
         let first = self.versions.partition_point(|version| version.at <= from).saturating_sub(1);
@@ -217,7 +227,8 @@ impl History {
                 life.versions.iter().find(|version| named_ids(&life.kind, &version.object).contains(&id))?;
             Some(Claim { life, first })
         };
-        self.lives.values().filter_map(claim).collect()
+        // A ManagedTransform names a zone's ID, but does not claim the zone.
+        self.lives.values().filter(|life| life.kind != "ManagedTransform").filter_map(claim).collect()
     }
 
     /// Where a DNSRecord's record is or would be: its domain, its name and its type.

@@ -11,7 +11,7 @@ use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::super::object::{is_going, ready, text};
-use super::oracle::Model;
+use super::oracle::{Model, QUOTA_MESSAGE};
 use crate::simulation::history::named_ids;
 use crate::world::World;
 
@@ -31,7 +31,8 @@ pub(super) struct Excused {
     pub(super) refused: BTreeSet<String>,
     /// One of them cannot be made, or made again, before something else is there: Cloudflare takes a DS only beside its NS.
     pub(super) awaits: bool,
-    /// Parts of the paths at which a write is retried until the Worker or storage that it names exists.
+    /// Parts of the paths at which a write is retried until the Worker or storage that it names exists, or until its
+    /// phase has room.
     pub(super) retried: BTreeSet<&'static str>,
 }
 
@@ -76,15 +77,17 @@ impl Excused {
     /// each attempt.
     fn add(&mut self, world: &World) {
         for (kind, object) in world.resources() {
-            let reason = ready(&object).1;
+            let (_, reason, message) = ready(&object);
+            let lacks_room = reason == "TerminalError" && message.contains(QUOTA_MESSAGE);
             let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason)
                 || super::is_undeletable(world, &object);
-            if is_refused || reason == "APIError" {
+            if is_refused || lacks_room || reason == "APIError" {
                 self.uids.insert(text(&object, "/metadata/uid").to_owned());
             }
             self.awaits |= reason == "APIError" && text(&object, "/spec/type") == "DS";
             self.retried
                 .extend(Model::of_kind(kind).filter(|_| reason == "APIError").map(|model| model.path));
+            self.retried.extend(lacks_room.then_some("/rulesets"));
             if is_refused {
                 self.refused.extend(named_ids(kind, &object).into_iter().map(str::to_owned));
             }

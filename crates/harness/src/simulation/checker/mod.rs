@@ -12,9 +12,11 @@ mod paused;
 mod products;
 mod ready;
 mod reasons;
+mod rules;
 mod status;
 mod tenants;
 mod traffic;
+mod transforms;
 
 #[cfg(test)]
 mod tests;
@@ -24,7 +26,10 @@ use serde_json::Value;
 pub(super) use self::idle::IdleCheck;
 pub(super) use self::leaks::SECRET_MARKER;
 use self::oracle::Subject;
-pub(super) use self::oracle::{Draw, INPUT_NAME, MODELS, Model, Planned, config_map, secret};
+pub(super) use self::oracle::{
+    Draw, INPUT_NAME, LIST, MANAGED_TRANSFORM, MODELS, Model, Planned, RULE_MODELS, RuleModel, TRANSFORMS,
+    UNBALANCED, config_map, ref_of, secret,
+};
 use super::generate::{GeneratedWorld, JUMPS};
 use super::history::History;
 use super::object::{self, text};
@@ -44,6 +49,9 @@ fn always_promised(world: &World, facts: &History) -> Vec<String> {
     let mut broken = leaks::exposed(world);
     broken.extend(ownership::unmanaged_writes(facts));
     broken.extend(products::unmanaged_writes(world, facts));
+    broken.extend(rules::unmanaged_writes(world, facts));
+    broken.extend(rules::replacements(&world.cloudflare.log().lines()));
+    broken.extend(transforms::unmanaged_writes(world, facts));
     broken.extend(leaks::in_history(world, facts));
     broken.extend(status::regressed(facts));
     broken.extend(status::repeated_events(facts));
@@ -114,6 +122,8 @@ pub(super) fn orphans(world: &World, drawn: &GeneratedWorld) -> Vec<String> {
     let mut orphans = ownership::orphans(&facts, world, clock_was_wrong);
     if !clock_was_wrong {
         orphans.extend(products::orphans(world, &facts));
+        orphans.extend(rules::orphans(&facts));
+        orphans.extend(transforms::orphans(&facts));
     }
     orphans
 }

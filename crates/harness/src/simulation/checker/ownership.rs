@@ -20,7 +20,7 @@ const EXTRA_MAX: SignedDuration = SignedDuration::from_secs(900);
 
 /// How long what was asked for may still be carried out after it was taken back: a request is under way for at most two
 /// and a half minutes, and the watch that tells of the change may have hung.
-const UNDER_WAY: i64 = 900;
+pub(super) const UNDER_WAY: i64 = 900;
 
 /// Objects that others made and that kflare changed or deleted without being asked.
 pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
@@ -36,7 +36,8 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
             && zones_gone.contains(&(change.zone_id.as_str(), change.at));
         // The first configuration of a tunnel changes the tunnel.
         let touches = change.kind != ChangeKind::Create || change.object == ObjectKind::TunnelConfiguration;
-        touches && change.who != OUT_OF_BAND && !with_its_zone && super::products::model_of(change).is_none()
+        let has_own_check = matches!(change.object, ObjectKind::Product(_));
+        touches && change.who != OUT_OF_BAND && !with_its_zone && !has_own_check
     };
     let foreign = facts.changes.iter().filter(by_us).filter(|change| facts.is_foreign(&change.id));
     foreign

@@ -7,7 +7,7 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
 use super::super::object::{annotation, text};
-use super::{products, tenants};
+use super::{products, rules, tenants, transforms};
 use crate::simulation::history::{History, Versions, before, named_ids};
 
 /// What was under way when people forbade it may still be carried out: a request for two and a half minutes. Where a
@@ -25,8 +25,9 @@ pub(super) fn forbidden_writes(facts: &History, watches_hang: bool) -> Vec<Strin
     let slack = slack(watches_hang);
     let mut broken = Vec::new();
     let by_us = facts.changes.iter().filter(|change| change.who != OUT_OF_BAND);
-    let by_us =
-        by_us.filter(|change| products::model_of(change).is_none() || !products::is_cascade(facts, change));
+    let by_us = by_us.filter(|change| {
+        !matches!(change.object, ObjectKind::Product(_)) || !products::is_cascade(facts, change)
+    });
     for change in by_us.filter(|change| !super::traffic::is_of_ingresses(change)) {
         let moments = facts.moments(before(change.at, slack), change.at);
         let lives = responsible_resources(facts, change, slack);
@@ -60,6 +61,13 @@ fn responsible_resources<'f>(facts: &'f History, change: &Change, slack: i64) ->
     // What a deletion was carried out for may be gone by then: a request may take effect late.
     let exists =
         |life: &&Versions| life.between(before(change.at, slack), change.at).any(|version| !version.is_last);
+    if rules::covers(change.object) {
+        // An entry point is created or deleted together with a write to a rule, which is checked.
+        let is_transform = change.object == transforms::TRANSFORMS;
+        let lives =
+            if is_transform { transforms::holders(facts, change) } else { rules::owners(facts, change) };
+        return lives.into_iter().filter(exists).collect();
+    }
     let model = products::model_of(change);
     let claims =
         model.map_or_else(|| facts.claims(&change.id), |model| products::claims(facts, model, change));

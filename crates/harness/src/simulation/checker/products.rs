@@ -1,5 +1,5 @@
-//! Checks the ownership invariants for the objects of every Cloudflare product other than zones and DNS records: kflare
-//! changes none that it does not manage, creates none twice, and leaves none behind.
+//! Checks the ownership invariants for the objects of every Cloudflare product other than zones, DNS records, rules and
+//! transforms: kflare changes none that it does not manage, creates none twice, and leaves none behind.
 //!
 //! The ID of a Worker or bucket is its name, so an ID alone does not tell who made an object. The last create does.
 
@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::oracle::Model;
 use super::ownership::{may_touch, was_released};
+use super::rules;
 use crate::simulation::history::{Claim, History, Versions, after};
 use crate::simulation::object::{annotation, items, text};
 use crate::world::{DefaultTunnelFlags, TUNNEL, World};
@@ -25,7 +26,7 @@ pub(super) fn model_of(change: &Change) -> Option<&'static Model> {
     }
 }
 
-fn json(change: &Change) -> &Value {
+pub(super) fn json(change: &Change) -> &Value {
     change.after.as_ref().or(change.before.as_ref()).unwrap_or(&Value::Null)
 }
 
@@ -59,7 +60,7 @@ pub(super) fn wanting<'f>(facts: &'f History, model: &Model, change: &Change) ->
     facts.of_kind(model.kind).filter(asked).collect()
 }
 
-/// Whether Cloudflare deleted a route together with its Worker or zone.
+/// Whether Cloudflare deleted an object together with its zone, or a route with its Worker.
 pub(super) fn is_cascade(facts: &History, change: &Change) -> bool {
     let is_owner = |other: &Change| match other.object {
         ObjectKind::Zone => other.id == change.zone_id,
@@ -72,7 +73,7 @@ pub(super) fn is_cascade(facts: &History, change: &Change) -> bool {
 }
 
 /// Whether kflare's reads were all current, and its writes followed them at once.
-fn has_exact_reads(world: &World) -> bool {
+pub(super) fn has_exact_reads(world: &World) -> bool {
     let logs = [world.cloudflare.log(), world.kubernetes.log()];
     world.options().latency.is_zero()
         && world.cloudflare.switches().lag.list_after_create.is_zero()
@@ -156,7 +157,9 @@ fn created<'f>(world: &World, facts: &'f History) -> Vec<(CloudObject, &'f Chang
         })?;
         (made.who != OUT_OF_BAND).then_some((live, made))
     };
-    let products = sandbox::cloudflare::PRODUCTS.into_iter().filter(|product| *product != "record");
+    let products = sandbox::cloudflare::PRODUCTS
+        .into_iter()
+        .filter(|product| *product != "record" && !rules::covers(ObjectKind::Product(product)));
     products.flat_map(|product| world.cloudflare.objects_of(product)).filter_map(create).collect()
 }
 

@@ -7,6 +7,7 @@ mod faults;
 mod ingress;
 mod objects;
 mod products;
+mod rules;
 mod value;
 mod weave;
 
@@ -63,7 +64,8 @@ pub fn draw(seed: u64) -> GeneratedWorld {
     }
     let domains = drawing.zones.iter().map(|zone| zone.domain).collect();
     let drawn = GeneratedWorld { seed, world, is_repaired: drawing.random.chance(60), lines: drawing.lines };
-    products::add(ingress::add(drawn, domains), &drawing.accounts, &drawing.zones)
+    let drawn = products::add(ingress::add(drawn, domains), &drawing.accounts, &drawing.zones);
+    rules::add(drawn, &drawing.zones)
 }
 
 /// What can happen in a world, in groups that it has or has not.

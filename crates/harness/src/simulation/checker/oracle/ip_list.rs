@@ -34,7 +34,11 @@ pub(super) const IP_LIST: Model = Model {
     explains: |subject, reason| {
         reason == "NameConflict" && IP_LIST.at_key(subject).is_some_and(|live| live.json["kind"] != "ip")
     },
-    undeletable: |_, live| (live.json["in_use"] == true).then_some("ListInUse"),
+    undeletable: |subject, list| {
+        let mut rules = subject.live.iter().filter(|live| live.product == "rule");
+        let is_used = rules.any(|rule| text(&rule.json, "/expression").contains(&format!("${}", list.key)));
+        (is_used || list.json["in_use"] == true).then_some("ListInUse")
+    },
     ..Model::PLAIN
 };
 

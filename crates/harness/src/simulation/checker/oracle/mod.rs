@@ -2,20 +2,29 @@
 //!
 //! Oracles are written from Cloudflare's API and the documented behaviour. They do not call a kind's hooks or read its
 //! field mappings, or they would share their bugs. To add a kind, describe it as a [`Model`] and list it in [`MODELS`].
+//! A rule kind gets a [`RuleModel`] instead.
 
 mod ip_list;
+mod managed_transform;
 mod model;
+mod rule;
+mod rule_models;
 mod storage;
 mod worker;
 mod worker_route;
 
+#[cfg(test)]
+mod rule_tests;
 #[cfg(test)]
 mod tests;
 
 use sandbox::cloudflare::CloudObject;
 use serde_json::Value;
 
+pub(in crate::simulation) use self::managed_transform::{MANAGED_TRANSFORM, TRANSFORMS, listed};
 pub(in crate::simulation) use self::model::{Draw, Model, Planned};
+pub(in crate::simulation) use self::rule::{LIST, QUOTA_MESSAGE, UNBALANCED, ref_of};
+pub(in crate::simulation) use self::rule_models::{MANAGED_PHASE, RULE_MODELS, RuleModel};
 pub(in crate::simulation) use self::worker::{INPUT_NAME, config_map, secret};
 use super::{account, ready};
 use crate::simulation::history::History;
@@ -48,6 +57,8 @@ pub(super) enum Oracle {
     /// A kind with its own generator, and with this comparison. `reasons` knows its reasons.
     Custom(fn(&Subject<'_>) -> Option<String>),
     Model(&'static Model),
+    Rule,
+    ManagedTransform,
 }
 
 impl Oracle {
@@ -58,6 +69,8 @@ impl Oracle {
             "DNSRecord" => Self::Custom(ready::record_mismatches),
             "Tunnel" => Self::Custom(ready::tunnel_mismatches),
             "TunnelConfiguration" => Self::Custom(ready::configuration_mismatches),
+            MANAGED_TRANSFORM => Self::ManagedTransform,
+            _ if RuleModel::is_rule_kind(kind) => Self::Rule,
             _ => Self::Model(Model::of_kind(kind)?),
         })
     }
@@ -67,6 +80,8 @@ impl Oracle {
         match self {
             Self::Custom(mismatch) => mismatch(subject),
             Self::Model(model) => model.mismatch(subject),
+            Self::Rule => rule::mismatch(subject).err(),
+            Self::ManagedTransform => managed_transform::mismatch(subject).err(),
         }
     }
 
@@ -75,6 +90,8 @@ impl Oracle {
         match self {
             Self::Custom(_) => subject.is_explained_by_cloudflare(reason, message),
             Self::Model(model) => model.explains(subject, reason),
+            Self::Rule => rule::explains(subject, reason, message),
+            Self::ManagedTransform => managed_transform::explains(subject, reason),
         }
     }
 }

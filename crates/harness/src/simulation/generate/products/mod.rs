@@ -154,19 +154,22 @@ mod tests {
     use super::super::draw;
     use super::MODELS;
     use crate::scenario::{Command, Mode, Runner, Script, simulate};
+    use crate::simulation::checker::{MANAGED_TRANSFORM, RULE_MODELS};
 
     /// A seed ignores a manifest that is rejected, so a mistake in a model would only make the simulation weaker.
     #[test]
     fn every_kind_is_drawn_and_its_manifests_are_valid() {
-        let worlds: Vec<_> = (1..=60).map(draw).collect();
-        for model in MODELS {
-            let kind = format!("\"kind\":\"{}\"", model.kind);
-            let lines = worlds.iter().flat_map(|world| &world.lines).filter(|line| line.contains(&kind));
+        let worlds: Vec<_> = (1..=200).map(draw).collect();
+        let rules = RULE_MODELS.iter().map(|model| model.kind).chain([MANAGED_TRANSFORM]);
+        for kind in MODELS.iter().map(|model| model.kind).chain(rules) {
+            let member = format!("\"kind\":\"{kind}\"");
+            let lines = worlds.iter().flat_map(|world| &world.lines).filter(|line| line.contains(&member));
             let text =
                 lines.map(|line| line.replace("\"apps\"", "\"default\"").replace("\"team\"", "\"default\""));
-            let text = ["world stopped".to_owned()].into_iter().chain(text).collect::<Vec<_>>().join("\n");
+            let text =
+                ["world stopped".to_owned()].into_iter().chain(text.take(100)).collect::<Vec<_>>().join("\n");
             let script = Script::parse("t.txt", Path::new(""), &text).unwrap();
-            assert!(script.steps.len() > 10, "{} is rarely drawn", model.kind);
+            assert!(script.steps.len() > 10, "{kind} is rarely drawn");
             let run = async {
                 let world = Runner::new(script.clone(), Mode::default()).unwrap().world;
                 for (index, step) in script.steps.into_iter().enumerate() {

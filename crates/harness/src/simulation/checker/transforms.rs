@@ -1,0 +1,105 @@
+//! Checks the ownership invariants of a zone's managed transforms: kflare switches only those that a resource lists,
+//! takes over others' settings only by adoption, and resets them when their holder is deleted.
+
+use jiff::Timestamp;
+use kinds::names;
+use sandbox::cloudflare::{Change, OUT_OF_BAND, ObjectKind};
+use serde_json::Value;
+
+use super::oracle::{MANAGED_TRANSFORM, listed};
+use super::ownership::was_released;
+use super::products::has_exact_reads;
+use super::rules::{asks_for_deletion, by_kflare, recent};
+use crate::simulation::history::{History, Versions, named_ids};
+use crate::simulation::object::{annotation, items};
+use crate::world::World;
+
+/// The changes of managed transforms in the history. Their ID is that of the zone.
+pub(super) const TRANSFORMS: ObjectKind = ObjectKind::Product("managed-transforms");
+
+fn enabled(state: Option<&Value>) -> &[Value] {
+    state.map_or(&[], |state| items(state, "/enabled"))
+}
+
+/// Whether a resource holds the zone, or is about to take one.
+fn holds(resource: &Value, zone: &str) -> bool {
+    named_ids(MANAGED_TRANSFORM, resource).contains(&zone)
+        || !annotation(resource, names::CREATING).is_empty()
+}
+
+/// The resources that held the zone at some time up to the change.
+pub(super) fn holders<'f>(facts: &'f History, change: &Change) -> Vec<&'f Versions> {
+    let held = |life: &&Versions| {
+        life.between(Timestamp::MIN, change.at).any(|version| holds(&version.object, &change.id))
+    };
+    facts.of_kind(MANAGED_TRANSFORM).filter(held).collect()
+}
+
+/// Changes that no holder of the zone asked for.
+pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
+    let is_asked_for = |change: &Change| {
+        let (before, after) = (enabled(change.before.as_ref()), enabled(change.after.as_ref()));
+        // A write repeats the transforms that were on when kflare read them, so it can undo a later edit.
+        let is_exact = has_exact_reads(world);
+        let turned_on = after.iter().filter(|id| is_exact && !before.contains(id)).map(|id| (id, true));
+        let switched = before.iter().filter(|id| !after.contains(id)).map(|id| (id, false)).chain(turned_on);
+        let lists_all = |resource: &Value| {
+            switched.clone().all(|(id, is_on)| {
+                listed(resource).any(|entry| entry["id"] == *id && entry["enabled"] == is_on)
+            })
+        };
+        let mut holders = holders(facts, change);
+        holders.retain(|life| !is_exact || may_take(facts, life, &change.id));
+        let mut resources = recent(&holders, change.at).into_iter();
+        resources
+            .any(|resource| lists_all(resource) || after.is_empty() && asks_for_deletion(facts, resource))
+    };
+    let wrong = by_kflare(facts, TRANSFORMS).filter(|change| !is_asked_for(change));
+    wrong
+        .map(|change| {
+            let [before, after] = [&change.before, &change.after].map(|state| enabled(state.as_ref()));
+            format!(
+                "no resource asked to switch the transforms from {before:?} to {after:?} at {}",
+                change.at
+            )
+        })
+        .collect()
+}
+
+/// The last change of a zone's transforms before a time.
+fn last_change<'f>(facts: &'f History, zone: &str, before: Timestamp) -> Option<&'f Change> {
+    facts
+        .changes
+        .iter()
+        .rfind(|change| change.object == TRANSFORMS && change.id == zone && change.at < before)
+}
+
+/// Whether the resource adopts, or no transform that was switched in the dashboard was on when it took the zone.
+fn may_take(facts: &History, life: &Versions, zone: &str) -> bool {
+    let Some(first) = life.versions.iter().find(|version| holds(&version.object, zone)) else { return false };
+    let is_foreign = |change: &Change| change.who == OUT_OF_BAND && change.after.is_some();
+    let is_simultaneous =
+        |change: &Change| change.object == TRANSFORMS && change.at == first.at && change.who == OUT_OF_BAND;
+    !last_change(facts, zone, first.at).is_some_and(is_foreign)
+        || facts.changes.iter().any(is_simultaneous)
+        || !annotation(&first.object, names::ADOPTION_POLICY).is_empty()
+        || life.was_tampered_with()
+}
+
+/// Resources that are gone, and left on what they had turned on.
+pub(super) fn orphans(facts: &History) -> Vec<String> {
+    let mut broken = Vec::new();
+    for change in by_kflare(facts, TRANSFORMS).filter(|change| change.after.is_some()) {
+        let is_later = |other: &&Change| other.object == TRANSFORMS && other.id == change.id;
+        let mut later = facts.changes.iter().skip_while(|other| !std::ptr::eq(*other, change)).skip(1);
+        let until = later.find(is_later).map_or(Timestamp::MAX, |next| next.at);
+        let held_then =
+            |life: &&Versions| life.at(change.at).is_some_and(|resource| holds(resource, &change.id));
+        let left = holders(facts, change).into_iter().filter(held_then);
+        let left = left.filter(|life| {
+            life.ended().is_some_and(|ended| ended < until) && !was_released(facts, life, &change.id)
+        });
+        broken.extend(left.map(|life| format!("{} is gone, but did not reset the transforms", life.name())));
+    }
+    broken
+}
