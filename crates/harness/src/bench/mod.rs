@@ -11,6 +11,7 @@ mod latency;
 mod objects;
 mod process;
 mod rows;
+mod rules;
 mod table;
 mod workload;
 
@@ -103,6 +104,10 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
     for name in objects::ROWS.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
         tell(format!("counting the calls of {name}"));
         table.rows.push(objects::measure(name)?);
+    }
+    if is_sandbox && order.wants(&rules::ROWS) {
+        tell("counting the calls of the rules in one phase".to_owned());
+        table.rows.extend(rules::measure()?);
     }
     runtime.block_on(measured(table, order, tell))
 }
