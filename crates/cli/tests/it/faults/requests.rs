@@ -61,15 +61,25 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
         calls.extend([Some(("PUT", call.path)), call.read.map(|_| ("GET", call.path))]);
         calls.push(call.operation.map(|operation| ("GET", operation.path)));
     }
+    let calls = calls.into_iter().flatten().map(|(method, route)| request(method, route));
+    calls.chain(to_kubernetes(kind)).collect()
+}
+
+/// The Kubernetes requests for the rule kinds and ManagedTransform. Their Cloudflare requests are in `routes.txt`.
+pub(super) fn of_rule_kinds() -> BTreeSet<Request> {
+    let kinds =
+        kinds::KINDS.iter().filter(|kind| kind.routes.ruleset.is_some() || kind.name == "ManagedTransform");
+    kinds.flat_map(|kind| to_kubernetes(kind)).collect()
+}
+
+fn to_kubernetes(kind: &Kind) -> [Request; 3] {
     let api = format!("/apis/{}", kinds::names::API_VERSION);
     let resource = format!("{api}/namespaces/{{}}/{}/{{}}", kind.plural);
-    let kubernetes = [
-        ("GET", format!("{api}/{}", kind.plural)),
-        ("PATCH", format!("{resource}/status")),
-        ("PATCH", resource),
-    ];
-    let kubernetes = kubernetes.iter().map(|(method, route)| (*method, route.as_str()));
-    calls.into_iter().flatten().chain(kubernetes).map(|(method, route)| request(method, route)).collect()
+    [
+        request("GET", &format!("{api}/{}", kind.plural)),
+        request("PATCH", &format!("{resource}/status")),
+        request("PATCH", &resource),
+    ]
 }
 
 #[test]

@@ -8,12 +8,14 @@ use harness::simulation::{FaultPlan, FaultSweep, InjectedFault, WATCHES, fault_p
 use kinds::table::Kind;
 use sandbox::fault::Fault;
 
-use super::requests::{Request, listed, of_table, request, shape, stock_kinds, stock_scenarios};
+use super::requests::{
+    Request, listed, of_rule_kinds, of_table, request, shape, stock_kinds, stock_scenarios,
+};
 use crate::budget;
 use crate::repository::root;
 
 /// The scenarios in `scenarios/faults` that are swept, each with the routes to hit, with or without a method. An empty
-/// list means all. Together with the stock scenarios, they make every request that kflare makes.
+/// list means all. Together with the stock scenarios and those of `rule_plans`, they make every request that kflare makes.
 const SCENARIOS: [(&str, &[&str]); 11] = [
     ("life.txt", &[]),
     ("tunnel.txt", &TUNNELS),
@@ -123,6 +125,17 @@ fn written_plan((scenario, routes): (&str, &[&str])) -> FaultPlan {
     })
 }
 
+/// The requests for rules and managed transforms. The other rule kinds add only their own Kubernetes requests.
+fn rule_plans() -> [FaultPlan; 2] {
+    let (folder, own) = (root().join("scenarios/faults"), of_rule_kinds());
+    let is_patch = |method: &str, route: &str| method == "PATCH" && own.contains(&request(method, route));
+    let is_call = |route: &str| route.contains("/rulesets") || route.ends_with("/managed_headers");
+    [
+        plan(&folder.join("rules.txt"), |method, route| is_call(route) || is_patch(method, route)),
+        plan(&folder.join("other_rules.txt"), is_patch),
+    ]
+}
+
 /// Each of a kind's requests is swept in the first of its stock scenarios that makes it.
 fn stock_plans(kind: &Kind) -> Vec<FaultPlan> {
     let (mut open, mut plans) = (of_table(kind), Vec::new());
@@ -170,10 +183,10 @@ fn requests(plans: &[FaultPlan]) -> BTreeSet<Request> {
 
 #[test]
 fn every_fault_at_every_request_changes_nothing_in_the_end() {
-    let plans: Vec<FaultPlan> =
-        SCENARIOS.into_iter().map(written_plan).chain(stock_kinds().flat_map(stock_plans)).collect();
+    let written = SCENARIOS.into_iter().map(written_plan).chain(rule_plans());
+    let plans: Vec<FaultPlan> = written.chain(stock_kinds().flat_map(stock_plans)).collect();
     let (made, mut known) = (requests(&plans), listed());
-    known.extend(stock_kinds().flat_map(of_table));
+    known.extend(stock_kinds().flat_map(of_table).chain(of_rule_kinds()));
     assert_eq!(&made - &known, BTreeSet::new(), "add these to routes.txt");
     assert_eq!(&known - &made, BTreeSet::new(), "no swept scenario makes these requests");
     let only = std::env::var(ONLY).unwrap_or_default();
