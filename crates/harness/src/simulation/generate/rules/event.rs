@@ -91,7 +91,7 @@ pub(super) fn create_foreign(rules: &mut Rules, index: usize) {
     };
     let mut rule = RULE_MODELS[phase].variants[0].rule();
     (rule["phase"], rule["expression"]) = (RULE_MODELS[phase].phase.into(), "ssl".into());
-    if rules.random.chance(40) {
+    if rules.random.chance(25) {
         rule["position"] = rules.position(phase, 80);
     }
     let key = rules.foreign_ref(phase);

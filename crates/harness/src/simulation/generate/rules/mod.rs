@@ -61,7 +61,7 @@ pub(super) fn add(mut drawn: GeneratedWorld, zones: &[Zone]) -> GeneratedWorld {
     }
     drawn.world.push_str(if random.chance(15) { " cf.rule-quota=3" } else { "" });
     let mut events: Vec<Event> = EVENTS.iter().copied().filter(|_| random.chance(EVENT_CHANCE)).collect();
-    events.extend([event::edit as Event, event::reprioritise]);
+    events.extend([event::edit as Event, event::reprioritise, event::reprioritise]);
     let [has_list, has_positions, has_mistakes] = [30, 35, 50].map(|percent| random.chance(percent));
     let (zones, resources, lines) = (zones.to_vec(), Vec::new(), Vec::new());
     let mut rules = Rules { random, zones, resources, has_list, has_positions, has_mistakes, lines };
@@ -88,9 +88,9 @@ impl Rules {
         }
         for _ in 0..=self.random.below(PHASES_MAX) {
             // The first three kinds have quotas and conflicts that the others lack.
-            let among = if self.random.chance(40) { 3 } else { RULE_MODELS.len() };
+            let among = if self.random.chance(20) { 3 } else { RULE_MODELS.len() };
             let phase = self.random.below(among);
-            (0..=self.random.below(RULES_MAX)).for_each(|_| self.draw_resource(Some(phase)));
+            (0..2 + self.random.below(RULES_MAX - 1)).for_each(|_| self.draw_resource(Some(phase)));
         }
         if self.random.chance(50) {
             (0..=self.random.below(2)).for_each(|_| self.draw_resource(None));
@@ -99,7 +99,7 @@ impl Rules {
         let mut blocks: Vec<Block> =
             manifests.iter().map(|manifest| vec![format!("apply {manifest}")]).collect();
         for index in 0..self.resources.len() {
-            if self.random.chance(if self.has_positions { 60 } else { 20 }) {
+            if self.random.chance(if self.has_positions { 80 } else { 20 }) {
                 event::create_foreign(self, index);
                 blocks.push(std::mem::take(&mut self.lines));
             }
@@ -107,7 +107,11 @@ impl Rules {
         for last in (1..blocks.len()).rev() {
             blocks.swap(last, self.random.below(last + 1));
         }
-        if self.random.chance(70) {
+        if self.random.chance(80) {
+            // A foreign rule can be created only in a zone that exists.
+            blocks.insert(0, vec![format!("apply {}", self.zones[0].manifest()), "advance 2s".to_owned()]);
+        }
+        if self.random.chance(80) {
             // Most events should find rules that exist.
             blocks.push(vec!["advance 90s".to_owned()]);
         }
@@ -115,7 +119,11 @@ impl Rules {
     }
 
     fn draw_resource(&mut self, phase: Option<usize>) {
-        let zone = &self.zones[self.random.below(self.zones.len())];
+        // Most resources share the first domain, so that they meet in its phases.
+        let is_anywhere = self.random.chance(15);
+        let zones: Vec<&Zone> =
+            self.zones.iter().filter(|zone| is_anywhere || zone.domain == self.zones[0].domain).collect();
+        let zone = zones[self.random.below(zones.len())];
         // The letter makes the order of names differ from the order of creation.
         let name = format!("{}{}", ["a", "m", "z"][self.random.below(3)], self.resources.len());
         let mut manifest = json!({
@@ -180,7 +188,7 @@ impl Rules {
     }
 
     fn foreign_ref(&mut self, phase: usize) -> String {
-        format!("{}{phase}", self.pick(&FOREIGN))
+        format!("{}{phase}", FOREIGN[usize::from(self.random.chance(25))])
     }
 
     /// A position beside a foreign rule or, in `ours` of 100 cases, beside that of a resource.
@@ -196,7 +204,7 @@ impl Rules {
         if let Some(event) = self.random.pick(events) {
             event(self, index);
         }
-        if self.random.chance(45) {
+        if self.random.chance(55) {
             self.time();
         }
         std::mem::take(&mut self.lines)
