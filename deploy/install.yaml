@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 565ef23aef0b13212ae8f10fbc01f2189a2bfd33aa39885f88ab091c0ed1b6b9)
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -538,8 +538,7 @@ spec:
             - zoneRef
             type: object
             x-kubernetes-validations:
-            - message: 'cache: the rule has no setting; set cache or another cache
-                setting'
+            - message: 'spec: the rule has no setting; add one, such as cache or edgeTTL'
               rule: has(self.cache) || has(self.edgeTTL) || has(self.browserTTL) ||
                 has(self.cacheKey) || has(self.cacheReserve) || has(self.serveStale)
                 || has(self.respectStrongEtags) || has(self.originCacheControl) ||
@@ -904,7 +903,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256
-      a972bdc2c67e8813a13552e46c3d91705455a51457ec92c5d1e9cf4d1de559a3) by kindgen,
+      6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen,
       do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -1130,7 +1129,7 @@ spec:
             - zoneRef
             type: object
             x-kubernetes-validations:
-            - message: 'ssl: the rule has no setting; set ssl or another setting'
+            - message: 'spec: the rule has no setting; add one, such as ssl or securityLevel'
               rule: has(self.ssl) || has(self.securityLevel) || has(self.automaticHTTPSRewrites)
                 || has(self.bic) || has(self.contentConverter) || has(self.emailObfuscation)
                 || has(self.fonts) || has(self.hotlinkProtection) || has(self.opportunisticEncryption)
@@ -2270,7 +2269,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 e3419eda22b8f6fd459e31c879c601ad84b6baae54894bb68138a55b8019de4f)
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -2355,8 +2354,10 @@ spec:
                 type: string
               id:
                 description: ID of the managed ruleset. The Cloudflare Free Managed
-                  Ruleset is `77454fe2d30c4220b5701f6fdfb893ba`. The others need a
-                  paid plan.
+                  Ruleset is `77454fe2d30c4220b5701f6fdfb893ba`. Paid plans also have
+                  the Cloudflare Managed Ruleset, `efb7b8c949ac4650a09736fc376e9aee`,
+                  and the OWASP Core Ruleset, `4814384a9e5d4991b9815dcfc25d2f1f`.
+                  `GET /zones/ZONE_ID/rulesets` lists all.
                 maxLength: 32
                 pattern: ^[0-9a-f]{32}$
                 type: string
@@ -2860,7 +2861,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 09b2e47517f895b84a822d4feba04c2542ffd9f32cb17634c3e3b7b2ef151c94)
+    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 3d2f9d06d0e22f572156a86ff94ae10a82de0c565d488727ec4b2ca06ab016d6)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -3569,7 +3570,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 69704914a731ce94670ea781d99470a68af9e2512e7ebb8ad2711dec2b75a3a3)
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -3929,7 +3930,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 209fb8bd9d06734bca7ecad3bf6f6934670d37a4b650fd234c6c006fc62641b1)
+    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -4196,7 +4197,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 38cad423dd3096c25dc026f45df5edbd62634f0288004440fb8423fbf8528063)
+    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -5091,7 +5092,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 6e56e0517817f30235d92a8f44c64d1cc8baf46e2a0caccafb8a0069c408a6db)
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 487db815a4f26ab695e79ba9dc6cfe4fb71d5c27d30ec988b98b9efdfa60d9b2) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 e75b03ae954718aedfa17b7a656446a9e40a9ae15dbf8871cf62830ed0618bd3) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1

@@ -1,9 +1,9 @@
-# Generated from kinds/cache_rule.toml (sha256 565ef23aef0b13212ae8f10fbc01f2189a2bfd33aa39885f88ab091c0ed1b6b9) by kindgen, do not edit.
+# Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 565ef23aef0b13212ae8f10fbc01f2189a2bfd33aa39885f88ab091c0ed1b6b9) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda) by kindgen, do not edit.
   name: cacherules.kflare.dev
 spec:
   group: kflare.dev
@@ -487,7 +487,7 @@ spec:
             - zoneRef
             type: object
             x-kubernetes-validations:
-            - message: "cache: the rule has no setting; set cache or another cache setting"
+            - message: "spec: the rule has no setting; add one, such as cache or edgeTTL"
               rule: has(self.cache) || has(self.edgeTTL) || has(self.browserTTL) || has(self.cacheKey) || has(self.cacheReserve) || has(self.serveStale) || has(self.respectStrongEtags) || has(self.originCacheControl) || has(self.originErrorPagePassthru) || has(self.originRangeRequests) || has(self.additionalCacheablePorts) || has(self.vary)
           status:
             default:

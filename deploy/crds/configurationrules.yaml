@@ -1,9 +1,9 @@
-# Generated from kinds/configuration_rule.toml (sha256 a972bdc2c67e8813a13552e46c3d91705455a51457ec92c5d1e9cf4d1de559a3) by kindgen, do not edit.
+# Generated from kinds/configuration_rule.toml (sha256 6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256 a972bdc2c67e8813a13552e46c3d91705455a51457ec92c5d1e9cf4d1de559a3) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256 6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen, do not edit.
   name: configurationrules.kflare.dev
 spec:
   group: kflare.dev
@@ -204,7 +204,7 @@ spec:
             - zoneRef
             type: object
             x-kubernetes-validations:
-            - message: "ssl: the rule has no setting; set ssl or another setting"
+            - message: "spec: the rule has no setting; add one, such as ssl or securityLevel"
               rule: has(self.ssl) || has(self.securityLevel) || has(self.automaticHTTPSRewrites) || has(self.bic) || has(self.contentConverter) || has(self.emailObfuscation) || has(self.fonts) || has(self.hotlinkProtection) || has(self.opportunisticEncryption) || has(self.redirectsForAITraining) || has(self.rocketLoader) || has(self.serverSideExcludes) || has(self.disableRUM) || has(self.disableZaraz) || has(self.polish) || has(self.requestBodyBuffering) || has(self.responseBodyBuffering) || has(self.webmcpEnabled) || has(self.webmcpPacks)
           status:
             default:

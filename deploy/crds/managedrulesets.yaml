@@ -1,9 +1,9 @@
-# Generated from kinds/managed_ruleset.toml (sha256 e3419eda22b8f6fd459e31c879c601ad84b6baae54894bb68138a55b8019de4f) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 e3419eda22b8f6fd459e31c879c601ad84b6baae54894bb68138a55b8019de4f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779) by kindgen, do not edit.
   name: managedrulesets.kflare.dev
 spec:
   group: kflare.dev
@@ -73,7 +73,7 @@ spec:
                 minLength: 1
                 type: string
               id:
-                description: ID of the managed ruleset. The Cloudflare Free Managed Ruleset is `77454fe2d30c4220b5701f6fdfb893ba`. The others need a paid plan.
+                description: ID of the managed ruleset. The Cloudflare Free Managed Ruleset is `77454fe2d30c4220b5701f6fdfb893ba`. Paid plans also have the Cloudflare Managed Ruleset, `efb7b8c949ac4650a09736fc376e9aee`, and the OWASP Core Ruleset, `4814384a9e5d4991b9815dcfc25d2f1f`. `GET /zones/ZONE_ID/rulesets` lists all.
                 maxLength: 32
                 pattern: "^[0-9a-f]{32}$"
                 type: string

@@ -1,9 +1,9 @@
-# Generated from kinds/redirect_rule.toml (sha256 209fb8bd9d06734bca7ecad3bf6f6934670d37a4b650fd234c6c006fc62641b1) by kindgen, do not edit.
+# Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 209fb8bd9d06734bca7ecad3bf6f6934670d37a4b650fd234c6c006fc62641b1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0) by kindgen, do not edit.
   name: redirectrules.kflare.dev
 spec:
   group: kflare.dev

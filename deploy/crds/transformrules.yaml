@@ -1,9 +1,9 @@
-# Generated from kinds/transform_rule.toml (sha256 38cad423dd3096c25dc026f45df5edbd62634f0288004440fb8423fbf8528063) by kindgen, do not edit.
+# Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 38cad423dd3096c25dc026f45df5edbd62634f0288004440fb8423fbf8528063) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90) by kindgen, do not edit.
   name: transformrules.kflare.dev
 spec:
   group: kflare.dev

@@ -1,9 +1,9 @@
-# Generated from kinds/waf_custom_rule.toml (sha256 6e56e0517817f30235d92a8f44c64d1cc8baf46e2a0caccafb8a0069c408a6db) by kindgen, do not edit.
+# Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 6e56e0517817f30235d92a8f44c64d1cc8baf46e2a0caccafb8a0069c408a6db) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f) by kindgen, do not edit.
   name: wafcustomrules.kflare.dev
 spec:
   group: kflare.dev

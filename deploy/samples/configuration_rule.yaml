@@ -1,4 +1,4 @@
-# Generated from kinds/configuration_rule.toml (sha256 a972bdc2c67e8813a13552e46c3d91705455a51457ec92c5d1e9cf4d1de559a3) by kindgen, do not edit.
+# Generated from kinds/configuration_rule.toml (sha256 6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ConfigurationRule
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/origin_rule.toml (sha256 09b2e47517f895b84a822d4feba04c2542ffd9f32cb17634c3e3b7b2ef151c94) by kindgen, do not edit.
+# Generated from kinds/origin_rule.toml (sha256 3d2f9d06d0e22f572156a86ff94ae10a82de0c565d488727ec4b2ca06ab016d6) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: OriginRule
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/rate_limit_rule.toml (sha256 69704914a731ce94670ea781d99470a68af9e2512e7ebb8ad2711dec2b75a3a3) by kindgen, do not edit.
+# Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: RateLimitRule
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/transform_rule.toml (sha256 38cad423dd3096c25dc026f45df5edbd62634f0288004440fb8423fbf8528063) by kindgen, do not edit.
+# Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TransformRule
 metadata:

@@ -77,7 +77,7 @@ go_release_is_upgraded() {
     local uid deployment=(-n kflare-system deployment/kflare) release=(kflare "$CHART" --namespace kflare-system)
     helm_does install kflare "$PREDECESSORS/go-kflare" --namespace kflare-system --server-side=false
     eventually "the CRDs are established" k wait --for=condition=Established --timeout=0 crd --all
-    quietly create -f - <<<'{"apiVersion": "kflare.dev/v1alpha1", "kind": "CacheRule", "metadata": {"name": "rule"}}'
+    quietly create -f - <<<'{"apiVersion": "kflare.dev/v1alpha1", "kind": "ZoneSetting", "metadata": {"name": "rule"}}'
     uid=$(k get "${deployment[@]}" -o 'jsonpath={.metadata.uid}')
     # The guards must also work if the old container relies on its image's entrypoint.
     quietly patch "${deployment[@]}" --type json --patch '[{"op": "remove", "path": "/spec/template/spec/containers/0/command"}]'
@@ -85,13 +85,13 @@ go_release_is_upgraded() {
     blocks_upgrade dnsrecord/www '{"spec": {"zoneRef": {"namespace": %s}}}' '"other"' "default/www has spec.zoneRef.namespace"
     blocks_upgrade cloudflareaccount/main '{"spec": {"allowedNamespaces": %s}}' '{"from": "All"}' "main has spec.allowedNamespaces"
     blocks_upgrade cloudflareaccount/main '{"spec": {"rateLimit": %s}}' '{"requestsPerFiveMinutes": 100}' "main has spec.rateLimit"
-    quietly annotate crd/cacherules.kflare.dev helm.sh/resource-policy-
-    helm_refuses "would delete the CRD cacherules.kflare.dev" upgrade "${release[@]}"
-    quietly annotate crd/cacherules.kflare.dev helm.sh/resource-policy=keep
+    quietly annotate crd/zonesettings.kflare.dev helm.sh/resource-policy-
+    helm_refuses "would delete the CRD zonesettings.kflare.dev" upgrade "${release[@]}"
+    quietly annotate crd/zonesettings.kflare.dev helm.sh/resource-policy=keep
     helm_does upgrade "${release[@]}" --set renameGracePeriod=1m
-    helm_said "does not manage these resources: CacheRule (1). They"
+    helm_said "does not manage these resources: ZoneSetting (1). They"
     helm_said "renameGracePeriod is ignored"
-    quietly get cacherule/rule
+    quietly get zonesetting/rule
     field_is '{.spec.names.shortNames[0]}' cfworker crd/workerscripts.kflare.dev || fail "the Go kflare's CRD was not upgraded"
     quietly get -n kflare-system horizontalpodautoscaler/kflare
     field_is '{.metadata.uid} {..containers[0].args}' "$uid [\"run\"]" "${deployment[@]}" || fail "$(k get "${deployment[@]}" -o yaml)"

@@ -24,7 +24,7 @@ use crate::model::hold::Hold;
 use crate::model::policy;
 use crate::model::request::reading_context;
 use crate::model::snapshot::{Member, Snapshot};
-use crate::model::step::Step;
+use crate::model::step::{MemberStep, Step};
 use crate::model::unit::MemberId;
 use crate::observe::lag;
 use crate::observe::read::is_readable;
@@ -87,7 +87,16 @@ pub enum NextCheck {
 #[must_use]
 pub fn report(snapshot: &Snapshot, now: Timestamp) -> Vec<(MemberId, Report)> {
     let steps = steps(snapshot, &snapshot.members, now).into_iter();
-    steps.map(|(id, member, step)| (id.clone(), member_report(snapshot, id, member, step, now))).collect()
+    let has_moved = snapshot.members.values().any(|member| member.progress.moved);
+    let report = |(id, member, step): MemberStep<'_>| {
+        let checks_order = has_moved && step == Step::Done;
+        let mut report = member_report(snapshot, id, member, step, now);
+        if checks_order {
+            report.next = NextCheck::Unsettled(limits::ORDER_RECHECK);
+        }
+        (id.clone(), report)
+    };
+    steps.map(report).collect()
 }
 
 /// Returns the member's report if it needs no write, status update or Event, regardless of the unit's other members.
@@ -128,10 +137,7 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
         }
         Step::Reading | Step::Kubernetes(..) | Step::Cloudflare(..) => silent(NextCheck::Now(member.class)),
     };
-    if progress.moved && matches!(report.next, NextCheck::Drift | NextCheck::Unsettled(_)) {
-        report.next = NextCheck::Unsettled(limits::ORDER_RECHECK);
-    } else if !member.is_due && report.reason.is_some() && report.status.is_none() && progress.hold.is_none()
-    {
+    if !member.is_due && report.reason.is_some() && report.status.is_none() && progress.hold.is_none() {
         report.next = NextCheck::Unchanged;
     }
     report

@@ -176,6 +176,12 @@ impl Findings {
                     Some(after) => blocker_or_pause(after, restless, &overlay.stand_ins),
                     None => (None, None),
                 };
+                if blocker.is_some()
+                    && kinds::kind(member.kind).is_some_and(|kind| kind.routes.ruleset.is_some())
+                {
+                    // A create that fails validation only sets and removes the creating annotation.
+                    actions.retain(|deed| !matches!(deed, Action::Metadata(_)));
+                }
                 let location = overlay.named.get(member).cloned();
                 let name =
                     after.as_ref().or(overlay.before.get(member)).and_then(|it| object_name(member, it));
@@ -189,6 +195,7 @@ impl Findings {
         let remarks: Vec<String> =
             remarks.filter_map(|(member, after)| remark(member, after.as_ref()?)).collect();
         let Preview { mut acts, reads, phases, unvalidated, .. } = preview;
+        phases::renumber(&mut objects, &phases, &acts);
         let (mut notes, has_cluster) = (overlay.notes.clone(), overlay.has_cluster);
         notes.extend(remarks.into_iter().chain(phases::unvalidated_note(&unvalidated)));
         if !has_cluster {

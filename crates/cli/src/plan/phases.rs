@@ -1,16 +1,17 @@
 //! Renders the order of the rules in each phase that a plan writes to, before and after, with the rules that kflare
 //! does not manage.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use operator::preview::PhaseOrder;
 use plan::decide::deletion::listed;
 use plan::predict::shown;
-use plan::shape::ruleset::ListedRule;
-use plan::{Act, MemberId, Request, Write};
+use plan::shape::ruleset::{ListedRule, POSITION};
+use plan::{Act, MemberId, Request};
 use serde_json::{Value, json};
 
+use super::finding::{Action, Finding};
 use super::json::name;
 use super::text::Style;
 use crate::output::terminal::{Tone, harmless};
@@ -34,11 +35,26 @@ pub(super) fn is_written(phase: &PhaseOrder, acts: &[Act]) -> bool {
     rows(phase, acts).iter().any(|row| row.sign != ' ')
 }
 
+/// Makes each move show the positions before and after the whole plan, instead of those around its own request.
+pub(super) fn renumber(objects: &mut [Finding], phases: &[PhaseOrder], acts: &[Act]) {
+    let rows = phases.iter().flat_map(|phase| rows(phase, acts));
+    let rows: BTreeMap<&MemberId, Row<'_>> =
+        rows.filter_map(|row| Some((row.rule.resource.as_ref()?, row))).collect();
+    for Finding { member, actions, .. } in objects {
+        for action in actions {
+            if let (Action::Change(diffs), Some(row)) = (action, rows.get(member))
+                && let Some(diff) = diffs.iter_mut().find(|diff| diff.field == POSITION)
+            {
+                (diff.from, diff.to) = (json!(row.before), json!(row.after));
+            }
+        }
+    }
+}
+
 /// Returns the rules in their new order. A deleted one follows the rule that it follows now.
 fn rows<'p>(phase: &'p PhaseOrder, acts: &[Act]) -> Vec<Row<'p>> {
     let writes = acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
-    let written: BTreeMap<&MemberId, &Write> =
-        writes.flat_map(|act| &act.parts).map(|part| (&part.member, &part.write)).collect();
+    let written: BTreeSet<&MemberId> = writes.flat_map(|act| &act.parts).map(|part| &part.member).collect();
     let positions = |rules: &'p [ListedRule]| -> BTreeMap<&str, usize> {
         rules.iter().zip(1..).map(|(rule, position)| (rule.id.as_str(), position)).collect()
     };
@@ -46,7 +62,7 @@ fn rows<'p>(phase: &'p PhaseOrder, acts: &[Act]) -> Vec<Row<'p>> {
     let row = |rule: &'p ListedRule| {
         let (before, after) = (before.get(rule.id.as_str()).copied(), after.get(rule.id.as_str()).copied());
         let sign = match (before, after) {
-            _ if !rule.resource.as_ref().is_some_and(|resource| written.contains_key(resource)) => ' ',
+            _ if !rule.resource.as_ref().is_some_and(|resource| written.contains(resource)) => ' ',
             (None, _) => '+',
             (_, None) => '-',
             _ => '~',

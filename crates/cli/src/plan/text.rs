@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use kinds::table::Singleton;
 use plan::predict::shown;
 use plan::{Act, MemberId, Request};
 
@@ -116,20 +117,24 @@ fn object_lines(out: &mut String, object: &Finding, style: Style) {
 /// deleting it is shown as clearing it: the parent is not deleted.
 fn lines(deed: &Action, object: &Finding) -> Vec<String> {
     let kind = kinds::kind(object.member.kind);
-    let is_document = kind.is_some_and(|kind| kind.routes.whole.is_some());
+    let whole = kind.and_then(|kind| kind.routes.whole);
+    let is_rule = kind.is_some_and(|kind| kind.routes.ruleset.is_some());
     let title = |id: &str| title(object, id);
     match deed {
         Action::Create(body, more) => {
-            let heading = "will be created in Cloudflare".to_owned();
-            std::iter::once(heading).chain(fields::created(kind, body, more)).collect()
+            let verb = if matches!(whole, Some(Singleton::Switches)) { "set" } else { "created" };
+            std::iter::once(format!("will be {verb} in Cloudflare"))
+                .chain(fields::created(kind, body, more))
+                .collect()
         }
         Action::Change(diffs) => diffs.iter().flat_map(|diff| fields::changed(kind, diff)).collect(),
-        Action::Delete(id) if is_document => {
-            let heading = format!("will clear the configuration of {}", title(id));
-            std::iter::once(heading).chain(object.deletion_warning()).collect()
-        }
         Action::Delete(id) => {
-            let heading = format!("will delete {} from Cloudflare", title(id));
+            let heading = match whole {
+                Some(Singleton::List { .. }) => format!("will clear the configuration of {}", title(id)),
+                Some(Singleton::Switches) => "will reset these settings in Cloudflare".to_owned(),
+                None if is_rule => format!("will delete the rule {} from Cloudflare", title(id)),
+                None => format!("will delete {} from Cloudflare", title(id)),
+            };
             std::iter::once(heading).chain(object.deletion_warning()).collect()
         }
         Action::Adopt(id) => vec![format!("will adopt existing object {}", title(id))],

@@ -78,7 +78,7 @@ pub struct ServeArguments {
     #[arg(long, env = "KFLARE_SEED", value_name = "NUMBER", default_value_t = 1)]
     pub seed: u64,
 
-    /// Cloudflare plan of new zones, which sets record quotas and batch sizes
+    /// Cloudflare plan of new zones, which sets quotas, batch sizes and rule features
     #[arg(long, env = "KFLARE_PLAN", value_name = "PLAN", default_value = "free")]
     pub plan: PlanName,
 

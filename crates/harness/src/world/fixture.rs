@@ -1,5 +1,6 @@
 //! The options of a simulated environment, and the objects that exist in Kubernetes and Cloudflare when it starts.
 
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use operator::Portions;
@@ -70,7 +71,7 @@ pub struct Options {
     pub resources: bool,
     /// Kubernetes keeps every version of every object.
     pub history: bool,
-    /// Kubernetes says in `managedFields` who set a field, which people with kubectl see and the operator never reads.
+    /// Kubernetes says in `managedFields` who set a field, and CRDs have descriptions. Only kubectl shows either.
     pub owners: bool,
     /// How passes of the operator take in the members of a large unit.
     pub portions: Portions,
@@ -123,12 +124,32 @@ impl Default for Options {
     }
 }
 
-pub(super) fn set(kubernetes: &ApiServer, cloudflare: &Cloudflare, options: &Options) -> Result<(), Status> {
-    let crds: Vec<Value> = kinds::CRDS.iter().filter_map(|crd| serde_json::from_str(crd).ok()).collect();
-    if !options.owners {
-        kubernetes.forget_owners();
+/// The CRDs without descriptions, which only kubectl shows. They are most of a CRD, and thousands of tests install them.
+static BARE_CRDS: LazyLock<Vec<Value>> = LazyLock::new(|| crds().map(without_descriptions).collect());
+
+fn crds() -> impl Iterator<Item = Value> {
+    kinds::CRDS.iter().filter_map(|crd| serde_json::from_str(crd).ok())
+}
+
+fn without_descriptions(value: Value) -> Value {
+    match value {
+        Value::Array(items) => items.into_iter().map(without_descriptions).collect(),
+        Value::Object(members) => {
+            let kept =
+                members.into_iter().filter(|(name, value)| name != "description" || !value.is_string());
+            kept.map(|(name, value)| (name, without_descriptions(value))).collect()
+        }
+        other => other,
     }
-    kubernetes.install_crds(&crds)?;
+}
+
+pub(super) fn set(kubernetes: &ApiServer, cloudflare: &Cloudflare, options: &Options) -> Result<(), Status> {
+    if options.owners {
+        kubernetes.install_crds(&crds().collect::<Vec<_>>())?;
+    } else {
+        kubernetes.forget_owners();
+        kubernetes.install_crds(&BARE_CRDS)?;
+    }
     if options.history {
         kubernetes.keep_history();
     }

@@ -241,7 +241,7 @@ fn sample(kind: &Kind, place: &str, fields: &[Field], given: &Map<String, Value>
 fn rules(kind: &Kind, place: &str, rules: &[Rule]) -> Result<(), TableError> {
     for rule in rules {
         let named = rule.message.split_once([':', ' ']).map_or("", |(first, _)| first.trim_end_matches(','));
-        let known = field::names(&kind.table.spec).into_iter().any(|name| name == named);
+        let known = named == "spec" || field::names(&kind.table.spec).into_iter().any(|name| name == named);
         if !known || !rule.message.contains(';') && !rule.message.contains(':') {
             let problem = format!(
                 "the message of `{}` must begin with the field it is about and say the fix: \"ttl: set it to 1\"",

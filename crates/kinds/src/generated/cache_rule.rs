@@ -1,4 +1,4 @@
-// Generated from kinds/cache_rule.toml (sha256 565ef23aef0b13212ae8f10fbc01f2189a2bfd33aa39885f88ab091c0ed1b6b9) by kindgen, do not edit.
+// Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda) by kindgen, do not edit.
 //! The metadata of CacheRule.
 
 use crate::Reason;
@@ -69,7 +69,7 @@ pub(crate) static KIND: Kind = Kind {
         status: None,
         code: Some(20127),
         reason: Reason::TerminalError,
-        advice: Some("correct the expression, or create the list that it uses"),
+        advice: Some("check the expression, and that any list it uses exists"),
         recheck: None,
     }],
     deletion_warning: None,

@@ -1,4 +1,4 @@
-// Generated from kinds/configuration_rule.toml (sha256 a972bdc2c67e8813a13552e46c3d91705455a51457ec92c5d1e9cf4d1de559a3) by kindgen, do not edit.
+// Generated from kinds/configuration_rule.toml (sha256 6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen, do not edit.
 //! The metadata of ConfigurationRule.
 
 use crate::Reason;
@@ -69,7 +69,7 @@ pub(crate) static KIND: Kind = Kind {
         status: None,
         code: Some(20127),
         reason: Reason::TerminalError,
-        advice: Some("correct the expression, or create the list that it uses"),
+        advice: Some("check the expression, and that any list it uses exists"),
         recheck: None,
     }],
     deletion_warning: None,

@@ -1,4 +1,4 @@
-// Generated from kinds/managed_ruleset.toml (sha256 e3419eda22b8f6fd459e31c879c601ad84b6baae54894bb68138a55b8019de4f) by kindgen, do not edit.
+// Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779) by kindgen, do not edit.
 //! The metadata of ManagedRuleset.
 
 use crate::Reason;
@@ -78,7 +78,7 @@ pub(crate) static KIND: Kind = Kind {
             status: None,
             code: Some(20127),
             reason: Reason::TerminalError,
-            advice: Some("correct the expression, or create the list that it uses"),
+            advice: Some("check the expression, and that any list it uses exists"),
             recheck: None,
         },
     ],

@@ -1,4 +1,4 @@
-// Generated from kinds/origin_rule.toml (sha256 09b2e47517f895b84a822d4feba04c2542ffd9f32cb17634c3e3b7b2ef151c94) by kindgen, do not edit.
+// Generated from kinds/origin_rule.toml (sha256 3d2f9d06d0e22f572156a86ff94ae10a82de0c565d488727ec4b2ca06ab016d6) by kindgen, do not edit.
 //! The metadata of OriginRule.
 
 use crate::Reason;
@@ -69,7 +69,7 @@ pub(crate) static KIND: Kind = Kind {
         status: None,
         code: Some(20127),
         reason: Reason::TerminalError,
-        advice: Some("correct the expression, or create the list that it uses"),
+        advice: Some("check the expression, and that any list it uses exists"),
         recheck: None,
     }],
     deletion_warning: None,

@@ -1,4 +1,4 @@
-// Generated from kinds/rate_limit_rule.toml (sha256 69704914a731ce94670ea781d99470a68af9e2512e7ebb8ad2711dec2b75a3a3) by kindgen, do not edit.
+// Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405) by kindgen, do not edit.
 //! The metadata of RateLimitRule.
 
 use crate::Reason;
@@ -69,7 +69,7 @@ pub(crate) static KIND: Kind = Kind {
         status: None,
         code: Some(20127),
         reason: Reason::TerminalError,
-        advice: Some("correct the expression, or create the list that it uses"),
+        advice: Some("check the expression, and that any list it uses exists"),
         recheck: None,
     }],
     deletion_warning: None,

@@ -1,4 +1,4 @@
-// Generated from kinds/redirect_rule.toml (sha256 209fb8bd9d06734bca7ecad3bf6f6934670d37a4b650fd234c6c006fc62641b1) by kindgen, do not edit.
+// Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0) by kindgen, do not edit.
 //! The metadata of RedirectRule.
 
 use crate::Reason;
@@ -69,7 +69,7 @@ pub(crate) static KIND: Kind = Kind {
         status: None,
         code: Some(20127),
         reason: Reason::TerminalError,
-        advice: Some("correct the expression, or create the list that it uses"),
+        advice: Some("check the expression, and that any list it uses exists"),
         recheck: None,
     }],
     deletion_warning: None,

@@ -1,4 +1,4 @@
-// Generated from kinds/waf_custom_rule.toml (sha256 6e56e0517817f30235d92a8f44c64d1cc8baf46e2a0caccafb8a0069c408a6db) by kindgen, do not edit.
+// Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f) by kindgen, do not edit.
 //! The metadata of WAFCustomRule.
 
 use crate::Reason;
@@ -69,7 +69,7 @@ pub(crate) static KIND: Kind = Kind {
         status: None,
         code: Some(20127),
         reason: Reason::TerminalError,
-        advice: Some("correct the expression, or create the list that it uses"),
+        advice: Some("check the expression, and that any list it uses exists"),
         recheck: None,
     }],
     deletion_warning: None,

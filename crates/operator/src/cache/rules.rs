@@ -19,7 +19,9 @@ impl Cache {
         let (is_list, is_rule) = (kind.list_name.is_some(), kind.routes.ruleset.is_some());
         match (&change.before, &change.after) {
             (before, Some(after)) if is_list && before.as_ref() != Some(after) => {
-                self.select(false, |row| !row.ready && shares(row, &after.lists))
+                // A rule whose edit has just been rejected is still Ready until its reconcile ends.
+                let is_new = before.as_ref().is_none_or(|before| before.claim != after.claim);
+                self.select(false, |row| (is_new || !row.ready) && shares(row, &after.lists))
             }
             (Some(before), None) if is_rule => {
                 self.select(true, |row| row.going && shares(row, &before.lists))

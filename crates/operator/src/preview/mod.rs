@@ -20,7 +20,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use cf_api::budget::Class;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use plan::model::unit::Projection;
@@ -110,9 +109,11 @@ pub async fn preview(
     let kubernetes = read_only::client(cluster, world.secrets.clone(), overlay.clone());
     let transport = read_only::transport(cloudflare, count.clone(), world.validates_rules);
     let extent = world.traffic.as_ref().map(|traffic| traffic.extent).unwrap_or_default();
+    let validates_rules = world.validates_rules;
     let shared = shared(world, config);
     let is_used = shared.lock().ingress.as_ref().is_some_and(Index::is_used);
     let run = Run {
+        validates_rules,
         concurrency: config.concurrency.max(1),
         later: config.timings.watch_backoff_first,
         // If no Ingress is served, the tunnel that would be created for future Ingresses is shown only when the preview
@@ -187,6 +188,8 @@ impl ReconcileCounts {
 
 /// Settings for taking slices from the queue.
 struct Run {
+    /// Whether Cloudflare is asked about every rule that needs a write, including those that it has rejected before.
+    validates_rules: bool,
     concurrency: usize,
     /// The requeue delay for a unit whose caches are not synced.
     later: Duration,
@@ -208,7 +211,7 @@ impl Run {
             *now = Instant::now().max(*now);
             state.queue.advance(*now);
             while slices.len() < self.concurrency
-                && let Some(slice) = next_slice(&mut state, self.later, *now)
+                && let Some(mut slice) = next_slice(&mut state, self.later, *now)
             {
                 if !self.includes_unit(&slice.unit, &mut state, overlay)
                     || !reconciles.is_within_limit(&slice)
@@ -218,6 +221,7 @@ impl Run {
                     state.queue.finish(&slice.unit, again, *now);
                     continue;
                 }
+                slice.members.values_mut().for_each(|due| due.is_joined &= !self.validates_rules);
                 slices.push(slice);
             }
             let hold_off = state.queue.depth().delayed.get(&RequeueCause::HoldOff).copied();
@@ -320,7 +324,8 @@ pub(crate) fn sender(
     Sender { cloudflare, kubernetes, kubernetes_timeout, lease }
 }
 
-/// Queues the resources in scope, parents before children.
+/// Queues the resources in scope, parents before children. A rule that Cloudflare has rejected stays blocked, unless it
+/// is edited or another planned change requeues it.
 fn begin(shared: &Shared, scope: &Scope) {
     let mut state = shared.lock();
     let all = kinds::KINDS.iter().flat_map(|kind| state.cache.all(kind.name)).collect::<Vec<_>>();
@@ -333,7 +338,7 @@ fn begin(shared: &Shared, scope: &Scope) {
         all.into_iter().filter(|member| wanted.as_ref().is_none_or(|wanted| wanted.contains(member)))
     {
         let unit = routing::unit_of(&state.cache, &member);
-        state.queue.add(&unit, member, Class::User, now);
+        state.queue.add_as_joined(&unit, &member, now);
     }
 }
 

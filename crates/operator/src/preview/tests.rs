@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use bytes::Bytes;
+use cf_api::budget::Class;
 use cf_api::error::TransportFailure;
 use cf_api::request::{Method, Request as Call};
 use cf_api::token::Secret;

@@ -109,7 +109,7 @@ impl Queue {
             None => entry.held.get_mut(&member),
         };
         if let Some(due) = known {
-            due.class = due.class.min(class);
+            (due.class, due.is_joined) = (due.class.min(class), false);
             self.queue_unit(unit, now, false);
             return false;
         }
@@ -117,6 +117,14 @@ impl Queue {
         self.members.entry(member).or_default().due += 1;
         self.queue_unit(unit, now, false);
         true
+    }
+
+    /// Enqueues a member for a dry run without making its retry due. A later [`Queue::add`] makes it due.
+    pub fn add_as_joined(&mut self, unit: &UnitKey, member: &MemberId, now: Instant) {
+        self.add(unit, member.clone(), Class::User, now);
+        if let Some(due) = self.units.get_mut(unit).and_then(|unit| unit.due.get_mut(member)) {
+            due.is_joined = true;
+        }
     }
 
     /// Enqueues the members and units whose timers have expired by `now`.

@@ -130,7 +130,7 @@ fn is_newly_edited(member: &Member) -> bool {
 
 /// Whether the current desired state has been in sync before. Unlike the `Ready` condition, the hash outlasts a failed
 /// attempt to correct the drift. A status from an earlier version has no hash.
-fn was_in_sync(member: &Member) -> bool {
+pub(crate) fn was_in_sync(member: &Member) -> bool {
     let object = &member.object;
     match object.status.get(SYNCED_HASH) {
         Some(hash) => *hash == synced_hash(member),

@@ -20,6 +20,7 @@ use crate::model::step::Step;
 use crate::model::unit::MemberId;
 use crate::observe::lag;
 use crate::shape::singleton;
+use crate::shape::switches::is_switches;
 
 /// Returns a sample Cloudflare ID for error messages.
 const fn id_example(format: IdFormat) -> &'static str {
@@ -294,13 +295,15 @@ fn adopt_by_key(
 
 fn already_exists(member: &Member, external: &str, holds: Option<String>) -> Hold {
     let holds = holds.map_or_else(String::new, |holds| format!(" ({holds})"));
+    let (problem, it) = match is_switches(member.kind) {
+        true => (format!("these settings were already changed outside kflare{holds}"), "them"),
+        false => {
+            (format!("{external} already exists in Cloudflare{holds} and kflare did not create it"), "it")
+        }
+    };
+    let (kind, policy) = (member.kind.name, names::ADOPTION_POLICY);
     Hold::new(
         Reason::AlreadyExists,
-        format!(
-            "{external} already exists in Cloudflare{holds} and kflare did not create it; annotate the {} with \
-             {}: adopt to manage it",
-            member.kind.name,
-            names::ADOPTION_POLICY
-        ),
+        format!("{problem}; annotate the {kind} with {policy}: adopt to manage {it}"),
     )
 }

@@ -162,11 +162,11 @@ pub(crate) fn ensure_no_conflict(snapshot: &Snapshot, id: &MemberId, external: &
 
 /// Builds the hold for an object that the resource `other` already manages.
 pub(crate) fn conflict(snapshot: &Snapshot, id: &MemberId, other: &MemberId) -> Hold {
-    let reason =
-        snapshot.members.get(id).map_or(Reason::AlreadyExists, |member| member.kind.identity.conflict);
+    let kind = snapshot.members.get(id).map(|member| member.kind);
+    let what = if kind.is_some_and(switches::is_switches) { "these settings" } else { "this object" };
     Hold::new(
-        reason,
-        format!("{other} already manages this object; change or delete one of the two resources"),
+        kind.map_or(Reason::AlreadyExists, |kind| kind.identity.conflict),
+        format!("{other} already manages {what}; change or delete one of the two resources"),
     )
 }
 

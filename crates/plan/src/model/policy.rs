@@ -70,11 +70,12 @@ pub fn retains_object(kind: &Kind, resource: &Resource, default: Deletion) -> Re
     }
 }
 
-/// Returns true if any Cloudflare object that the resource refers to was adopted.
+/// Returns true if any Cloudflare object that the resource refers to was adopted. Rules never are.
 #[must_use]
 pub fn is_adopted(kind: &Kind, resource: &Resource) -> bool {
     let named = [kind.external_id(resource), resource.status_str(kind.identity.status)];
-    named.into_iter().flatten().any(|external| adopted_object(resource, external))
+    kind.routes.ruleset.is_none()
+        && named.into_iter().flatten().any(|external| adopted_object(resource, external))
 }
 
 /// Returns true if the resource adopted the object with this ID. Checks both the status and the annotation, because
@@ -86,5 +87,7 @@ pub(crate) fn adopted_object(resource: &Resource, external: &str) -> bool {
 /// Like [`adopted_object`], but false if this reconcile has replaced the adopted object with a new one of the same ID,
 /// as happens where the name is the ID.
 pub(crate) fn is_still_adopted(member: &Member, external: &str) -> bool {
-    !member.progress.created && adopted_object(&member.object, external)
+    !member.progress.created
+        && member.kind.routes.ruleset.is_none()
+        && adopted_object(&member.object, external)
 }

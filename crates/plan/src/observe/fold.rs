@@ -168,7 +168,7 @@ fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Obse
 /// that need the result. Members that are paused, waiting, or can be released without the result are unaffected.
 pub(crate) fn shared_read_failed(snapshot: &mut Snapshot, read: &Read, fault: &ReadFault, doing: &str) {
     let refused = matches!(fault, ReadFault::Api(error)
-        if matches!(error.class(), ErrorClass::Unauthorized | ErrorClass::Forbidden));
+        if matches!(error.class(), ErrorClass::Unauthorized | ErrorClass::Forbidden) || error.doubts_identifier());
     if refused {
         snapshot.refused.insert(read.cred.clone());
     } else if read.what == ReadTarget::EntryPoint {

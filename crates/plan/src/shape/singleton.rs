@@ -12,7 +12,7 @@ use kinds::hooks::put;
 use kinds::table::Singleton;
 use serde_json::{Map, Value};
 
-use crate::decide::lifecycle::{conflict, ensure_no_conflict};
+use crate::decide::lifecycle::ensure_no_conflict;
 use crate::model::act::{Proof, Write};
 use crate::model::context::{self, Context, Desired};
 use crate::model::hold::Hold;
@@ -77,7 +77,10 @@ pub(crate) fn ensure_may_manage(
     let contenders = snapshot.members.iter().filter(|(_, other)| wants(other));
     let oldest = contenders.min_by_key(|(other, member)| (member.object.metadata.creation_timestamp, *other));
     match oldest {
-        Some((other, _)) if other != id => Err(conflict(snapshot, id, other)),
+        Some((other, _)) if other != id => Err(Hold::new(
+            member.kind.identity.conflict,
+            format!("{other} is older and takes precedence; change or delete one of the two resources"),
+        )),
         _ => Ok(()),
     }
 }

@@ -44,7 +44,27 @@ fn the_order_is_shown_before_and_after_and_the_operator_sends_the_same_writes() 
         deploy(world, &[rule("a", 10, "ssl"), rule("b", 20, "ssl"), rule("c", 30, "ssl")].concat()).await;
         let edits = [rule("c", 5, "ssl"), rule("d", 15, "not ssl")].concat();
         let findings = ask(world, Ask::apply(&edits)).await.unwrap();
-        expect![""].assert_eq(&text::changes(&findings, Style::default()));
+        expect![[r#"
+            ~ WAFCustomRule default/c  a.yaml:2
+                  position: 4 -> 2
+            + WAFCustomRule default/d  a.yaml:7
+                  will be created in Cloudflare
+                    expression: "not ssl"
+                    enabled: true
+                    action: "block"
+                    ref: "kflare-bd49dbd4f1412392b3d60737d229a9da"
+
+            Rule order in example.com, phase http_request_firewall_custom
+                before  after
+                     1      1  unmanaged rule office "Allow the\u{1b}[31m office"
+              ~      4      2  WAFCustomRule default/c
+                     2      3  WAFCustomRule default/a
+              +      -      4  WAFCustomRule default/d
+                     3      5  WAFCustomRule default/b
+
+            Plan: 1 to create, 1 to change, 0 to delete.
+        "#]]
+        .assert_eq(&text::changes(&findings, Style::default()));
         let phase = &json::render(&findings)["phases"][0];
         assert_eq!(
             (&phase["before"][0]["ref"], &phase["before"][0]["resource"]),
@@ -72,7 +92,43 @@ fn a_long_phase_shows_only_the_rules_near_a_change() {
         )
         .await;
         let findings = ask(world, Ask::apply(&rule("r29", 21, "ssl"))).await.unwrap();
-        expect![""].assert_eq(&text::changes(&findings, Style::default()));
+        expect![[r#"
+            ~ WAFCustomRule default/r29  a.yaml:2
+                  position: 31 -> 13
+
+            Rule order in example.com, phase http_request_firewall_custom
+                before  after
+                               (10 more; --verbose shows all)
+                    11     11  WAFCustomRule default/r9
+                    12     12  WAFCustomRule default/r10
+              ~     31     13  WAFCustomRule default/r29
+                    13     14  WAFCustomRule default/r11
+                    14     15  WAFCustomRule default/r12
+                               (16 more; --verbose shows all)
+
+            Plan: 0 to create, 1 to change, 0 to delete.
+        "#]]
+        .assert_eq(&text::changes(&findings, Style::default()));
+    });
+}
+
+#[test]
+fn a_rule_that_was_rejected_blocks_its_own_plan_and_not_a_neighbours() {
+    in_world(Options::default(), async |world| {
+        let (broken, fine) = (rule("broken", 10, "ip.src in $office"), rule("fine", 20, "ssl"));
+        deploy(world, &broken).await;
+        for validates_rules in [false, true] {
+            let plan =
+                async |manifests| ask(world, Ask { validates_rules, ..Ask::apply(manifests) }).await.unwrap();
+            assert!(plan(&broken).await.is_blocked());
+            let neighbour = plan(&fine).await;
+            assert_eq!((neighbour.is_blocked(), neighbour.apart.len()), (false, 1));
+            assert_eq!(neighbour.phases[0].after.len(), 2);
+            let with_list = broken.clone() + LIST;
+            assert!(
+                !ask(world, Ask { validates_rules, ..Ask::apply(&with_list) }).await.unwrap().is_blocked()
+            );
+        }
     });
 }
 

@@ -47,7 +47,8 @@ fn what_a_plan_says_is_what_a_run_then_does() {
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
     assert!(writes > SEEDS, "the worlds are too quiet: {writes} writes");
-    assert!(refused * 5 < SEEDS, "too many worlds are not compared: {refused}");
+    // Many worlds have a rule that Cloudflare rejects.
+    assert!(refused * 3 < SEEDS, "too many worlds are not compared: {refused}");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use kinds::hooks::rule::REF_PREFIX;
 use serde_json::{Value, json};
 
 use super::entry_point::text;
-use super::lifecycle::{proof, write};
+use super::lifecycle::{ensure_due, proof, write};
 use super::order::{self, Position, Rule, State};
 use super::request::{POSITION, Target};
 use crate::model::act::{FieldDiff, Write};
@@ -25,16 +25,22 @@ const APPLIED_PRIORITY: &str = "appliedPriority";
 /// plans a move for each other rule that is out of order.
 pub(crate) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
     let Some(target) = Target::of(snapshot) else { return };
-    steps.sort_by_cached_key(|(id, member, step)| (priority(member, step), *id));
+    steps.sort_by_cached_key(|(id, member, step)| {
+        (kept_priority(member, step).unwrap_or(spec_priority(member)), *id)
+    });
     let (phase, live) = (&snapshot.phase, snapshot.phase.rules());
     let indexes: BTreeMap<&str, usize> =
         live.iter().enumerate().map(|(at, rule)| (text(rule, "id"), at)).collect();
     let (mut rules, mut owners) = (Vec::new(), Vec::new());
     for (at, (id, member, step)) in steps.iter().enumerate() {
         let index = member.live.seen().and_then(|rule| indexes.get(text(rule, "id"))).copied();
-        let state = state(snapshot, id, member, step);
+        let (anchor, state) = match (kept_priority(member, step), anchor(snapshot, member)) {
+            (Some(_), _) => (None, state(snapshot, id, member, step)),
+            (None, Ok(anchor)) => (anchor, state(snapshot, id, member, step)),
+            (None, Err(_)) => (None, State::Fixed),
+        };
         if !member.object.is_deleting() && (index.is_some() || state == State::Written) {
-            rules.push(Rule { index, anchor: anchor(snapshot, member).unwrap_or_default(), state });
+            rules.push(Rule { index, anchor, state });
             owners.push(at);
         }
     }
@@ -74,6 +80,10 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
             *step = Step::Held(Hold::new(Reason::APIError, message));
         }
         Step::Done | Step::Held(_) => {
+            if let (Step::Done, Err(hold)) = (&*step, ensure_due(member)) {
+                *step = Step::Held(hold);
+                return;
+            }
             let (Some(live), Ok(context)) = (member.live.seen(), context::for_apply(member)) else { return };
             if let Ok(call) = target.rule(Method::Patch, member, live) {
                 let (moving, body) = (Write::Move(text(live, "id").to_owned()), json!({POSITION: position}));
@@ -110,7 +120,6 @@ fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> St
             if hold.reason == Reason::TerminalError
                 && snapshot.memory.quarantine.get(id) == Some(&object.metadata.generation)
                 && object.status[APPLIED_PRIORITY].is_i64()
-                && object.spec[POSITION].is_null()
                 && !member.progress.moved =>
         {
             State::Rejected
@@ -119,10 +128,9 @@ fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> St
     }
 }
 
-/// A rule that cannot be written keeps its last priority, so that a rejected edit takes no effect at all.
-fn priority(member: &Member, step: &Step) -> i64 {
-    let applied = member.object.status[APPLIED_PRIORITY].as_i64().filter(|_| matches!(step, Step::Held(_)));
-    applied.unwrap_or_else(|| spec_priority(member))
+/// Returns the last priority of a rule that cannot be written. It keeps that, so that a rejected edit has no effect.
+fn kept_priority(member: &Member, step: &Step) -> Option<i64> {
+    member.object.status[APPLIED_PRIORITY].as_i64().filter(|_| matches!(step, Step::Held(_)))
 }
 
 fn spec_priority(member: &Member) -> i64 {

@@ -10,6 +10,7 @@ use super::arrange::anchor;
 use super::difference::differences;
 use super::entry_point::text;
 use super::request::Target;
+use crate::audit::resources::was_in_sync;
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::deletion::release;
 use crate::decide::lifecycle::{await_create, take_back_create_intent};
@@ -45,15 +46,20 @@ pub(crate) fn apply(
     if live.is_some() && CreateIntent::of(&member.object).is_some() {
         return Ok(clear_create_intent(member));
     }
-    anchor(snapshot, member)?;
+    let anchored = anchor(snapshot, member).map(drop);
     let Some(live) = live else {
+        anchored?;
         ensure_exclusive(snapshot, id, member, desired)?;
         return create(snapshot, target, member, context, desired, now);
     };
     let canonical = (member.kind.hooks.canonical)(live, &context.parents);
     let why = differences(member.kind, &canonical, &desired.canonical);
     if why.is_empty() {
-        return Ok(Step::Done);
+        return anchored.map(|()| Step::Done);
+    }
+    // Without its anchor, an edit could take effect in the wrong place. Drift is still corrected.
+    if !was_in_sync(member) {
+        anchored?;
     }
     ensure_exclusive(snapshot, id, member, desired)?;
     ensure_update_applied(member, &why)?;
@@ -169,7 +175,7 @@ fn create(
 
 /// Keeps the failure that a member reports until its own retry is due. Otherwise every reconcile of a neighbour would
 /// repeat the failed write.
-fn ensure_due(member: &Member) -> Result<(), Hold> {
+pub(super) fn ensure_due(member: &Member) -> Result<(), Hold> {
     let object = &member.object;
     let is_current = object.observed_generation() == Some(object.metadata.generation);
     let Some(condition) = object.condition().filter(|_| !member.is_due && is_current) else { return Ok(()) };

@@ -24,4 +24,4 @@ pub use self::entry_point::{EntryPoint, ListedRule, Phase};
 pub(crate) use self::lifecycle::{apply, delete};
 pub(crate) use self::observe::{absorb, fold, needs_entry_point, read};
 pub(crate) use self::predict::predict;
-pub use self::request::validation_request;
+pub use self::request::{POSITION, validation_request};

@@ -18,8 +18,8 @@ const ENTRY_POINT: &str = "/zones/{parent}/rulesets/phases/{phase}/entrypoint";
 /// The name that the dashboard gives to an entry point.
 const ENTRY_POINT_NAME: &str = "default";
 
-/// The member of a request body that says where the rule goes.
-pub(super) const POSITION: &str = "position";
+/// The name of a rule's position: in the spec, in a request, and in a [`FieldDiff`](crate::FieldDiff).
+pub const POSITION: &str = "position";
 
 /// The zone and phase of a unit, and the ID of their entry point if it exists.
 #[derive(Clone, Copy, Debug)]
