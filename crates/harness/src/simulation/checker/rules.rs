@@ -52,7 +52,9 @@ pub(super) fn recent<'f>(lives: &[&'f Versions], at: Timestamp) -> Vec<&'f Value
 
 /// Whether a resource is being deleted, and its policy is to delete its object.
 pub(super) fn asks_for_deletion(facts: &History, resource: &Value) -> bool {
-    let is_default = !facts.keeps_by_default && annotation(resource, names::ADOPTED) != "true";
+    // Rules are never adopted, so the annotation has no effect on them.
+    let is_adopted = annotation(resource, names::ADOPTED) == "true" && RuleModel::of(resource).is_none();
+    let is_default = !facts.keeps_by_default && !is_adopted;
     let policy = annotation(resource, names::DELETION_POLICY);
     is_going(resource) && (policy == "delete" || policy.is_empty() && is_default)
 }
