@@ -159,7 +159,7 @@ mod tests {
     /// A seed ignores a manifest that is rejected, so a mistake in a model would only make the simulation weaker.
     #[test]
     fn every_kind_is_drawn_and_its_manifests_are_valid() {
-        let worlds: Vec<_> = (1..=200).map(draw).collect();
+        let worlds: Vec<_> = (1..=400).map(draw).collect();
         let rules = RULE_MODELS.iter().map(|model| model.kind).chain([MANAGED_TRANSFORM]);
         for kind in MODELS.iter().map(|model| model.kind).chain(rules) {
             let member = format!("\"kind\":\"{kind}\"");
