@@ -181,6 +181,14 @@ enum Compared {
 /// One world.
 async fn compare(seed: u64) -> Result<Compared, String> {
     let (runner, withheld) = lived(seed).await?;
+    // An account that is about to stop being Ready races with the writes of the resources below it.
+    let is_leaving = |account: &Value| {
+        account["metadata"]["deletionTimestamp"].is_string()
+            && account["status"]["conditions"][0]["status"] == "True"
+    };
+    if runner.world.kubernetes.list("CloudflareAccount").iter().any(is_leaving) {
+        return Ok(Compared::Refused);
+    }
     same(&runner.world, &withheld).await
 }
 
@@ -205,7 +213,15 @@ async fn agree(world: &World, planned: Findings) -> Result<Compared, String> {
     let before = world.cloudflare.log().lines().len();
     let sent = carried_out(world).await;
     let lines = world.cloudflare.log().lines();
-    if lines[before..].iter().any(|line| line.method != "GET" && line.status >= 400) {
+    // The operator starts anew here, so it also retries the rules that the plan shows as rejected.
+    let is_retried = |object: &finding::Finding| {
+        let is_rule = kinds::kind(object.member.kind).is_some_and(|kind| kind.routes.ruleset.is_some());
+        is_rule
+            && object.blocker.as_ref().is_some_and(|it| ["TerminalError", "APIError"].contains(&&*it.reason))
+    };
+    if lines[before..].iter().any(|line| line.method != "GET" && line.status >= 400)
+        || planned.objects.iter().any(is_retried)
+    {
         // A plan cannot predict a rejected request, such as deleting an object that is already gone.
         return Ok(Compared::Refused);
     }
