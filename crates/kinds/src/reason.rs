@@ -252,6 +252,18 @@ reasons! {
     /// already exists, and kflare does not manage it or cannot update it. The object is left unchanged. Delete it to
     /// let kflare create its own.
     ConnectorConflict => Wait,
+    /// Event on an Ingress, and on its Tunnel or kflare's own Deployment: no cloudflared Pod has been available for two
+    /// minutes, so no request reaches the cluster. Fix the cause that the message quotes from the Deployment.
+    ConnectorUnavailable => Wait,
+    /// Event: another controller keeps changing a field that kflare writes, so kflare retries with backoff. The message
+    /// names its field manager. Stop one of the two from managing the object.
+    FieldConflict => Wait,
+    /// Event on an Ingress: with `--host-ownership=namespace`, a host belongs to another namespace, so it gets no rule.
+    /// Ask the owner to list your namespace in the annotation `kflare.dev/allowed-namespaces`.
+    HostNotAllowed => Wait,
+    /// Event on an Ingress: a host is outside `--domain-filter`, so it gets no rule and no DNS record. Use another
+    /// host, or add its domain to the flag.
+    HostFiltered => None,
 }
 
 #[cfg(test)]

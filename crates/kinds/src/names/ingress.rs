@@ -48,6 +48,9 @@ pub const DISABLE_CHUNKED_ENCODING: &str =
 /// If `true`, uses HTTP/2 to the origin. Requires an https origin.
 pub const HTTP2_ORIGIN: &str = "cloudflare-tunnel-ingress-controller.strrl.dev/http2-origin";
 
+/// The other namespaces that may use an Ingress's hosts under `--host-ownership=namespace`, separated by commas.
+pub const ALLOWED_NAMESPACES: &str = "kflare.dev/allowed-namespaces";
+
 /// Prefix added to a hostname to form the name of its ownership TXT record.
 pub const MARK_PREFIX: &str = "_ctic_managed.";
 /// The domain of tunnel hostnames, which have the form `<tunnel ID>.cfargotunnel.com`.

@@ -191,6 +191,9 @@ pub enum Notice {
     /// The IngressClass does not resolve to a usable tunnel.
     #[error("cannot serve this Ingress, so any existing tunnel rules and DNS records are kept: {0}")]
     NoTunnel(String),
+    /// The tunnel's connector has no available Pod.
+    #[error("{0}")]
+    ConnectorUnavailable(String),
     /// The tunnel rules and DNS records of the Ingress are up to date.
     #[error("Tunnel rules and DNS records are up to date")]
     Synced,
@@ -219,6 +222,7 @@ impl Notice {
             Self::ForeignRules(_) => Reason::TunnelConfigurationConflict,
             Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
             Self::Released => Reason::Released,
+            Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
             Self::NotWritten(_) | Self::NotRemoved { .. } | Self::Rival(_) | Self::NoTunnel(_) => {
                 Reason::CloudflareSyncFailed
             }
@@ -242,6 +246,7 @@ impl Notice {
                 | Self::NotRemoved { .. }
                 | Self::NoTunnel(_)
                 | Self::NoZone { .. }
+                | Self::ConnectorUnavailable(_)
         )
     }
 
