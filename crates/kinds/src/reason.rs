@@ -217,6 +217,12 @@ reasons! {
     /// Event on an Ingress: it has an invalid annotation or cannot be parsed. Its existing tunnel rules and DNS records
     /// stay unchanged until you fix the problem named in the message.
     TransformFailed => Rejected,
+    /// Event on an Ingress: an annotation has the prefix of kflare or of STRRL's ingress controller but does not exist,
+    /// so it has no effect. Correct or remove it. The message names the nearest known annotation.
+    UnknownAnnotation => None,
+    /// Event on an Ingress: it has annotations of another ingress controller that restrict access or change routing.
+    /// kflare serves the Ingress without them. Route the tunnel to that controller, or remove the annotations.
+    AnnotationNotEnforced => None,
     /// Event on an Ingress: a Service or IngressClass that it references could not be read. Its existing tunnel rules
     /// and DNS records stay unchanged until you fix that object.
     LookupFailed => Wait,

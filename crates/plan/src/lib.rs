@@ -62,6 +62,7 @@ pub mod ownership;
 pub mod predict;
 pub mod report;
 pub mod shape;
+pub mod unknown_annotation;
 
 #[cfg(test)]
 mod tests;

@@ -50,6 +50,37 @@ pub const HTTP2_ORIGIN: &str = "cloudflare-tunnel-ingress-controller.strrl.dev/h
 
 /// The other namespaces that may use an Ingress's hosts under `--host-ownership=namespace`, separated by commas.
 pub const ALLOWED_NAMESPACES: &str = "kflare.dev/allowed-namespaces";
+/// `start` (the default) or `anywhere`: where in the request path a regular expression may match.
+pub const PATH_MATCH: &str = "kflare.dev/path-match";
+/// The path, in the cloudflared container, of the CA certificates that an https origin is verified against.
+pub const CA_POOL: &str = "kflare.dev/ca-pool";
+/// The comment on the DNS records of an Ingress's hosts.
+pub const DNS_COMMENT: &str = "kflare.dev/dns-comment";
+/// The tags on the DNS records of an Ingress's hosts, as `name:value` pairs separated by commas.
+pub const DNS_TAGS: &str = "kflare.dev/dns-tags";
+
+/// The annotations that only Ingresses have.
+pub const ANNOTATIONS: &[&str] = &[
+    BACKEND_PROTOCOL,
+    PROXY_SSL_VERIFY,
+    NO_TLS_VERIFY,
+    HTTP_HOST_HEADER,
+    ORIGIN_SERVER_NAME,
+    DISABLE_DNS_MANAGEMENT,
+    CONNECT_TIMEOUT,
+    TLS_TIMEOUT,
+    TCP_KEEPALIVE,
+    KEEPALIVE_TIMEOUT,
+    KEEPALIVE_CONNECTIONS,
+    NO_HAPPY_EYEBALLS,
+    DISABLE_CHUNKED_ENCODING,
+    HTTP2_ORIGIN,
+    ALLOWED_NAMESPACES,
+    PATH_MATCH,
+    CA_POOL,
+    DNS_COMMENT,
+    DNS_TAGS,
+];
 
 /// Prefix added to a hostname to form the name of its ownership TXT record.
 pub const MARK_PREFIX: &str = "_ctic_managed.";

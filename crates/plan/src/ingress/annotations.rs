@@ -7,7 +7,9 @@ use kinds::names::{self, ingress as key};
 use serde::Serialize;
 use serde_json::Value;
 
+use super::foreign;
 use super::objects::Metadata;
+use crate::unknown_annotation::{self, UnknownAnnotation};
 
 /// One second, in nanoseconds.
 const SECOND: i64 = 1_000_000_000;
@@ -179,6 +181,23 @@ impl IngressOptions {
         retains(metadata)?;
         Ok(Self { scheme, origin, manages_dns, adopts })
     }
+}
+
+/// Whether the presence or value of an annotation can change the rules, records or Events of an Ingress.
+#[must_use]
+pub fn is_relevant_annotation(key: &str) -> bool {
+    key == key::LEGACY_CLASS
+        || unknown_annotation::has_known_prefix(key, known())
+        || foreign::is_relevant(key)
+}
+
+/// The annotations of an Ingress that look like kflare's but do not exist.
+pub(super) fn unknown(metadata: &Metadata) -> impl Iterator<Item = UnknownAnnotation> {
+    metadata.annotations.keys().filter_map(|key| UnknownAnnotation::check(key, known()))
+}
+
+fn known() -> impl Iterator<Item = &'static str> + Clone {
+    key::ANNOTATIONS.iter().chain(names::ANNOTATIONS).copied()
 }
 
 /// Whether the deletion policy keeps the CNAMEs when the Ingress is deleted. An invalid policy is an error, so that a

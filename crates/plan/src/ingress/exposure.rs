@@ -10,13 +10,13 @@ use jiff::Timestamp;
 use kinds::{Key, names};
 use serde_json::Value;
 
-use super::annotations::{IngressOptions, OriginSettings, retains};
+use super::annotations::{self, IngressOptions, OriginSettings, retains};
 use super::backend::{Resolved, Services, UNAVAILABLE, Unavailable, resolve};
-use super::host;
 use super::notice::Notice;
 use super::objects::{Backend, Ingress, Metadata, PathEntry};
 use super::path::{Compiles, Path, PathError};
 use super::record::tunnel_target;
+use super::{foreign, host};
 
 /// The inputs of [`expose`] other than the Ingress itself.
 #[derive(Clone, Copy)]
@@ -193,6 +193,17 @@ impl ExposedIngress {
         Self { exposures: Vec::new(), ..self.clone() }
     }
 
+    /// Removes the denied hosts, with their paths and their share of the default backend.
+    pub fn without_hosts(&mut self, is_denied: impl Fn(&str) -> bool) {
+        let Some(hosts) = &mut self.hosts else { return };
+        let before = hosts.len();
+        hosts.retain(|host| !is_denied(host));
+        if hosts.len() < before && hosts.is_empty() {
+            self.default_backend_origin = None;
+        }
+        self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
+    }
+
     /// Converts the Ingress for planning a tunnel that it does not use. It gets no rules there, and its leftover rules
     /// are not attributed to a held Ingress in the same namespace.
     #[must_use]
@@ -325,6 +336,11 @@ impl<'a> ExposureBuilder<'a> {
         }
         if let Some(backend) = &self.ingress.spec.default_backend {
             self.default_backend(backend);
+        }
+        let metadata = &self.ingress.metadata;
+        annotations::unknown(metadata).for_each(|unknown| self.notice(Notice::UnknownAnnotation(unknown)));
+        if let Some(unenforced) = foreign::unenforced(metadata, &self.options) {
+            self.notice(Notice::NotEnforced(unenforced));
         }
         if let Some(why) = self.unknown {
             self.exposed.outside = ExternalTargets::Unknown;

@@ -21,6 +21,7 @@ pub mod comment;
 pub mod desired;
 pub mod dns;
 pub mod exposure;
+pub mod foreign;
 pub mod handover;
 mod host;
 pub mod mass_removal;

@@ -8,8 +8,10 @@ use kinds::{Key, Reason};
 
 use super::annotations::AnnotationError;
 use super::backend::Unavailable;
+use super::foreign::Unenforced;
 use super::path::{PathError, PathNote};
 use crate::model::unit::MemberId;
+use crate::unknown_annotation::UnknownAnnotation;
 
 /// A message about an Ingress, published as an Event.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -36,6 +38,12 @@ pub enum Notice {
     /// An annotation is invalid. The existing rules are kept.
     #[error("{0}; the existing tunnel rules are kept")]
     BadAnnotation(AnnotationError),
+    /// An annotation looks like one of kflare's but does not exist.
+    #[error("{0}")]
+    UnknownAnnotation(UnknownAnnotation),
+    /// Annotations of other ingress controllers restrict access or change routing, and kflare ignores them.
+    #[error("{0}")]
+    NotEnforced(Unenforced),
     /// The Ingress cannot be parsed. The existing rules are kept.
     #[error("{0}; the existing tunnel rules are kept")]
     Unreadable(String),
@@ -207,6 +215,8 @@ impl Notice {
             Self::TlsIgnored => Reason::TLSIgnored,
             Self::RuleSkipped { .. } | Self::InvalidHost { .. } => Reason::RuleSkipped,
             Self::BadAnnotation(_) | Self::Unreadable(_) => Reason::TransformFailed,
+            Self::UnknownAnnotation(_) => Reason::UnknownAnnotation,
+            Self::NotEnforced(_) => Reason::AnnotationNotEnforced,
             Self::LookupFailed(_) => Reason::LookupFailed,
             Self::PathUnavailable { .. } | Self::DefaultUnavailable(_) => Reason::BackendUnavailable,
             Self::PathRefused { .. } => Reason::PathRefused,
