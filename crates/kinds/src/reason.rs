@@ -211,8 +211,8 @@ reasons! {
     Released => None,
     /// Event on an Ingress: `spec.tls` is ignored, because Cloudflare terminates TLS. You can remove the field.
     TLSIgnored => None,
-    /// Event on an Ingress: a rule was skipped because it has no `http` section or its host is not a valid DNS name.
-    /// Correct or remove the rule.
+    /// Event on an Ingress: a rule was skipped because its host is not a valid DNS name, or because it has no paths and
+    /// the Ingress has no default backend. Correct or remove the rule.
     RuleSkipped => None,
     /// Event on an Ingress: it has an invalid annotation or cannot be parsed. Its existing tunnel rules and DNS records
     /// stay unchanged until you fix the problem named in the message.
@@ -232,14 +232,14 @@ reasons! {
     /// Event on an Ingress: a path has an invalid type, format or regular expression, so it gets no tunnel rule.
     /// Correct the path.
     PathRefused => Rejected,
-    /// Event on an Ingress: a `Prefix` path ends in `*`, which is not a wildcard there. `/*` is treated as `/`, and any
-    /// other `*` is matched literally. Remove the `*`, or use `ImplementationSpecific`.
+    /// Event on an Ingress: a `Prefix` or `Exact` path looks like a pattern. A final `/*` of a prefix is treated as `/`,
+    /// and everything else is matched literally. For a regular expression, use `ImplementationSpecific`.
     PathNoted => None,
-    /// Event on an Ingress: an older Ingress, or another rule of this Ingress, has the same host and path. Remove one
-    /// of the two.
+    /// Event on an Ingress: an older Ingress, or another rule of this Ingress, has the same host and path, or this
+    /// Ingress is a canary for a host that another one serves. Remove one of the two.
     PathConflict => Wait,
-    /// Event on an Ingress: an older Ingress already sets the tunnel's default backend. Remove `spec.defaultBackend`
-    /// from one of the two.
+    /// Event on an Ingress: an older Ingress already sets the default backend for the same host, or for the tunnel if
+    /// neither names a host. Remove `spec.defaultBackend` from one of the two.
     DefaultBackendConflict => Wait,
     /// Event on an Ingress: plain HTTP is sent to port 443 or to a port named `https`. If the port expects TLS, set the
     /// `backend-protocol` annotation to `https`.

@@ -3,6 +3,7 @@
 
 use harness::text::nearest::nearest;
 use kinds::names;
+use plan::unknown_annotation::UnknownAnnotation;
 
 use crate::manifest::Manifest;
 
@@ -42,28 +43,18 @@ const VALUES: &[Values] = &[
 pub(super) fn notes(manifest: &Manifest) -> Vec<String> {
     let annotations = manifest.object["metadata"]["annotations"].as_object().into_iter().flatten();
     let text = annotations.filter_map(|(name, value)| Some((name.as_str(), value.as_str()?)));
-    let said = text
-        .filter_map(|(name, value)| Some((name, unknown_name(name).or_else(|| invalid_value(name, value))?)));
+    let said = text.filter_map(|(name, value)| {
+        let said = match UnknownAnnotation::check(name, names::ANNOTATIONS.iter().copied()) {
+            Some(unknown) => unknown.to_string(),
+            None => format!("annotation {name} {}", invalid_value(name, value)?),
+        };
+        Some((name, said))
+    });
     said.map(|(name, said)| {
         let location = manifest.location_of(["metadata", "annotations", name].into_iter());
-        format!("{}: {}: annotation {name} {said}", location.short(), manifest.title())
+        format!("{}: {}: {said}", location.short(), manifest.title())
     })
     .collect()
-}
-
-/// The warning for an unknown annotation whose prefix is kflare's or resembles it.
-fn unknown_name(name: &str) -> Option<String> {
-    let (domain, word) = name.split_once('/')?;
-    if names::ANNOTATIONS.contains(&name) || nearest(domain, [names::GROUP]).is_none() {
-        return None;
-    }
-    let known: Vec<&str> =
-        names::ANNOTATIONS.iter().filter_map(|known| Some(known.split_once('/')?.1)).collect();
-    let meant = match nearest(word, known.iter().copied()) {
-        Some(meant) => format!("did you mean {}/{meant}?", names::GROUP),
-        None => format!("known names under {}/: {}", names::GROUP, known.join(", ")),
-    };
-    Some(format!("is unknown and has no effect ({meant})"))
 }
 
 /// The warning for an empty or invalid value.
@@ -118,8 +109,7 @@ metadata:
             of(8, "de/paused is unknown and has no effect (did you mean kflare.dev/paused?)"),
             of(
                 9,
-                "dev/note is unknown and has no effect (known names under kflare.dev/: paused, adoption-policy, adopt-id, adopted, \
-                 deletion-policy, reconcile-at, creating, deleting, tunnel-taken)",
+                "dev/note is unknown and has no effect (the nearest known annotation is kflare.dev/adopted)",
             ),
             of(10, "dev/paused is \"yes\", which is ignored, so the resource is not paused; use \"true\""),
             of(11, "dev/adopt-id is empty and is ignored"),

@@ -155,6 +155,10 @@ fn oldest_ingress<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d Key> 
 }
 
 fn to_json(record: &LiveRecord) -> Value {
-    let LiveRecord { kind, name, content, proxied, ttl, comment, .. } = record;
-    json!({ "name": name, "type": kind, "content": content, "ttl": ttl, "proxied": proxied, "comment": comment })
+    let LiveRecord { kind, name, content, proxied, ttl, comment, tags, .. } = record;
+    let mut json = json!({ "name": name, "type": kind, "content": content, "ttl": ttl, "proxied": proxied, "comment": comment });
+    if !tags.is_empty() {
+        json["tags"] = json!(tags);
+    }
+    json
 }

@@ -2,6 +2,8 @@
 //!
 //! All annotations are validated up front, so an invalid one is reported even if no rule uses it.
 
+use std::collections::BTreeSet;
+
 use kinds::duration;
 use kinds::names::{self, ingress as key};
 use serde::Serialize;
@@ -9,10 +11,19 @@ use serde_json::Value;
 
 use super::foreign;
 use super::objects::Metadata;
+use super::path::{Matching, Syntax};
+use super::record::RecordAttributes;
 use crate::unknown_annotation::{self, UnknownAnnotation};
 
 /// One second, in nanoseconds.
 const SECOND: i64 = 1_000_000_000;
+
+/// The number of tags that Cloudflare allows on a DNS record.
+const TAGS_MAX: usize = 20;
+/// The length that Cloudflare allows for the name of a tag.
+const TAG_NAME_MAX: usize = 32;
+/// The number of characters that Cloudflare allows in the value of a tag.
+const TAG_VALUE_MAX: usize = 100;
 
 /// The `originRequest` settings of a tunnel rule. Unset fields are not sent to Cloudflare.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -42,6 +53,9 @@ pub struct OriginSettings {
     /// The hostname that the origin's certificate must match.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub origin_server_name: Option<String>,
+    /// The file in the cloudflared container with the CA certificates for the origin.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ca_pool: Option<String>,
     /// Disables verification of the origin's certificate.
     #[serde(rename = "noTLSVerify", skip_serializing_if = "Option::is_none")]
     pub no_tls_verify: Option<bool>,
@@ -72,6 +86,8 @@ pub struct IngressOptions {
     pub manages_dns: bool,
     /// Whether kflare may adopt existing DNS records that it did not create.
     pub adopts: bool,
+    /// The comment and tags for the DNS records of its hosts.
+    pub attributes: RecordAttributes,
 }
 
 /// An invalid annotation. Values are not trimmed, and all except the backend protocol are case-sensitive.
@@ -111,6 +127,23 @@ pub enum AnnotationError {
         /// The invalid value.
         value: String,
     },
+    /// The value does not have the required form.
+    #[error("invalid value {value:?} for annotation {key}, expect {expected}")]
+    Form {
+        /// The annotation key.
+        key: &'static str,
+        /// The invalid value.
+        value: String,
+        /// A description of the valid values.
+        expected: &'static str,
+    },
+    /// A CA is set for an origin whose certificate is not verified.
+    #[error(
+        "annotation {} requires annotation {} \"https\", and neither no-tls-verify \"true\" nor proxy-ssl-verify \"off\"",
+        key::CA_POOL,
+        key::BACKEND_PROTOCOL
+    )]
+    UnusedCaPool,
     /// Both annotations for TLS verification are set.
     #[error(
         "annotations {} and {} are mutually exclusive, remove one",
@@ -141,7 +174,8 @@ impl IngressOptions {
     /// The options of an Ingress without annotations.
     pub(super) fn plain() -> Self {
         let origin = OriginSettings::default();
-        Self { scheme: "http".to_owned(), origin, manages_dns: true, adopts: false }
+        let attributes = RecordAttributes::default();
+        Self { scheme: "http".to_owned(), origin, manages_dns: true, adopts: false, attributes }
     }
 
     /// Parses and validates the annotations.
@@ -153,11 +187,15 @@ impl IngressOptions {
             return Err(AnnotationError::Exclusive);
         }
         let verify = choice(metadata, key::PROXY_SSL_VERIFY, ["on", "off"])?;
+        let ca_pool = ca_pool(metadata)?;
         let no_tls_verify = match (flag(metadata, key::NO_TLS_VERIFY)?, verify) {
             (Some(off), _) => Some(off),
             (None, Some(on)) => is_https.then_some(!on),
-            (None, None) => is_https.then_some(true),
+            (None, None) => is_https.then_some(ca_pool.is_none()),
         };
+        if ca_pool.is_some() && (!is_https || no_tls_verify == Some(true)) {
+            return Err(AnnotationError::UnusedCaPool);
+        }
         let http2_origin = flag(metadata, key::HTTP2_ORIGIN)?;
         if http2_origin == Some(true) && !is_https {
             return Err(AnnotationError::NeedsHttps);
@@ -172,6 +210,7 @@ impl IngressOptions {
             keep_alive_timeout: seconds(metadata, key::KEEPALIVE_TIMEOUT)?,
             http_host_header: text(key::HTTP_HOST_HEADER),
             origin_server_name: text(key::ORIGIN_SERVER_NAME).filter(|_| is_https),
+            ca_pool,
             no_tls_verify,
             disable_chunked_encoding: flag(metadata, key::DISABLE_CHUNKED_ENCODING)?,
             http2_origin,
@@ -179,7 +218,79 @@ impl IngressOptions {
         let manages_dns = flag(metadata, key::DISABLE_DNS_MANAGEMENT)? != Some(true);
         let adopts = policy(metadata, names::ADOPTION_POLICY, ["adopt", "adopt-or-create"])?.is_some();
         retains(metadata)?;
-        Ok(Self { scheme, origin, manages_dns, adopts })
+        matches_anywhere(metadata)?;
+        let attributes = RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)? };
+        Ok(Self { scheme, origin, manages_dns, adopts, attributes })
+    }
+}
+
+/// The syntax of the Ingress's paths. It does not depend on other annotations being valid, because the live rules of
+/// an invalid Ingress must still be recognized.
+pub(super) fn path_syntax(metadata: &Metadata) -> Syntax {
+    let uses_regex = foreign::uses_regex(metadata);
+    let matching = match matches_anywhere(metadata) {
+        Ok(true) => Matching::Anywhere,
+        _ if uses_regex => Matching::StartIgnoringCase,
+        _ => Matching::Start,
+    };
+    Syntax { prefix_is_expression: uses_regex, matching }
+}
+
+fn matches_anywhere(metadata: &Metadata) -> Result<bool, AnnotationError> {
+    Ok(policy(metadata, key::PATH_MATCH, ["anywhere", "start"])? == Some(true))
+}
+
+fn ca_pool(metadata: &Metadata) -> Result<Option<String>, AnnotationError> {
+    let is_valid = |path: &str| path.is_empty() || path.starts_with('/') && !path.contains(char::is_control);
+    let path = checked(
+        metadata,
+        key::CA_POOL,
+        is_valid,
+        "the absolute path of a file in the cloudflared container",
+    )?;
+    Ok(path.filter(|path| !path.is_empty()).map(str::to_owned))
+}
+
+/// The comment that early versions of STRRL's ingress controller wrote proves ownership, so users may not set it.
+fn comment(metadata: &Metadata) -> Result<Option<String>, AnnotationError> {
+    let is_line = |text: &str| !text.contains(char::is_control);
+    checked(metadata, key::DNS_COMMENT, is_line, "a single line of text")?;
+    let is_own = |text: &str| !text.contains(key::CONTROLLER);
+    let expected = "a text without the controller's name, which marks a record as owned";
+    Ok(checked(metadata, key::DNS_COMMENT, is_own, expected)?.map(|text| text.trim().to_owned()))
+}
+
+fn tags(metadata: &Metadata) -> Result<Option<BTreeSet<String>>, AnnotationError> {
+    let split = |text: &str| -> BTreeSet<String> {
+        text.split(',').map(str::trim).filter(|tag| !tag.is_empty()).map(str::to_owned).collect()
+    };
+    let is_tag = |tag: &String| {
+        let (name, value) = tag.split_once(':').unwrap_or((tag, ""));
+        (1..=TAG_NAME_MAX).contains(&name.len())
+            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
+            && value.chars().count() <= TAG_VALUE_MAX
+            && !value.contains(char::is_control)
+    };
+    let is_valid = |text: &str| {
+        let tags = split(text);
+        tags.len() <= TAGS_MAX && tags.iter().all(is_tag)
+    };
+    let expected = "at most 20 name:value pairs separated by commas, with names of at most 32 letters, digits, \
+                    \"-\" or \"_\" and values of at most 100 characters";
+    Ok(checked(metadata, key::DNS_TAGS, is_valid, expected)?.map(split))
+}
+
+fn checked<'m>(
+    metadata: &'m Metadata,
+    key: &'static str,
+    is_valid: impl Fn(&str) -> bool,
+    expected: &'static str,
+) -> Result<Option<&'m str>, AnnotationError> {
+    match metadata.annotation(key) {
+        Some(value) if !is_valid(value) => {
+            Err(AnnotationError::Form { key, value: value.to_owned(), expected })
+        }
+        value => Ok(value),
     }
 }
 

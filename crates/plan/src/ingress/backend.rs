@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use kinds::Key;
 
 use super::host::is_dns_name;
-use super::objects::{Backend, BackendPort, Service};
+use super::objects::{Backend, BackendPort, Service, ServicePort, TargetPort};
 use crate::model::snapshot::Lookup;
 
 /// The rule `service` for a path whose backend is unavailable.
@@ -24,9 +24,16 @@ pub enum Unavailable {
     /// The Service does not exist.
     #[error("Service {0} does not exist")]
     ServiceMissing(Key),
-    /// The Service has no cluster IP.
-    #[error("Service {0} is headless, which is not supported")]
-    Headless(Key),
+    /// The Service is headless and its target port is a name, which only its Pods can resolve.
+    #[error(
+        "Service {service} is headless, so cloudflared connects to its Pods directly and cannot resolve the named targetPort {port:?}; set targetPort to a number, or use a Service with a cluster IP"
+    )]
+    NamedTargetPort {
+        /// The Service.
+        service: Key,
+        /// The name of the target port.
+        port: String,
+    },
     /// The Service has no port with this name.
     #[error("Service {service} has no port named {port:?}")]
     NoPortNamed {
@@ -76,9 +83,6 @@ pub(super) fn resolve(
             return Resolved::Unknown(format!("Service {key} has not been read yet"));
         }
     };
-    if service.is_headless() {
-        return Resolved::Unavailable(Unavailable::Headless(key));
-    }
     let host = match service.external_name() {
         Some(name) => name.to_ascii_lowercase(),
         None => format!("{}.{namespace}.svc.{cluster_domain}", reference.name),
@@ -90,22 +94,32 @@ pub(super) fn resolve(
     }
 }
 
-/// Resolves the Service's `port`, never its `targetPort`. An ExternalName Service accepts any port number, even one
+/// Resolves the number and name of the port to connect to. An ExternalName Service accepts any port number, even one
 /// that it does not list.
-fn port<'s>(key: &Key, service: &'s Service, wanted: &'s BackendPort) -> Result<(i64, &'s str), Unavailable> {
-    let ports = &service.spec.ports;
-    let is_port = |port: i64| (1..=65_535).contains(&port);
-    if !wanted.name.is_empty() {
-        let found = ports.iter().find(|port| port.name == wanted.name && is_port(port.port));
-        return found
-            .map(|port| (port.port, port.name.as_str()))
-            .ok_or_else(|| Unavailable::NoPortNamed { service: key.clone(), port: wanted.name.clone() });
+fn port<'s>(key: &Key, service: &'s Service, wanted: &BackendPort) -> Result<(i64, &'s str), Unavailable> {
+    let is_named = !wanted.name.is_empty();
+    let is_wanted =
+        |port: &&ServicePort| if is_named { port.name == wanted.name } else { port.port == wanted.number };
+    match service.spec.ports.iter().filter(|port| is_port(port.port)).find(is_wanted) {
+        Some(port) if service.is_headless() => Ok((target_port(key, port)?, &port.name)),
+        Some(port) => Ok((port.port, &port.name)),
+        None if is_named => Err(Unavailable::NoPortNamed { service: key.clone(), port: wanted.name.clone() }),
+        None if service.external_name().is_some() && is_port(wanted.number) => Ok((wanted.number, "")),
+        None => Err(Unavailable::NoPort { service: key.clone(), port: wanted.number }),
     }
-    let found = ports.iter().find(|port| port.port == wanted.number);
-    let is_free = service.external_name().is_some();
-    match found {
-        Some(port) if is_port(port.port) => Ok((port.port, port.name.as_str())),
-        None if is_free && is_port(wanted.number) => Ok((wanted.number, "")),
-        _ => Err(Unavailable::NoPort { service: key.clone(), port: wanted.number }),
+}
+
+/// The name of a headless Service resolves to its Pods, so nothing maps its port to the target port.
+fn target_port(key: &Key, port: &ServicePort) -> Result<i64, Unavailable> {
+    match &port.target_port {
+        Some(TargetPort::Number(number)) if is_port(*number) => Ok(*number),
+        Some(TargetPort::Name(name)) if !name.is_empty() => {
+            Err(Unavailable::NamedTargetPort { service: key.clone(), port: name.clone() })
+        }
+        _ => Ok(port.port),
     }
+}
+
+fn is_port(number: i64) -> bool {
+    (1..=65_535).contains(&number)
 }

@@ -76,10 +76,15 @@ impl Template {
     #[must_use]
     pub fn render(&self, variables: Variables<'_>, characters_max: usize) -> String {
         let text: String = self.0.iter().map(|piece| piece.text(variables)).collect();
-        match text.char_indices().nth(characters_max) {
-            None => text,
-            Some(_) => text.chars().take(characters_max.saturating_sub(1)).chain(['…']).collect(),
-        }
+        truncated(text, characters_max)
+    }
+}
+
+/// Truncates a comment with an ellipsis to at most `characters_max` characters.
+pub(super) fn truncated(text: String, characters_max: usize) -> String {
+    match text.char_indices().nth(characters_max) {
+        None => text,
+        Some(_) => text.chars().take(characters_max.saturating_sub(1)).chain(['…']).collect(),
     }
 }
 

@@ -10,6 +10,7 @@ use kinds::Key;
 
 use super::exposure::{ExposedIngress, IngressState};
 use super::notice::Notice;
+use super::record::RecordAttributes;
 
 /// The ID and name of a tunnel, as used in DNS records.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,6 +36,8 @@ pub enum DesiredHost {
         tunnel: TunnelName,
         /// The Ingress that allows adopting records that kflare did not create, if any.
         adopter: Option<Key>,
+        /// The comment and tags, each from the oldest Ingress that sets it.
+        attributes: RecordAttributes,
     },
 }
 
@@ -114,6 +117,7 @@ fn desired_host(exposed: &ExposedIngress, tunnel: &TunnelName) -> DesiredHost {
             Some(desired_hosts) if desired_hosts.manages_dns => DesiredHost::Serve {
                 tunnel: tunnel.clone(),
                 adopter: desired_hosts.adopts.then(|| exposed.owner.key.clone()),
+                attributes: desired_hosts.attributes.clone(),
             },
             Some(_) => DesiredHost::LetGo,
             None => DesiredHost::Freeze,
@@ -126,8 +130,11 @@ impl DesiredHosts {
     /// adoption.
     fn add(&mut self, host: &str, desired_host: DesiredHost) {
         let stronger = match (self.hosts.remove(host), desired_host) {
-            (Some(DesiredHost::Serve { tunnel, adopter }), DesiredHost::Serve { adopter: other, .. }) => {
-                DesiredHost::Serve { tunnel, adopter: adopter.or(other) }
+            (
+                Some(DesiredHost::Serve { tunnel, adopter, attributes }),
+                DesiredHost::Serve { adopter: other, attributes: younger, .. },
+            ) => {
+                DesiredHost::Serve { tunnel, adopter: adopter.or(other), attributes: attributes.or(younger) }
             }
             (Some(standing), desired_host) => standing.max(desired_host),
             (None, desired_host) => desired_host,

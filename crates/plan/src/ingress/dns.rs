@@ -10,12 +10,12 @@ use kinds::Key;
 use kinds::names::ingress as names;
 use serde_json::{Map, Value};
 
-use super::comment::{Template, Variables};
+use super::comment::{Template, Variables, truncated};
 use super::desired::{DesiredHost, DesiredHosts, TunnelName};
 use super::mass_removal;
 use super::notice::Notice;
 use super::owner_record::{self, OwnerRecord};
-use super::record::{DesiredRecord, LiveRecord, RecordWrite, tunnel_target};
+use super::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
 use super::zone::{Zone, is_deeper_than_certificate, zone_of};
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
 
@@ -48,6 +48,8 @@ pub enum HostOutcome {
     Served,
     /// A record that kflare does not manage blocks the host, and is left unchanged.
     Conflict(String),
+    /// Cloudflare rejected the writes, with this error message.
+    Rejected(String),
     /// A DNSRecord resource manages the host, so kflare deletes its ownership TXT record.
     Claimed {
         /// Whether the DNSRecord points somewhere other than the tunnel that an Ingress needs.
@@ -120,6 +122,7 @@ pub fn host_notices(desired_hosts: &DesiredHosts, zones: &[Zone], plans: &[HostP
         let zone = zone_of(host, zones);
         let conflict = plans.iter().filter(|plan| plan.host == *host).find_map(|plan| match &plan.outcome {
             HostOutcome::Conflict(why) => Some(Notice::DnsConflict { host: host.clone(), why: why.clone() }),
+            HostOutcome::Rejected(why) => Some(Notice::DnsRejected { host: host.clone(), why: why.clone() }),
             HostOutcome::Claimed { is_elsewhere: true } => Some(Notice::HostClaimed { host: host.clone() }),
             _ => None,
         });
@@ -236,7 +239,7 @@ impl<'a> HostPlanner<'a> {
                     matches!(desired_host, Some(DesiredHost::Serve { tunnel, .. }) if !self.leads_to(tunnel));
                 (HostOutcome::Claimed { is_elsewhere }, self.delete_owner_records())
             }
-            Some(DesiredHost::Serve { tunnel, adopter }) => self.serve(tunnel, adopter.as_ref()),
+            Some(DesiredHost::Serve { tunnel, adopter, .. }) => self.serve(tunnel, adopter.as_ref()),
             _ if !self.scope.desired_hosts.is_complete => (HostOutcome::Waiting, Vec::new()),
             Some(DesiredHost::Retain) => {
                 (HostOutcome::LetGo { is_derived: false }, self.delete_owner_records())
@@ -306,6 +309,7 @@ impl<'a> HostPlanner<'a> {
             content: target.clone(),
             proxied: true,
             comment: self.comment(tunnel, self.host),
+            tags: self.tags(),
         };
         let cname = self.addresses().iter().find(|record| record.kind == "CNAME");
         let mut writes = Vec::new();
@@ -363,7 +367,7 @@ impl<'a> HostPlanner<'a> {
         let name = owner_record::name(self.host, &self.scope.zone.name, hashed);
         let content = owner_record::content(&name, self.host, &tunnel.name);
         let comment = self.comment(tunnel, &name);
-        let wanted = DesiredRecord { kind: "TXT", name, content, proxied: false, comment };
+        let wanted = DesiredRecord { kind: "TXT", name, content, proxied: false, comment, tags: self.tags() };
         let fields = |record: &LiveRecord, mark: &OwnerRecord| {
             wanted.difference(record, mark.tunnel == tunnel.name && record.name == wanted.name)
         };
@@ -396,7 +400,21 @@ impl<'a> HostPlanner<'a> {
         proven.into_iter().chain(self.delete_owner_records()).collect()
     }
 
+    fn attributes(&self) -> Option<&RecordAttributes> {
+        match self.scope.desired_hosts.hosts.get(self.host)? {
+            DesiredHost::Serve { attributes, .. } => Some(attributes),
+            DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
+        }
+    }
+
+    fn tags(&self) -> Option<BTreeSet<String>> {
+        self.attributes()?.tags.clone()
+    }
+
     fn comment(&self, tunnel: &TunnelName, name: &str) -> Option<String> {
+        if let Some(own) = self.attributes().and_then(|attributes| attributes.comment.clone()) {
+            return Some(truncated(own, self.scope.comment_characters_max));
+        }
         let variables = Variables { tunnel_name: &tunnel.name, tunnel_id: &tunnel.id, hostname: name };
         self.scope.comments.map(|template| template.render(variables, self.scope.comment_characters_max))
     }
@@ -417,6 +435,7 @@ impl fmt::Display for HostPlan {
         match &self.outcome {
             HostOutcome::Served => write!(f, "{} served", self.host),
             HostOutcome::Conflict(why) => write!(f, "{} conflict: {why}", self.host),
+            HostOutcome::Rejected(why) => write!(f, "{} rejected: {why}", self.host),
             HostOutcome::Claimed { is_elsewhere: false } => write!(f, "{} claimed by a DNSRecord", self.host),
             HostOutcome::Claimed { is_elsewhere: true } => {
                 write!(f, "{} claimed by a DNSRecord that points elsewhere", self.host)

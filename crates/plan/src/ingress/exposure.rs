@@ -10,13 +10,14 @@ use jiff::Timestamp;
 use kinds::{Key, names};
 use serde_json::Value;
 
-use super::annotations::{self, IngressOptions, OriginSettings, retains};
-use super::backend::{Resolved, Services, UNAVAILABLE, Unavailable, resolve};
+use super::annotations::{IngressOptions, OriginSettings};
+use super::backend::{Services, Unavailable};
+use super::builder::ExposureBuilder;
+use super::foreign;
 use super::notice::Notice;
-use super::objects::{Backend, Ingress, Metadata, PathEntry};
+use super::objects::{Ingress, Metadata};
 use super::path::{Compiles, Path, PathError};
 use super::record::tunnel_target;
-use super::{foreign, host};
 
 /// The inputs of [`expose`] other than the Ingress itself.
 #[derive(Clone, Copy)]
@@ -29,9 +30,12 @@ pub struct ExposureContext<'a> {
     pub compiles: Compiles<'a>,
 }
 
-/// The Ingress that owns a rule or host. Sorts oldest first, because the oldest Ingress wins a conflict.
+/// The Ingress that owns a rule or host. Sorts in the order in which Ingresses win a conflict: oldest first, with
+/// canaries after all others.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Owner {
+    /// Whether the Ingress is annotated as a canary.
+    pub is_canary: bool,
     /// The creation time of the Ingress.
     pub created: Timestamp,
     /// The namespace and name of the Ingress.
@@ -73,16 +77,20 @@ pub struct Exposure {
     pub path: Path,
     /// The regular expression for the tunnel rule's `path`. `None` matches every path.
     pub expression: Option<String>,
-    /// The origin URL, or [`UNAVAILABLE`].
+    /// The origin URL, or [`UNAVAILABLE`](super::backend::UNAVAILABLE).
     pub service: String,
     /// The rule's `originRequest` settings.
     pub origin: OriginSettings,
+    /// Whether this is the Ingress's default backend, which serves the host's unmatched paths.
+    pub(super) is_default: bool,
+    /// The different expressions that earlier controllers wrote for this path.
+    pub(super) former: Vec<String>,
 }
 
 /// The origin for requests that match no other rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DefaultBackend {
-    /// The origin URL, or [`UNAVAILABLE`].
+    /// The origin URL, or [`UNAVAILABLE`](super::backend::UNAVAILABLE).
     pub service: String,
     /// The rule's `originRequest` settings.
     pub origin: OriginSettings,
@@ -128,7 +136,7 @@ pub struct ExposedIngress {
     pub owner: Owner,
     /// Whether its rules and records are applied, deleted or left unchanged.
     pub standing: IngressState,
-    /// The hosts of all its rules that have an `http` section. `None` if the Ingress cannot be parsed.
+    /// The hosts that it has paths or a default backend for. `None` if the Ingress cannot be parsed.
     pub hosts: Option<BTreeSet<String>>,
     /// The options from its annotations. `None` if they are invalid or the Ingress cannot be parsed.
     pub options: Option<IngressOptions>,
@@ -142,13 +150,40 @@ pub struct ExposedIngress {
     pub notices: Vec<Notice>,
     /// Whether it uses a different tunnel from the one being planned.
     pub is_elsewhere: bool,
-    exposures: Vec<Exposure>,
-    default_backend_origin: Option<DefaultBackend>,
+    pub(super) exposures: Vec<Exposure>,
+    /// The hosts that it names without paths or a default backend.
+    pub(super) skipped_hosts: BTreeSet<String>,
+    /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
+    /// no host.
+    pub(super) catch_all: Option<DefaultBackend>,
+    /// The service of its default backend if it names hosts. Earlier versions made that the tunnel's last rule.
+    pub(super) host_default: Option<String>,
     /// The hostname in its status.
     pub(super) address: Option<String>,
 }
 
 impl ExposedIngress {
+    /// An Ingress of which only the metadata is known.
+    pub(super) fn unknown(metadata: &Metadata, standing: IngressState) -> Self {
+        let is_canary = foreign::is_canary(metadata);
+        Self {
+            owner: Owner { is_canary, created: metadata.created(), key: metadata.key() },
+            standing,
+            hosts: None,
+            options: None,
+            retains: false,
+            outside: ExternalTargets::Unknown,
+            paths: Vec::new(),
+            notices: Vec::new(),
+            is_elsewhere: false,
+            exposures: Vec::new(),
+            skipped_hosts: BTreeSet::new(),
+            catch_all: None,
+            host_default: None,
+            address: None,
+        }
+    }
+
     /// Whether it was last served through the tunnel with this ID. This is read from its status, so it survives a
     /// restart.
     #[must_use]
@@ -168,9 +203,22 @@ impl ExposedIngress {
         if self.standing == IngressState::Served { &self.exposures } else { &[] }
     }
 
-    /// The default backend to apply. `None` unless the state is [`IngressState::Served`].
-    pub fn served_default_backend(&self) -> Option<&DefaultBackend> {
-        self.default_backend_origin.as_ref().filter(|_| self.standing == IngressState::Served)
+    /// Its candidate for the tunnel's last rule. `None` unless the state is [`IngressState::Served`].
+    pub(super) fn served_catch_all(&self) -> Option<&DefaultBackend> {
+        self.catch_all.as_ref().filter(|_| self.standing == IngressState::Served)
+    }
+
+    /// Every host that its rules name, including those that are skipped.
+    pub(super) fn named_hosts(&self) -> impl Iterator<Item = &str> {
+        self.hosts.iter().flatten().chain(&self.skipped_hosts).map(String::as_str)
+    }
+
+    /// Whether it is served but nothing of it is left to serve.
+    pub(super) fn is_empty(&self) -> bool {
+        self.standing == IngressState::Served
+            && self.hosts.as_ref().is_some_and(BTreeSet::is_empty)
+            && self.exposures.is_empty()
+            && self.catch_all.is_none()
     }
 
     /// All exposures that the Ingress declares, regardless of its state.
@@ -180,7 +228,7 @@ impl ExposedIngress {
 
     /// Whether the Ingress declares a default backend, regardless of its state.
     pub(super) const fn declares_default_backend(&self) -> bool {
-        self.default_backend_origin.is_some()
+        self.catch_all.is_some() || self.host_default.is_some()
     }
 
     /// Whether its existing rules and records are left unchanged.
@@ -188,18 +236,16 @@ impl ExposedIngress {
         matches!(self.standing, IngressState::Held(_))
     }
 
-    /// Returns a copy that exposes only the default backend.
-    pub(super) fn without_paths(&self) -> Self {
-        Self { exposures: Vec::new(), ..self.clone() }
+    /// Returns a copy that asks for no rules.
+    pub(super) fn without_rules(&self) -> Self {
+        Self { exposures: Vec::new(), catch_all: None, host_default: None, ..self.clone() }
     }
 
-    /// Removes the denied hosts, with their paths and their share of the default backend.
+    /// Removes the denied hosts, with their paths and their share of the default backend. The default backend does not
+    /// become the tunnel's last rule, even if no host is left.
     pub fn without_hosts(&mut self, is_denied: impl Fn(&str) -> bool) {
-        let Some(hosts) = &mut self.hosts else { return };
-        let before = hosts.len();
-        hosts.retain(|host| !is_denied(host));
-        if hosts.len() < before && hosts.is_empty() {
-            self.default_backend_origin = None;
+        for hosts in self.hosts.iter_mut().chain([&mut self.skipped_hosts]) {
+            hosts.retain(|host| !is_denied(host));
         }
         self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
     }
@@ -247,209 +293,14 @@ pub fn expose(object: &Value, around: &ExposureContext<'_>) -> ExposedIngress {
     match Ingress::read(object) {
         Ok(ingress) => ExposedIngress { address, ..ExposureBuilder::new(&ingress, around).done() },
         Err(error) => {
-            let metadata = Metadata::salvage(object);
+            let standing = IngressState::Held(HoldReason::Unreadable);
+            let notices = vec![Notice::Unreadable(error.to_string())];
             ExposedIngress {
-                owner: owner(&metadata),
-                standing: IngressState::Held(HoldReason::Unreadable),
-                hosts: None,
-                options: None,
-                retains: false,
-                outside: ExternalTargets::Unknown,
-                paths: Vec::new(),
-                notices: vec![Notice::Unreadable(error.to_string())],
-                is_elsewhere: false,
-                exposures: Vec::new(),
-                default_backend_origin: None,
+                notices,
                 address,
+                ..ExposedIngress::unknown(&Metadata::salvage(object), standing)
             }
         }
-    }
-}
-
-fn owner(metadata: &Metadata) -> Owner {
-    Owner { created: metadata.created(), key: metadata.key() }
-}
-
-/// Builds an [`ExposedIngress`] one rule at a time.
-struct ExposureBuilder<'a> {
-    ingress: &'a Ingress,
-    around: &'a ExposureContext<'a>,
-    options: IngressOptions,
-    unknown: Option<String>,
-    exposed: ExposedIngress,
-}
-
-impl<'a> ExposureBuilder<'a> {
-    fn new(ingress: &'a Ingress, around: &'a ExposureContext<'a>) -> Self {
-        let metadata = &ingress.metadata;
-        let options = IngressOptions::of(metadata);
-        let retains = retains(metadata);
-        let standing = match &options {
-            _ if metadata.annotation(names::PAUSED) == Some("true") => IngressState::Held(HoldReason::Paused),
-            _ if metadata.is_going() && retains.is_ok() => IngressState::Going,
-            Err(_) => IngressState::Held(HoldReason::BadAnnotation),
-            Ok(_) => IngressState::Served,
-        };
-        let mut notices = Vec::new();
-        if ingress.has_tls() && standing == IngressState::Served {
-            notices.push(Notice::TlsIgnored);
-        }
-        if let (Err(error), IngressState::Held(HoldReason::BadAnnotation)) = (&options, &standing) {
-            notices.push(Notice::BadAnnotation(error.clone()));
-        }
-        let exposed = ExposedIngress {
-            owner: owner(metadata),
-            standing,
-            hosts: Some(BTreeSet::new()),
-            options: options.clone().ok(),
-            retains: retains == Ok(true),
-            outside: ExternalTargets::Names(BTreeSet::new()),
-            paths: Vec::new(),
-            notices,
-            is_elsewhere: false,
-            exposures: Vec::new(),
-            default_backend_origin: None,
-            address: None,
-        };
-        // With invalid annotations the origin settings are unknown, but the declared hosts and paths are still needed.
-        let options = options.unwrap_or_else(|_| IngressOptions::plain());
-        Self { ingress, around, options, unknown: None, exposed }
-    }
-
-    fn done(mut self) -> ExposedIngress {
-        for rule in &self.ingress.spec.rules {
-            let host = host::read(&rule.host);
-            let Some(http) = &rule.http else {
-                self.notice(Notice::RuleSkipped { host: rule.host.clone() });
-                continue;
-            };
-            if host.is_none() && !rule.host.is_empty() {
-                self.notice(Notice::InvalidHost { host: rule.host.clone() });
-                continue;
-            }
-            if let (Some(host), Some(hosts)) = (&host, &mut self.exposed.hosts) {
-                hosts.insert(host.clone());
-            }
-            for entry in &http.paths {
-                self.path(&rule.host, host.as_deref(), entry);
-            }
-        }
-        if let Some(backend) = &self.ingress.spec.default_backend {
-            self.default_backend(backend);
-        }
-        let metadata = &self.ingress.metadata;
-        annotations::unknown(metadata).for_each(|unknown| self.notice(Notice::UnknownAnnotation(unknown)));
-        if let Some(unenforced) = foreign::unenforced(metadata, &self.options) {
-            self.notice(Notice::NotEnforced(unenforced));
-        }
-        if let Some(why) = self.unknown {
-            self.exposed.outside = ExternalTargets::Unknown;
-            if self.exposed.standing == IngressState::Served {
-                self.exposed.standing = IngressState::Held(HoldReason::LookupFailed);
-                self.exposed.notices.push(Notice::LookupFailed(why));
-            }
-        }
-        self.exposed
-    }
-
-    fn path(&mut self, written_host: &str, host: Option<&str>, entry: &PathEntry) {
-        let outcome = match Path::read(&entry.path_type, &entry.path, self.around.compiles) {
-            Err(why) => {
-                let (host, path) = (written_host.to_owned(), entry.path.clone());
-                self.notice(Notice::PathRefused { host, path, why: why.clone() });
-                PathOutcome::Refused(why)
-            }
-            Ok((path, note)) => {
-                if let Some(note) = note {
-                    let (host, path) = (written_host.to_owned(), entry.path.clone());
-                    self.notice(Notice::PathNote { host, path, note });
-                }
-                let outcome = self.backend(&entry.backend);
-                self.notice_unavailable(written_host, &entry.path, &outcome);
-                if let Some(service) = service_of(&outcome) {
-                    self.expose(host, path, service);
-                }
-                outcome
-            }
-        };
-        let (host, path) = (written_host.to_owned(), entry.path.clone());
-        self.exposed.paths.push(PathReport { host, path, outcome });
-    }
-
-    fn expose(&mut self, host: Option<&str>, path: Path, service: String) {
-        let is_http = matches!(self.options.scheme.as_str(), "http" | "https");
-        let expression = if is_http { path.expression() } else { None };
-        let origin = self.origin_of(&service);
-        if host.is_none() && expression.is_none() {
-            // A rule that matches every request acts as a default backend. `spec.defaultBackend` is processed later and
-            // overrides it.
-            self.exposed.default_backend_origin = Some(DefaultBackend { service, origin });
-            return;
-        }
-        let host = host.map(str::to_owned);
-        self.exposed.exposures.push(Exposure { host, path, expression, service, origin });
-    }
-
-    fn default_backend(&mut self, backend: &Backend) {
-        let outcome = self.backend(backend);
-        if let PathOutcome::Unavailable(why) = &outcome {
-            self.notice(Notice::DefaultUnavailable(why.clone()));
-        }
-        if let Some(service) = service_of(&outcome) {
-            let origin = self.origin_of(&service);
-            self.exposed.default_backend_origin = Some(DefaultBackend { service, origin });
-        }
-    }
-
-    fn backend(&mut self, backend: &Backend) -> PathOutcome {
-        let namespace = &self.exposed.owner.key.namespace;
-        match resolve(namespace, backend, self.around.services, self.around.cluster_domain) {
-            Resolved::Unavailable(why) => PathOutcome::Unavailable(why),
-            Resolved::Unknown(why) => {
-                self.unknown.get_or_insert_with(|| why.clone());
-                PathOutcome::Unknown(why)
-            }
-            Resolved::Reached { host, port, looks_like_tls } => {
-                if looks_like_tls && self.options.scheme == "http" {
-                    let service = backend.service.as_ref().map(|service| service.name.clone());
-                    self.notice(Notice::PlainHttp { service: service.unwrap_or_default(), port });
-                }
-                let url = format!("{}://{host}:{port}", self.options.scheme);
-                if let ExternalTargets::Names(names) = &mut self.exposed.outside {
-                    names.insert(host);
-                }
-                PathOutcome::Leads(url)
-            }
-        }
-    }
-
-    fn notice_unavailable(&mut self, host: &str, path: &str, outcome: &PathOutcome) {
-        if let PathOutcome::Unavailable(why) = outcome {
-            let (host, path) = (host.to_owned(), path.to_owned());
-            self.notice(Notice::PathUnavailable { host, path, why: why.clone() });
-        }
-    }
-
-    fn origin_of(&self, service: &str) -> OriginSettings {
-        if service == UNAVAILABLE { OriginSettings::default() } else { self.options.origin.clone() }
-    }
-
-    /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the Ingress is served.
-    fn notice(&mut self, notice: Notice) {
-        let is_served = self.exposed.standing == IngressState::Served;
-        if is_served && !self.exposed.notices.contains(&notice) {
-            self.exposed.notices.push(notice);
-        }
-    }
-}
-
-/// The `service` of the tunnel rule for this outcome, or `None` if the path gets no rule. A path whose lookup failed
-/// gets a placeholder so that it still counts as declared. The Ingress is then held, so the placeholder is not written.
-fn service_of(outcome: &PathOutcome) -> Option<String> {
-    match outcome {
-        PathOutcome::Leads(url) => Some(url.clone()),
-        PathOutcome::Unavailable(_) | PathOutcome::Unknown(_) => Some(UNAVAILABLE.to_owned()),
-        PathOutcome::Refused(_) => None,
     }
 }
 

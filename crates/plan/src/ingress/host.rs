@@ -32,9 +32,10 @@ pub(super) fn is_wildcard(host: &str) -> bool {
     host.starts_with("*.")
 }
 
-/// Whether `wildcard` matches a different `host`. As in cloudflared and DNS, a wildcard matches at any depth.
-pub(super) fn covers(wildcard: &str, host: &str) -> bool {
-    wildcard.strip_prefix('*').is_some_and(|suffix| host != wildcard && host.ends_with(suffix))
+/// The domains whose wildcards match a different `host`. As in cloudflared and DNS, a wildcard matches at any depth.
+pub(super) fn parents(host: &str) -> impl Iterator<Item = &str> {
+    let name = host.strip_prefix("*.").unwrap_or(host);
+    name.match_indices('.').filter_map(|(dot, _)| name.get(dot + 1..))
 }
 
 #[cfg(test)]
@@ -67,9 +68,10 @@ mod tests {
 
     #[test]
     fn a_wildcard_covers_every_depth_but_not_its_own_name() {
+        let covers = |host| parents(host).any(|parent| parent == "example.com");
         let covered = ["a.example.com", "a.b.example.com", "*.b.example.com"];
-        assert!(covered.iter().all(|host| covers("*.example.com", host)));
+        assert!(covered.into_iter().all(covers));
         let others = ["example.com", "*.example.com", "a.myexample.com", "a.example.org"];
-        assert!(!others.iter().any(|host| covers("*.example.com", host)));
+        assert!(!others.into_iter().any(covers));
     }
 }

@@ -16,15 +16,18 @@
 pub mod acts;
 pub mod annotations;
 pub mod backend;
+mod builder;
 pub mod class;
 pub mod comment;
 pub mod desired;
 pub mod dns;
 pub mod exposure;
+mod fallback;
 pub mod foreign;
 pub mod handover;
 mod host;
 pub mod mass_removal;
+pub mod migration;
 pub mod notice;
 pub mod objects;
 mod order;

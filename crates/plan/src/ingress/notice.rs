@@ -21,8 +21,8 @@ pub enum Notice {
         "spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate"
     )]
     TlsIgnored,
-    /// A rule has no `http` section.
-    #[error("the rule for host {host:?} has no http section and is skipped")]
+    /// A rule has no `http` section, and the Ingress has no default backend.
+    #[error("the rule for host {host:?} has no paths and is skipped; add http.paths or spec.defaultBackend")]
     RuleSkipped {
         /// The host of the rule.
         host: String,
@@ -100,8 +100,30 @@ pub enum Notice {
         host: String,
         /// The path of the rule.
         path: String,
+        /// Whether the entries have different backends.
+        differs: bool,
     },
-    /// An older Ingress also has a default backend.
+    /// The Ingress is a canary for a host that another Ingress serves.
+    #[error(
+        "this canary Ingress gets no requests for host {host:?} because a tunnel cannot split traffic; Ingress {stable} serves that host"
+    )]
+    CanaryIgnored {
+        /// The host of the rule.
+        host: String,
+        /// The oldest Ingress for the host that is not a canary.
+        stable: Key,
+    },
+    /// An older Ingress has a different default backend for the same host.
+    #[error(
+        "the default backend is ignored for host {host:?} because the older Ingress {winner} already has one"
+    )]
+    HostDefaultConflict {
+        /// The host that both Ingresses name.
+        host: String,
+        /// The Ingress whose default backend is applied.
+        winner: Key,
+    },
+    /// An older Ingress without hosts also has a default backend.
     #[error("the default backend is ignored because the older Ingress {winner} already has one")]
     DefaultConflict {
         /// The Ingress whose default backend is applied.
@@ -124,7 +146,7 @@ pub enum Notice {
         /// The host of the rule.
         host: String,
     },
-    /// The host has a DNS record that kflare does not manage, or Cloudflare rejected its records.
+    /// The host has a DNS record that kflare does not manage.
     #[error(
         "cannot create the DNS record for host {host:?}: {why}; delete the conflicting record or set annotation {} to \"adopt\"",
         kinds::names::ADOPTION_POLICY
@@ -133,6 +155,16 @@ pub enum Notice {
         /// The host of the rule.
         host: String,
         /// A description of the conflict.
+        why: String,
+    },
+    /// Cloudflare rejected the records of the host.
+    #[error(
+        "Cloudflare rejected the DNS records for host {host:?}; correct the cause and kflare will retry: {why}"
+    )]
+    DnsRejected {
+        /// The host of the rule.
+        host: String,
+        /// Cloudflare's error message.
         why: String,
     },
     /// A DNSRecord resource manages the host and takes precedence.
@@ -221,13 +253,16 @@ impl Notice {
             Self::PathUnavailable { .. } | Self::DefaultUnavailable(_) => Reason::BackendUnavailable,
             Self::PathRefused { .. } => Reason::PathRefused,
             Self::PathNote { .. } => Reason::PathNoted,
-            Self::PathConflict { .. } | Self::DuplicatePath { .. } => Reason::PathConflict,
-            Self::DefaultConflict { .. } => Reason::DefaultBackendConflict,
+            Self::PathConflict { .. } | Self::DuplicatePath { .. } | Self::CanaryIgnored { .. } => {
+                Reason::PathConflict
+            }
+            Self::DefaultConflict { .. } | Self::HostDefaultConflict { .. } => Reason::DefaultBackendConflict,
             Self::PlainHttp { .. } => Reason::PlainHTTP,
             Self::NoZone { .. } => Reason::ZoneNotFound,
-            Self::DnsConflict { .. } | Self::HostClaimed { .. } | Self::HostElsewhere { .. } => {
-                Reason::DNSRecordConflict
-            }
+            Self::DnsConflict { .. }
+            | Self::DnsRejected { .. }
+            | Self::HostClaimed { .. }
+            | Self::HostElsewhere { .. } => Reason::DNSRecordConflict,
             Self::CertificateDepth { .. } => Reason::CertificateNotCovering,
             Self::ForeignRules(_) => Reason::TunnelConfigurationConflict,
             Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
@@ -240,38 +275,32 @@ impl Notice {
         }
     }
 
-    /// Whether the notice means that part of the Ingress is not applied in Cloudflare.
+    /// Whether the notice means that visitors do not get what the manifest asks for. Notices that are only a
+    /// suspicion, such as a port that may expect TLS, do not.
     #[must_use]
     pub const fn blocks_sync(&self) -> bool {
-        matches!(
-            self,
-            Self::PathConflict { .. }
-                | Self::DefaultConflict { .. }
-                | Self::DnsConflict { .. }
-                | Self::HostClaimed { .. }
-                | Self::HostElsewhere { .. }
-                | Self::ForeignRules(_)
-                | Self::TunnelHeld(_)
-                | Self::NotWritten(_)
-                | Self::NotRemoved { .. }
-                | Self::NoTunnel(_)
-                | Self::NoZone { .. }
-                | Self::ConnectorUnavailable(_)
-        )
+        !self.is_normal()
+            && !matches!(
+                self,
+                Self::TlsIgnored
+                    | Self::DuplicatePath { differs: false, .. }
+                    | Self::PlainHttp { .. }
+                    | Self::CertificateDepth { .. }
+            )
     }
 
     /// Whether the Event has type `Normal` rather than `Warning`.
     #[must_use]
     pub const fn is_normal(&self) -> bool {
-        matches!(self, Self::Synced | Self::Released | Self::PathNote { note: PathNote::ReadAsRoot, .. })
+        matches!(self, Self::Synced | Self::Released | Self::PathNote { note: PathNote::StarDropped, .. })
     }
 }
 
 const fn note_text(note: PathNote) -> &'static str {
     match note {
-        PathNote::ReadAsRoot => "is treated as \"/\"",
-        PathNote::StarIsLiteral => {
-            "ends with \"*\", which is matched literally; for a regular expression, use pathType ImplementationSpecific"
+        PathNote::StarDropped => "is treated as a prefix without the final \"*\"",
+        PathNote::LooksLikeExpression => {
+            "looks like a regular expression but is matched literally; for a regular expression, use pathType ImplementationSpecific"
         }
     }
 }

@@ -126,12 +126,21 @@ pub(super) struct ServiceSpec {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(default)]
+#[serde(rename_all = "camelCase", default)]
 pub(super) struct ServicePort {
     #[serde(deserialize_with = "or_default")]
     pub(super) name: String,
     #[serde(deserialize_with = "or_default")]
     pub(super) port: i64,
+    pub(super) target_port: Option<TargetPort>,
+}
+
+/// The port of a Service's Pods.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(untagged)]
+pub(super) enum TargetPort {
+    Number(i64),
+    Name(String),
 }
 
 /// An IngressClass.

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::exposure::Owner;
-use super::host::{covers, is_wildcard};
-use super::path::{Path, PathKind, matches_all};
+use super::host::is_wildcard;
+use super::path::{Path, PathKind};
 
 /// The position of a rule. Exact hosts come first, then wildcards (most dots first), then rules without a host. Ties
 /// are broken by hostname, path length (longest first), path and path type.
@@ -39,7 +39,7 @@ impl SortKey {
             Some(host) if is_wildcard(host) => (Group::Wildcard, host.matches('.').count()),
             Some(_) => (Group::Host, 0),
         };
-        let Path { kind, text } = path.clone();
+        let (kind, text) = (path.kind, path.sort_text().to_owned());
         Self { group, dots: Reverse(dots), host: name.to_owned(), length: Reverse(text.len()), text, kind }
     }
 }
@@ -54,6 +54,8 @@ pub(super) struct Candidate {
     pub(super) service: String,
     pub(super) origin: Option<Value>,
     pub(super) owner: Owner,
+    /// Whether it is a default backend, which loses to a declared path of any Ingress.
+    pub(super) is_default: bool,
     /// The unchanged live rule, if this candidate is a kept rule.
     pub(super) kept: Option<Value>,
 }
@@ -62,7 +64,7 @@ pub(super) struct Candidate {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Shadowed {
     pub(super) candidate: Candidate,
-    pub(super) by: Owner,
+    pub(super) by: Candidate,
 }
 
 /// Returns the winning candidates in match order, and the shadowed ones. Among candidates with the same host and
@@ -79,7 +81,7 @@ pub(super) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
             Some(other) => {
                 let (winner, loser) =
                     if rank(&other) <= rank(&candidate) { (other, candidate) } else { (candidate, other) };
-                beaten.push(Shadowed { candidate: loser, by: winner.owner.clone() });
+                beaten.push(Shadowed { candidate: loser, by: winner.clone() });
                 best.insert(key, winner);
             }
         }
@@ -87,7 +89,7 @@ pub(super) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
     // An intermediate winner may have lost later, so point each loser at the final winner.
     for Shadowed { candidate, by } in &mut beaten {
         if let Some(winner) = best.get(&(candidate.host.clone(), candidate.expression.clone())) {
-            *by = winner.owner.clone();
+            by.clone_from(winner);
         }
     }
     let mut winners: Vec<_> = best.into_values().collect();
@@ -98,28 +100,7 @@ pub(super) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
     (winners, beaten)
 }
 
-fn rank(candidate: &Candidate) -> (&Owner, &SortKey, &str, String) {
+fn rank(candidate: &Candidate) -> (bool, &Owner, &SortKey, &str, String) {
     let origin = candidate.origin.as_ref().map(Value::to_string).unwrap_or_default();
-    (&candidate.owner, &candidate.place, &candidate.service, origin)
-}
-
-/// Returns the hosts that need a guard rule, because their unmatched paths would fall through to a wildcard or hostless
-/// rule. A request must be routed by the most specific host first, and only then by path.
-pub(super) fn unguarded(rules: &[Candidate]) -> Vec<String> {
-    let is_open = |host: &str| {
-        !rules
-            .iter()
-            .any(|rule| rule.host.as_deref() == Some(host) && matches_all(rule.expression.as_deref()))
-    };
-    let wildcards: Vec<&str> = {
-        let mut hosts: Vec<_> = rules.iter().filter_map(|rule| rule.host.as_deref()).collect();
-        hosts.retain(|host| is_wildcard(host));
-        hosts.dedup();
-        hosts
-    };
-    let any = rules.iter().any(|rule| rule.host.is_none());
-    let mut hosts: Vec<&str> = rules.iter().filter_map(|rule| rule.host.as_deref()).collect();
-    hosts.dedup();
-    hosts.retain(|host| any || wildcards.iter().any(|wildcard| covers(wildcard, host)));
-    hosts.into_iter().filter(|host| is_open(host)).map(str::to_owned).collect()
+    (candidate.is_default, &candidate.owner, &candidate.place, &candidate.service, origin)
 }

@@ -1,7 +1,7 @@
 //! Converts Ingress paths to the regular expressions that cloudflared matches requests against.
 //!
-//! cloudflared searches for the expression anywhere in the request path, so `Exact` and `Prefix` paths are anchored and
-//! escaped. The prefix `/` is sent unchanged, because every path contains it.
+//! cloudflared searches for the expression anywhere in the request path, so every path is anchored at the start, and
+//! `Exact` and `Prefix` paths are escaped. An expression that matches every path, such as `/`, is sent unchanged.
 
 use std::fmt;
 
@@ -15,7 +15,7 @@ pub enum PathKind {
     Exact,
     /// Matches the path and everything below it, segment by segment.
     Prefix,
-    /// A regular expression that is passed to cloudflared unchanged.
+    /// A regular expression.
     ImplementationSpecific,
 }
 
@@ -31,6 +31,27 @@ impl PathKind {
     }
 }
 
+/// The way in which a regular expression is matched against the request path.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Matching {
+    /// It matches at the start of the path.
+    #[default]
+    Start,
+    /// It matches at the start of the path in upper or lower case, as in ingress-nginx.
+    StartIgnoringCase,
+    /// It matches anywhere in the path, as in STRRL's ingress controller.
+    Anywhere,
+}
+
+/// The annotations of an Ingress that determine how its paths are read.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Syntax {
+    /// Whether `Prefix` paths are regular expressions too.
+    pub prefix_is_expression: bool,
+    /// The way in which its regular expressions are matched.
+    pub matching: Matching,
+}
+
 /// A path of an Ingress. A prefix other than `/` is stored without its trailing slash, which does not affect matching.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Path {
@@ -38,15 +59,17 @@ pub struct Path {
     pub kind: PathKind,
     /// The literal path or the regular expression.
     pub text: String,
+    /// Applies only to a regular expression.
+    matching: Matching,
 }
 
 /// A remark about a valid path that may not behave as its author expects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PathNote {
-    /// The prefix `/*`, which is common in manifests, is treated as `/`.
-    ReadAsRoot,
-    /// A trailing `*` in any other prefix is matched literally, although it was probably meant as a wildcard.
-    StarIsLiteral,
+    /// A final `/*` of a prefix, which is common in manifests, is treated as `/`.
+    StarDropped,
+    /// An `Exact` or `Prefix` path is matched literally, although it was probably meant as a pattern.
+    LooksLikeExpression,
 }
 
 /// The reason why a path is invalid and gets no rule.
@@ -64,7 +87,12 @@ pub enum PathError {
 }
 
 /// Expressions that are known to match every path.
-const MATCH_ALL: &[&str] = &["", "/", "/*", "/.*", ".*", "^", "^/", "^/.*", "^.*"];
+const MATCH_ALL: &[&str] =
+    &["", "/", "/*", "/.*", ".*", "^", "^/", "^/.*", "^.*", "/(.*)", "/?(.*)", "/()(.*)"];
+/// The characters that are rare in a URL path and common in patterns.
+const PATTERN_CHARACTERS: &str = r"\*?([{|^";
+/// The flag that makes an expression case-insensitive.
+const IGNORE_CASE: &str = "(?i)";
 /// The characters that must be escaped in a regular expression.
 const SPECIAL: &str = r"\.+*?()|[]{}^$";
 
@@ -73,25 +101,51 @@ impl Path {
     pub fn read(
         kind: &str,
         text: &str,
+        syntax: Syntax,
         compiles: Compiles<'_>,
     ) -> Result<(Self, Option<PathNote>), PathError> {
-        let (path, note) = match kind {
-            "Exact" => (Self::new(PathKind::Exact, text), None),
-            "Prefix" if text == "/*" => (Self::new(PathKind::Prefix, "/"), Some(PathNote::ReadAsRoot)),
-            "Prefix" => {
-                (Self::new(PathKind::Prefix, text), text.ends_with('*').then_some(PathNote::StarIsLiteral))
-            }
-            "ImplementationSpecific" => (Self::new(PathKind::ImplementationSpecific, text), None),
+        let kind = match kind {
+            "Exact" => PathKind::Exact,
+            "Prefix" if !syntax.prefix_is_expression => PathKind::Prefix,
+            "Prefix" | "ImplementationSpecific" => PathKind::ImplementationSpecific,
             other => return Err(PathError::Type(other.to_owned())),
         };
-        let is_own = path.kind == PathKind::ImplementationSpecific;
-        if !is_own && (!text.starts_with('/') || text.contains("//")) {
-            return Err(PathError::Shape);
-        }
+        let (path, note) = match kind {
+            PathKind::ImplementationSpecific => (Self::regex(text, syntax.matching), None),
+            PathKind::Exact | PathKind::Prefix => Self::literal(kind, text)?,
+        };
         if let Some(expression) = path.expression() {
+            // The anchor and its group can make an invalid expression, such as `/a)|(/b`, valid.
+            if kind == PathKind::ImplementationSpecific && expression != text {
+                compiles(text).map_err(PathError::Expression)?;
+            }
             compiles(&expression).map_err(PathError::Expression)?;
         }
         Ok((path, note))
+    }
+
+    fn literal(kind: PathKind, text: &str) -> Result<(Self, Option<PathNote>), PathError> {
+        if !text.starts_with('/') || text.contains("//") {
+            return Err(PathError::Shape);
+        }
+        let starless = text.strip_suffix('*').filter(|rest| kind == PathKind::Prefix && rest.ends_with('/'));
+        let text = starless.unwrap_or(text);
+        let is_pattern =
+            text.contains(|c| PATTERN_CHARACTERS.contains(c)) || text.contains(".+") || text.ends_with('$');
+        let note = is_pattern.then_some(PathNote::LooksLikeExpression);
+        Ok((Self::new(kind, text), note.or(starless.map(|_| PathNote::StarDropped))))
+    }
+
+    fn regex(text: &str, matching: Matching) -> Self {
+        Self { kind: PathKind::ImplementationSpecific, text: text.to_owned(), matching }
+    }
+
+    /// The expressions that earlier controllers wrote for a path of a manifest, newest first. kflare used to escape
+    /// every prefix in full, and STRRL's ingress controller sent every path unchanged.
+    pub(super) fn former_expressions(kind: &str, text: &str) -> Vec<String> {
+        let prefix = (kind == "Prefix" && text != "/*").then(|| Self::new(PathKind::Prefix, text));
+        let verbatim = (!text.is_empty()).then(|| text.to_owned());
+        prefix.and_then(|prefix| prefix.expression()).into_iter().chain(verbatim).collect()
     }
 
     /// Creates a path, dropping the trailing slash of a prefix.
@@ -101,7 +155,7 @@ impl Path {
             Some(shorter) if kind == PathKind::Prefix && !shorter.is_empty() => shorter,
             _ => text,
         };
-        Self { kind, text: text.to_owned() }
+        Self { kind, text: text.to_owned(), matching: Matching::Start }
     }
 
     /// The regular expression for the tunnel rule's `path`. `None` matches every path.
@@ -110,11 +164,23 @@ impl Path {
         let text = self.text.as_str();
         match self.kind {
             PathKind::ImplementationSpecific if text.is_empty() => None,
-            PathKind::ImplementationSpecific => Some(text.to_owned()),
+            PathKind::ImplementationSpecific => Some(match self.matching {
+                _ if matches_all(Some(text)) => text.to_owned(),
+                Matching::Anywhere => text.to_owned(),
+                Matching::Start => anchored(text),
+                Matching::StartIgnoringCase => format!("{IGNORE_CASE}{}", anchored(text)),
+            }),
             PathKind::Prefix if text == "/" => Some("/".to_owned()),
             PathKind::Prefix => Some(format!("^{}(/|$)", escaped(text))),
             PathKind::Exact => Some(format!("^{}$", escaped(text))),
         }
+    }
+
+    /// The text that the path is sorted by. Charts for ingress-nginx write `/` as `/?(.*)`, which would otherwise hide
+    /// every shorter path.
+    pub(super) fn sort_text(&self) -> &str {
+        let is_root = self.matching == Matching::StartIgnoringCase && matches_all(Some(&self.text));
+        if is_root && !self.text.is_empty() { "/" } else { &self.text }
     }
 
     /// The inverse of [`Self::expression`], used to sort a live rule whose Ingress is not available. An expression that
@@ -132,7 +198,16 @@ impl Path {
         if let Some(text) = literal.and_then(|text| text.strip_suffix('$')).and_then(plain) {
             return Self::new(PathKind::Exact, &text);
         }
-        Self::new(PathKind::ImplementationSpecific, expression)
+        let (rest, matching) = match expression.strip_prefix(IGNORE_CASE) {
+            Some(rest) => (rest, Matching::StartIgnoringCase),
+            None => (expression, Matching::Start),
+        };
+        let grouped = rest.strip_prefix("^(?:").and_then(|text| text.strip_suffix(')'));
+        let mut paths =
+            grouped.into_iter().chain(rest.strip_prefix('^')).map(|text| Self::regex(text, matching));
+        paths
+            .find(|path| path.expression().as_deref() == Some(expression))
+            .unwrap_or_else(|| Self::regex(expression, Matching::Anywhere))
     }
 }
 
@@ -161,6 +236,27 @@ pub(super) fn covers(outer: Option<&str>, inner: Option<&str>) -> bool {
 pub(super) fn is_incomparable(old: Option<&str>, new: Option<&str>) -> bool {
     let is_written = |path| Path::of_expression(path).kind == PathKind::ImplementationSpecific;
     !covers(old, new) && (is_written(old) || is_written(new))
+}
+
+/// Anchors every alternative of an expression at the start of the path.
+fn anchored(expression: &str) -> String {
+    if may_have_alternatives(expression) {
+        format!("^(?:{expression})")
+    } else {
+        format!("^{}", expression.strip_prefix('^').unwrap_or(expression))
+    }
+}
+
+/// Whether the expression may have a `|` outside all groups. Groups are not counted if a parenthesis may be literal.
+fn may_have_alternatives(expression: &str) -> bool {
+    if expression.contains(['[', '\\']) {
+        return expression.contains('|');
+    }
+    let mut depth = 0;
+    expression.chars().any(|c| {
+        depth += i32::from(c == '(') - i32::from(c == ')');
+        c == '|' && depth == 0
+    })
 }
 
 fn escaped(text: &str) -> String {
@@ -193,7 +289,7 @@ mod tests {
     use super::*;
 
     fn read(kind: &str, text: &str) -> Result<Option<String>, PathError> {
-        Path::read(kind, text, &|_| Ok(())).map(|(path, _)| path.expression())
+        Path::read(kind, text, Syntax::default(), &|_| Ok(())).map(|(path, _)| path.expression())
     }
 
     #[test]
@@ -206,12 +302,19 @@ mod tests {
             ("Prefix", "/files[v1", r"^/files\[v1(/|$)"),
             ("Prefix", "/v1.0", r"^/v1\.0(/|$)"),
             ("Prefix", "/a+b", r"^/a\+b(/|$)"),
-            ("Prefix", "/foo/*", r"^/foo/\*(/|$)"),
+            ("Prefix", "/foo/*", "^/foo(/|$)"),
             ("Exact", "/", "^/$"),
             ("Exact", "/bar/", "^/bar/$"),
             ("Exact", "/install.sh", r"^/install\.sh$"),
             ("Exact", "/*", r"^/\*$"),
-            ("ImplementationSpecific", "/v[0-9]+/.*", "/v[0-9]+/.*"),
+            ("ImplementationSpecific", "/v[0-9]+/.*", "^/v[0-9]+/.*"),
+            ("ImplementationSpecific", "/a|/b", "^(?:/a|/b)"),
+            ("ImplementationSpecific", "^/a|/b", "^(?:^/a|/b)"),
+            ("ImplementationSpecific", "/a[(]|/b", "^(?:/a[(]|/b)"),
+            ("ImplementationSpecific", "/api(/|$)(.*)", "^/api(/|$)(.*)"),
+            ("ImplementationSpecific", "(?i)/api", "^(?i)/api"),
+            ("ImplementationSpecific", "^/api", "^/api"),
+            ("ImplementationSpecific", "/", "/"),
             ("ImplementationSpecific", "/*", "/*"),
         ] {
             assert_eq!(read(kind, text), Ok(Some(expression.to_owned())), "{kind} {text}");
@@ -230,7 +333,9 @@ mod tests {
         ] {
             assert_eq!(read(kind, text), Err(refusal), "{kind} {text}");
         }
-        let broken = Path::read("ImplementationSpecific", "/(unclosed", &|_| Err("missing )".to_owned()));
+        let broken = Path::read("ImplementationSpecific", "/(unclosed", Syntax::default(), &|_| {
+            Err("missing )".to_owned())
+        });
         assert_eq!(broken, Err(PathError::Expression("missing )".to_owned())));
     }
 
@@ -260,6 +365,8 @@ mod tests {
             Path::new(PathKind::ImplementationSpecific, ""),
             Path::new(PathKind::ImplementationSpecific, "/api"),
             Path::new(PathKind::ImplementationSpecific, "^/a|b$"),
+            Path::regex("/api", Matching::Anywhere),
+            Path::regex("/a|/b", Matching::StartIgnoringCase),
         ] {
             assert_eq!(Path::of_expression(path.expression().as_deref()), path);
         }

@@ -16,6 +16,22 @@ pub fn tunnel_target(id: &str) -> String {
     format!("{}.{TUNNEL_DOMAIN}", id.to_ascii_lowercase())
 }
 
+/// The comment and tags that an Ingress sets for the DNS records of its hosts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RecordAttributes {
+    /// The comment, which replaces the one from the comment template.
+    pub comment: Option<String>,
+    /// The tags. `None` leaves the existing tags unchanged.
+    pub tags: Option<BTreeSet<String>>,
+}
+
+impl RecordAttributes {
+    /// Takes each attribute that is not set from `other`.
+    pub(super) fn or(self, other: Self) -> Self {
+        Self { comment: self.comment.or(other.comment), tags: self.tags.or(other.tags) }
+    }
+}
+
 /// A DNS record as listed by Cloudflare.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LiveRecord {
@@ -33,6 +49,8 @@ pub struct LiveRecord {
     pub ttl: u64,
     /// The comment, or an empty string.
     pub comment: String,
+    /// The tags, each as `name:value`.
+    pub tags: BTreeSet<String>,
     /// Whether a DNSRecord resource manages this record. If so, it is never modified for an Ingress.
     pub is_claimed: bool,
 }
@@ -42,6 +60,7 @@ impl LiveRecord {
     #[must_use]
     pub fn read(item: &Value, is_claimed: bool) -> Option<Self> {
         let text = |name| item.get(name).and_then(Value::as_str).map(str::to_owned);
+        let tags = item.get("tags").and_then(Value::as_array).into_iter().flatten();
         Some(Self {
             id: text("id")?,
             kind: text("type")?,
@@ -50,6 +69,7 @@ impl LiveRecord {
             proxied: item.get("proxied").and_then(Value::as_bool).unwrap_or_default(),
             ttl: item.get("ttl").and_then(Value::as_u64).unwrap_or(1),
             comment: text("comment").unwrap_or_default(),
+            tags: tags.filter_map(Value::as_str).map(str::to_owned).collect(),
             is_claimed,
         })
     }
@@ -77,6 +97,8 @@ pub struct DesiredRecord {
     pub proxied: bool,
     /// The comment. `None` leaves the existing comment unchanged.
     pub comment: Option<String>,
+    /// The tags. `None` leaves the existing tags unchanged.
+    pub tags: Option<BTreeSet<String>>,
 }
 
 /// The automatic TTL, used for both the CNAME and the ownership TXT record.
@@ -91,6 +113,9 @@ impl DesiredRecord {
         });
         if let Some(comment) = &self.comment {
             body["comment"] = json!(comment);
+        }
+        if let Some(tags) = &self.tags {
+            body["tags"] = json!(tags);
         }
         body
     }
@@ -115,8 +140,17 @@ impl DesiredRecord {
         if let Some(comment) = self.comment.as_ref().filter(|comment| **comment != live.comment) {
             differs("comment", json!(comment));
         }
+        if let Some(tags) = self.tags.as_ref().filter(|tags| normalized(tags) != normalized(&live.tags)) {
+            differs("tags", json!(tags));
+        }
         fields
     }
+}
+
+/// Tags as Cloudflare compares them: names are case-insensitive, and a missing value is empty.
+fn normalized(tags: &BTreeSet<String>) -> BTreeSet<(String, &str)> {
+    let parts = tags.iter().map(|tag| tag.split_once(':').unwrap_or((tag, "")));
+    parts.map(|(name, value)| (name.to_ascii_lowercase(), value)).collect()
 }
 
 /// One write to a record.

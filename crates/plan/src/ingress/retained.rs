@@ -41,17 +41,19 @@ impl<'a> LiveRule<'a> {
         Some((self.host?.to_owned(), self.path.map(str::to_owned)))
     }
 
-    const fn is_last(&self) -> bool {
+    pub(super) const fn is_last(&self) -> bool {
         self.host.is_none() && self.path.is_none()
     }
 
-    /// Whether the rule matches the exposure's host and path, either as kflare writes them or as STRRL's ingress
-    /// controller did. That controller sent paths verbatim, and omitted them for schemes that it did not know.
+    /// Whether the rule matches the exposure's host and path, either as kflare writes them or as an earlier controller
+    /// did. STRRL's ingress controller omitted the path for schemes that it did not know.
     fn is_of(&self, exposure: &Exposure) -> bool {
         let own = exposure.expression.as_deref();
-        let verbatim = Some(exposure.path.text.as_str()).filter(|text| !text.is_empty());
-        let is_whole = self.path.is_none() && matches_all(own);
-        self.host == exposure.host.as_deref() && (self.path == own || self.path == verbatim || is_whole)
+        let is_same_path = || match self.path {
+            Some(path) => Some(path) == own || exposure.former.iter().any(|former| former == path),
+            None => matches_all(own),
+        };
+        self.host == exposure.host.as_deref() && is_same_path()
     }
 
     /// Whether the rule has exactly the host and path expression that kflare writes for the exposure.
@@ -90,6 +92,7 @@ fn may_be_of(rule: &LiveRule<'_>, exposed: &ExposedIngress, cluster_domain: &str
             ExternalTargets::Names(names) => names.contains(name),
             ExternalTargets::Unknown => exposed.is_held() && may_name(exposed, rule.host),
         },
+        Target::Nowhere503 if rule.is_last() => exposed.catch_all.is_some(),
         Target::Nowhere503 => exposed.named().iter().any(|exposure| rule.is_of(exposure)),
         Target::Other => false,
     }
@@ -116,6 +119,12 @@ pub(super) struct LastRule {
     pub(super) origin: Option<Value>,
 }
 
+impl From<&LiveRule<'_>> for LastRule {
+    fn from(rule: &LiveRule<'_>) -> Self {
+        Self { service: rule.service.to_owned(), origin: rule.origin.cloned() }
+    }
+}
+
 impl From<&DefaultBackend> for LastRule {
     fn from(last: &DefaultBackend) -> Self {
         Self { service: last.service.clone(), origin: last.origin.to_json() }
@@ -130,20 +139,25 @@ pub(super) fn kept(
     cluster_domain: &str,
 ) -> Retained {
     let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
+    let held: Vec<&ExposedIngress> = all.iter().filter(|one| one.is_held()).collect();
     let mut kept = Retained::default();
-    for (index, rule) in rules.iter().enumerate() {
-        if is_guard(index, &rules) {
-            continue;
-        }
-        if !is_taken(rule) {
+    for rule in &rules {
+        let holders = held.iter().copied().filter(|one| may_be_of(rule, one, cluster_domain));
+        let may_stay =
+            holders.clone().next().is_some() || rule.url().is_some_and(|url| staying.contains_key(&url));
+        if !may_stay || is_guard(rule, &rules, holders.clone()) || !is_taken(rule) {
             continue;
         }
         let names_it = |one: &ExposedIngress| match rule.is_last() {
             true => one.declares_default_backend(),
             false => one.named().iter().any(|exposure| rule.is_of(exposure)),
         };
-        let holders = all.iter().filter(|one| one.is_held() && may_be_of(rule, one, cluster_domain));
-        let Some(holder) = holders.min_by_key(|one| (!names_it(one), !may_name(one, rule.host), &one.owner))
+        let writes_it = |one: &ExposedIngress| match rule.is_last() {
+            true => one.catch_all.is_some(),
+            false => one.named().iter().any(|exposure| rule.is_by(exposure)),
+        };
+        let Some(holder) = holders
+            .min_by_key(|one| (!writes_it(one), !names_it(one), !may_name(one, rule.host), &one.owner))
         else {
             kept.rules.extend(handed_over(rule, all, staying));
             continue;
@@ -153,9 +167,8 @@ pub(super) fn kept(
         let mut others = all
             .iter()
             .filter(|one| !one.is_held() && (!is_named || !one.is_elsewhere && one.owner < holder.owner));
-        // A verbatim path is ambiguous: `/` can be Exact or Prefix. So an Ingress that matches only verbatim cannot
-        // take over a rule that matches the held Ingress's own expression.
-        let writes_it = |one: &ExposedIngress| one.named().iter().any(|exposure| rule.is_by(exposure));
+        // A rule of an earlier controller is ambiguous: `/` can be Exact or Prefix, and the last rule can be any default
+        // backend. So such a match does not take over a rule that the held Ingress itself would write.
         let stands_for_it = |one: &ExposedIngress| names_it(one) && (!writes_it(holder) || writes_it(one));
         let is_anothers = others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
         if is_anothers {
@@ -163,8 +176,7 @@ pub(super) fn kept(
             continue;
         }
         if rule.is_last() {
-            let last = LastRule { service: rule.service.to_owned(), origin: rule.origin.cloned() };
-            kept.last = Some((holder.owner.clone(), last));
+            kept.last = Some((holder.owner.clone(), rule.into()));
         } else {
             // The rule is kept either way. Prefer the owner that the handover recorded: it is more accurate, and the
             // handover needs it when the hold ends.
@@ -190,9 +202,9 @@ pub(super) fn kept_for_rejected(
     routes: &Routes,
     (refused, others): (&[ExposedIngress], &[ExposedIngress]),
     cluster_domain: &str,
-) -> Vec<Candidate> {
+) -> Retained {
     let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
-    let kept = |(index, rule): (usize, &LiveRule<'_>)| {
+    let kept = |rule: &LiveRule<'_>| {
         let names_it = |one: &ExposedIngress| one.named().iter().any(|exposure| rule.is_of(exposure));
         let is_at_host = |one: &ExposedIngress| {
             let is_near = match target(rule.service, cluster_domain) {
@@ -215,10 +227,18 @@ pub(super) fn kept_for_rejected(
         let its = owners.min_by_key(|one| !names_it(one))?;
         // If this Ingress declares the host and path too, keep the rule. The conflict is resolved later by age.
         let is_free = names_it(its) || !others.iter().any(names_it);
-        let stays = is_free && !rule.is_last() && !is_guard(index, &rules) && is_taken(rule);
+        let stays = is_free && !rule.is_last() && !is_guard(rule, &rules, [its]) && is_taken(rule);
         stays.then(|| candidate(rule, its.named(), &its.owner))
     };
-    rules.iter().enumerate().filter_map(kept).collect()
+    let last = rules.last().filter(|rule| rule.is_last() && is_taken(rule)).and_then(|rule| {
+        let owners = refused.iter().filter(|one| one.declares_default_backend());
+        let owners = owners.filter(|one| may_be_of(rule, one, cluster_domain));
+        let owner = owners.min_by_key(|one| (one.catch_all.is_none(), &one.owner))?;
+        // A default backend for hosts owns the last rule only if an earlier version wrote it, so it yields to any other.
+        let is_anothers = owner.catch_all.is_none() && others.iter().any(|one| one.catch_all.is_some());
+        (!is_anothers).then(|| (owner.owner.clone(), rule.into()))
+    });
+    Retained { rules: rules.iter().filter_map(kept).collect(), last }
 }
 
 /// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an Ingress of this tunnel
@@ -245,13 +265,22 @@ fn is_taken(rule: &LiveRule<'_>) -> bool {
     Configuration::read(&json!({ "ingress": rules })).is_ok()
 }
 
-/// Whether the rule is a guard: it follows other rules of its host, has no path, and has the same origin as the
-/// catch-all rule. Guards are never kept, because they are regenerated where needed.
-fn is_guard(index: usize, rules: &[LiveRule<'_>]) -> bool {
-    let (Some(rule), Some(last)) = (rules.get(index), rules.last()) else { return false };
-    let is_for_host = rule.host.is_some() && rule.path.is_none();
-    let leads_as_last = last.is_last() && (rule.service, rule.origin) == (last.service, last.origin);
-    is_for_host && leads_as_last && rules.iter().take(index).any(|other| other.host == rule.host)
+/// Whether the rule is a guard: it has a host and no path, and answers 404 or has the same origin as the last rule.
+/// Guards are never kept, because they are regenerated where needed. A rule that one of its possible `owners` declares,
+/// such as a default backend, is not a guard.
+fn is_guard<'e>(
+    rule: &LiveRule<'_>,
+    rules: &[LiveRule<'_>],
+    owners: impl IntoIterator<Item = &'e ExposedIngress>,
+) -> bool {
+    let leads_as_last = rules
+        .last()
+        .is_some_and(|last| last.is_last() && (rule.service, rule.origin) == (last.service, last.origin));
+    let is_declared =
+        || owners.into_iter().flat_map(ExposedIngress::named).any(|exposure| rule.is_by(exposure));
+    rule.host.is_some()
+        && rule.path.is_none()
+        && (rule.service == NOT_FOUND || leads_as_last && !is_declared())
 }
 
 fn candidate(rule: &LiveRule<'_>, named: &[Exposure], owner: &Owner) -> Candidate {
@@ -268,6 +297,7 @@ fn candidate(rule: &LiveRule<'_>, named: &[Exposure], owner: &Owner) -> Candidat
         service: rule.service.to_owned(),
         origin: rule.origin.cloned(),
         owner: owner.clone(),
+        is_default: own.is_some_and(|exposure| exposure.is_default),
         kept: Some(rule.json.clone()),
     }
 }

@@ -8,10 +8,13 @@ use std::fmt;
 use kinds::Key;
 use serde_json::{Map, Value, json};
 
+use super::annotations::OriginSettings;
 use super::exposure::{ExposedIngress, Exposure, Owner};
+use super::fallback::{Guard, guards, whole_hosts};
 use super::handover::{RetainReason, RetainedRules, Routes};
 use super::notice::Notice;
-use super::order::{Candidate, Shadowed, SortKey, settle, unguarded};
+use super::order::{Candidate, Shadowed, SortKey, settle};
+use super::path::Path;
 use super::retained::{LastRule, LiveRule, Retained, kept, kept_for_rejected};
 use crate::limits::NAMES_SHOWN;
 use crate::model::snapshot::Lookup;
@@ -42,7 +45,7 @@ pub enum Source {
     Ingress(Key),
     /// It is a live rule that is kept because this Ingress is held or its replacement is not reachable yet.
     Kept(Key),
-    /// It stops unmatched paths of a host from falling through to a wildcard or hostless rule.
+    /// It stops unmatched paths of a host from falling through to a wildcard, a hostless rule or the last rule.
     Guard,
     /// It is the catch-all rule, with the Ingress whose default backend it serves, if any.
     Last(Option<Key>),
@@ -57,6 +60,8 @@ pub struct Assembled {
     pub notices: Vec<(Key, Notice)>,
     /// The hosts of rules that are kept for a held Ingress or a handover.
     pub kept_hosts: BTreeSet<String>,
+    /// The Ingresses that have nothing to serve.
+    empty: BTreeSet<Key>,
 }
 
 /// The planned change to the configuration of a tunnel.
@@ -76,8 +81,8 @@ pub enum Change {
 }
 
 impl Assembled {
-    /// Returns the Ingresses that got no rule at all, because older Ingresses hold all their hosts and paths or the
-    /// tunnel has no room.
+    /// Returns the Ingresses that got no rule at all, because all their rules are skipped, older Ingresses hold all
+    /// their hosts and paths, or the tunnel has no room.
     #[must_use]
     pub fn outdone(&self) -> BTreeSet<Key> {
         let standing = self.rules.iter().filter_map(|rule| match &rule.source {
@@ -85,7 +90,7 @@ impl Assembled {
             Source::Guard | Source::Last(None) => None,
         });
         let standing: BTreeSet<&Key> = standing.collect();
-        let told = self.notices.iter().map(|(key, _)| key);
+        let told = self.notices.iter().map(|(key, _)| key).chain(&self.empty);
         told.filter(|key| !standing.contains(key)).cloned().collect()
     }
 }
@@ -98,28 +103,63 @@ pub fn assemble(
     staying: &RetainedRules,
     cluster_domain: &str,
 ) -> Assembled {
-    assemble_with(all, kept(live, all, staying, cluster_domain))
+    assemble_with(all, &BTreeSet::new(), live, kept(live, all, staying, cluster_domain))
 }
 
 fn assemble_with(
     all: &[ExposedIngress],
+    rejected: &BTreeSet<Key>,
+    live: &[Value],
     Retained { rules: kept_rules, last: kept_last }: Retained,
 ) -> Assembled {
     let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| of_exposure(one, exposure)));
-    let (winners, beaten) = settle(wanted.chain(kept_rules).collect());
-    let mut notices: Vec<(Key, Notice)> = beaten.into_iter().filter_map(told).collect();
+    let mut candidates: Vec<Candidate> = wanted.chain(kept_rules).collect();
+    let mut notices = drop_canaries(&mut candidates);
+    let (winners, beaten) = settle(candidates);
+    let whole = whole_hosts(winners.iter().filter(|rule| !rule.is_default));
+    notices.extend(beaten.into_iter().filter_map(|shadowed| told(shadowed, &whole)));
     // Losing rules are sorted by owner, so duplicate notices for one Ingress are adjacent.
     notices.dedup();
     let (last, last_owner) = last_rule(all, kept_last, &mut notices);
+    let guards = guards(&winners, last_owner.as_ref(), (all, rejected), live);
     let kept_hosts = winners.iter().filter(|rule| rule.kept.is_some()).filter_map(|rule| rule.host.clone());
-    Assembled { kept_hosts: kept_hosts.collect(), rules: list(winners, &last, last_owner), notices }
+    Assembled {
+        rules: list(&winners, &guards, &last, last_owner),
+        kept_hosts: kept_hosts.collect(),
+        empty: all.iter().filter(|one| one.is_empty()).map(|one| one.owner.key.clone()).collect(),
+        notices,
+    }
+}
+
+/// Removes the rules of canaries for hosts that another Ingress serves. Even with a different path, such a rule would
+/// take all of its requests from the stable Ingress.
+fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(Key, Notice)> {
+    let canaries: Vec<Candidate> =
+        candidates.extract_if(.., |rule| rule.owner.is_canary && rule.kept.is_none()).collect();
+    let mut stable: BTreeMap<Option<&str>, &Owner> = BTreeMap::new();
+    for rule in candidates.iter().filter(|rule| !rule.owner.is_canary) {
+        let oldest = stable.entry(rule.host.as_deref()).or_insert(&rule.owner);
+        *oldest = (*oldest).min(&rule.owner);
+    }
+    let (mut alone, mut notices) = (Vec::new(), Vec::new());
+    for rule in canaries {
+        match stable.get(&rule.host.as_deref()) {
+            None => alone.push(rule),
+            Some(owner) => {
+                let (host, stable) = (rule.host.clone().unwrap_or_default(), owner.key.clone());
+                notices.push((rule.owner.key, Notice::CanaryIgnored { host, stable }));
+            }
+        }
+    }
+    candidates.extend(alone);
+    notices
 }
 
 /// Returns fallback lists to try, in order, if Cloudflare rejects the list from [`assemble`] without naming a rule.
 ///
-/// In the first list, Ingresses that add a host or path keep their live rules, so that the others can still be changed
-/// and deleted. In the second, Ingresses that change any rule also keep theirs, so that deletions still succeed. Each
-/// Ingress that is held back gets the notice `why`.
+/// In the first list, Ingresses that add a host, path or default backend keep their live rules, so that the others can
+/// still be changed and deleted. In the second, Ingresses that change any rule also keep theirs, so that deletions still
+/// succeed. Each Ingress that is held back gets the notice `why`.
 #[must_use]
 pub fn assemble_without_suspects(
     all: &[ExposedIngress],
@@ -129,21 +169,28 @@ pub fn assemble_without_suspects(
     why: &Notice,
 ) -> Vec<Assembled> {
     let place = |rule: &LiveRule<'_>| (rule.host.map(str::to_owned), rule.path.map(str::to_owned));
-    let standing: BTreeMap<_, _> = live.iter().map(LiveRule::read).map(|rule| (place(&rule), rule)).collect();
-    let live_rule = |one: &Exposure| standing.get(&(one.host.clone(), one.expression.clone()));
-    let is_new = |one: &Exposure| live_rule(one).is_none();
-    let is_another = |one: &Exposure| {
-        live_rule(one)
-            .is_none_or(|rule| rule.service != one.service || rule.origin != one.origin.to_json().as_ref())
-    };
-    let without = |is_suspect: &dyn Fn(&Exposure) -> bool| {
-        let (suspects, mut all): (Vec<_>, Vec<_>) =
-            all.iter().cloned().partition(|one| one.served().iter().any(is_suspect));
+    let declared = live.iter().map(LiveRule::read).filter(|rule| rule.service != NOT_FOUND);
+    let standing: BTreeMap<_, _> = declared.map(|rule| (place(&rule), rule)).collect();
+    let without = |changes_count: bool| {
+        let differs = |place, service: &str, origin: &OriginSettings| {
+            standing.get(&place).is_none_or(|rule| {
+                changes_count && (rule.service != service || rule.origin != origin.to_json().as_ref())
+            })
+        };
+        let is_suspect = |one: &ExposedIngress| {
+            let mut paths = one.served().iter();
+            paths.any(|path| {
+                differs((path.host.clone(), path.expression.clone()), &path.service, &path.origin)
+            }) || one
+                .served_catch_all()
+                .is_some_and(|last| differs((None, None), &last.service, &last.origin))
+        };
+        let (suspects, mut all): (Vec<_>, Vec<_>) = all.iter().cloned().partition(is_suspect);
         if suspects.is_empty() {
             return None;
         }
         let theirs = kept_for_rejected(live, routes, (&suspects, &all), cluster_domain);
-        all.extend(suspects.iter().map(ExposedIngress::without_paths));
+        all.extend(suspects.iter().map(ExposedIngress::without_rules));
         // Do not narrow a suspect's rule: it keeps the original too, so the list would grow.
         let unsplit = |stay: &RetainReason| match suspects.iter().any(|one| one.owner == stay.until.owner) {
             true => RetainReason { narrowed: Vec::new(), ..stay.clone() },
@@ -151,19 +198,21 @@ pub fn assemble_without_suspects(
         };
         let staying = staying.iter().map(|(url, stay)| (url.clone(), unsplit(stay))).collect();
         let mut kept = kept(live, &all, &staying, cluster_domain);
-        kept.rules.extend(theirs);
-        let mut assembled = assemble_with(&all, kept);
+        kept.rules.extend(theirs.rules);
+        kept.last = kept.last.or(theirs.last);
+        let rejected = suspects.iter().map(|one| one.owner.key.clone()).collect();
+        let mut assembled = assemble_with(&all, &rejected, live, kept);
         assembled.notices.extend(suspects.into_iter().map(|one| (one.owner.key, why.clone())));
         Some(assembled)
     };
-    let mut lists: Vec<Assembled> = without(&is_new).into_iter().chain(without(&is_another)).collect();
+    let mut lists: Vec<Assembled> = without(false).into_iter().chain(without(true)).collect();
     lists
         .dedup_by(|one, other| one.rules.iter().map(Rule::to_json).eq(other.rules.iter().map(Rule::to_json)));
     lists
 }
 
 fn of_exposure(exposed: &ExposedIngress, exposure: &Exposure) -> Candidate {
-    let Exposure { host, path, expression, service, origin } = exposure.clone();
+    let Exposure { host, path, expression, service, origin, is_default, .. } = exposure.clone();
     Candidate {
         place: SortKey::new(host.as_deref(), &path),
         host,
@@ -172,24 +221,29 @@ fn of_exposure(exposed: &ExposedIngress, exposure: &Exposure) -> Candidate {
         service,
         origin: origin.to_json(),
         owner: exposed.owner.clone(),
+        is_default,
         kept: None,
     }
 }
 
-fn told(Shadowed { candidate, by }: Shadowed) -> Option<(Key, Notice)> {
+/// The notice for a shadowed rule. A default backend is not missed on the `whole` hosts, whose paths match everything.
+fn told(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(Key, Notice)> {
     if candidate.kept.is_some() {
         return None;
     }
-    let (host, path) = (candidate.host.unwrap_or_default(), candidate.path.text);
-    let notice = if by.key == candidate.owner.key {
-        Notice::DuplicatePath { host, path }
+    let differs = (&candidate.service, &candidate.origin) != (&by.service, &by.origin);
+    let (host, path, winner) = (candidate.host.unwrap_or_default(), candidate.path.text, by.owner.key);
+    let notice = if candidate.is_default {
+        (differs && !whole.contains(host.as_str())).then_some(Notice::HostDefaultConflict { host, winner })?
+    } else if winner == candidate.owner.key {
+        Notice::DuplicatePath { host, path, differs }
     } else {
-        Notice::PathConflict { host, path, winner: by.key }
+        Notice::PathConflict { host, path, winner }
     };
     Some((candidate.owner.key, notice))
 }
 
-/// Selects the catch-all rule. The oldest Ingress with a default backend wins, and the others get a notice.
+/// Selects the catch-all rule. The oldest Ingress that asks for it wins, and the others get a notice.
 fn last_rule(
     all: &[ExposedIngress],
     kept: Option<(Owner, LastRule)>,
@@ -197,9 +251,7 @@ fn last_rule(
 ) -> (LastRule, Option<Key>) {
     let mut wanting: Vec<(Owner, LastRule, bool)> = all
         .iter()
-        .filter_map(|one| {
-            one.served_default_backend().map(|last| (one.owner.clone(), LastRule::from(last), true))
-        })
+        .filter_map(|one| one.served_catch_all().map(|last| (one.owner.clone(), LastRule::from(last), true)))
         .chain(kept.map(|(owner, last)| (owner, last, false)))
         .collect();
     wanting.sort_by(|one, other| one.0.cmp(&other.0));
@@ -215,24 +267,29 @@ fn last_rule(
 }
 
 /// Builds the final list with guards and the catch-all rule. A host's rules are adjacent, and its guard follows them.
-fn list(winners: Vec<Candidate>, last: &LastRule, last_owner: Option<Key>) -> Vec<Rule> {
-    let mut guards: BTreeSet<String> = unguarded(&winners).into_iter().collect();
-    let mut rules: Vec<Rule> = Vec::with_capacity(winners.len() + guards.len() + 1);
-    let end = |host: Option<String>, source| {
-        let (service, origin) = (last.service.clone(), last.origin.clone());
-        Rule { host, path: None, service, origin, source, kept: None }
+fn list(
+    winners: &[Candidate],
+    guards: &BTreeMap<&str, Guard>,
+    last: &LastRule,
+    last_owner: Option<Key>,
+) -> Vec<Rule> {
+    let not_found = LastRule { service: NOT_FOUND.to_owned(), origin: None };
+    let end = |host: Option<&str>, to: &LastRule, source| {
+        let LastRule { service, origin } = to.clone();
+        Rule { host: host.map(str::to_owned), path: None, service, origin, source, kept: None }
     };
-    let mut winners = winners.into_iter().peekable();
-    while let Some(Candidate { host, expression, service, origin, owner, kept, .. }) = winners.next() {
+    let declared = winners.iter().cloned().map(|rule| {
+        let Candidate { place, host, expression, service, origin, owner, kept, .. } = rule;
         let source = if kept.is_some() { Source::Kept(owner.key) } else { Source::Ingress(owner.key) };
-        rules.push(Rule { host: host.clone(), path: expression, service, origin, source, kept });
-        let is_end_of_host = winners.peek().is_none_or(|next| next.host != host);
-        if let Some(host) = host.filter(|host| is_end_of_host && guards.remove(host)) {
-            rules.push(end(Some(host), Source::Guard));
-        }
-    }
-    rules.push(end(None, Source::Last(last_owner)));
-    rules
+        (place, Rule { host, path: expression, service, origin, source, kept })
+    });
+    let guards = guards.iter().map(|(host, guard)| {
+        let to = if *guard == Guard::Last { last } else { &not_found };
+        (SortKey::new(Some(host), &Path::of_expression(None)), end(Some(host), to, Source::Guard))
+    });
+    let mut rules: Vec<(SortKey, Rule)> = declared.chain(guards).collect();
+    rules.sort_by(|one, other| one.0.cmp(&other.0));
+    rules.into_iter().map(|(_, rule)| rule).chain([end(None, last, Source::Last(last_owner))]).collect()
 }
 
 impl Rule {
@@ -308,11 +365,8 @@ pub(crate) fn compared(rule: &Value) -> BTreeMap<&str, &Value> {
 /// of Ingresses could have caused it.
 #[must_use]
 pub fn derived<'r>(removed: &'r [Value], all: &[ExposedIngress]) -> Vec<&'r Value> {
-    let is_listed = |rule: &LiveRule<'_>| {
-        let host = rule.host;
-        all.iter()
-            .any(|one| host.is_none_or(|host| one.hosts.as_ref().is_some_and(|hosts| hosts.contains(host))))
-    };
+    let listed: BTreeSet<&str> = all.iter().flat_map(ExposedIngress::named_hosts).collect();
+    let is_listed = |rule: &LiveRule<'_>| rule.host.map_or(!all.is_empty(), |host| listed.contains(host));
     removed.iter().filter(|rule| !is_listed(&LiveRule::read(rule))).collect()
 }
 

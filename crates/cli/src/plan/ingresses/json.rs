@@ -8,7 +8,7 @@ use plan::ingress::rules::Source;
 use plan::predict::{shown, shown_value};
 use serde_json::{Value, json};
 
-use super::{Difference, IngressPlan, MatchedRule, UrlMatch, difference, refusal};
+use super::{Difference, IngressPlan, MatchedRule, UrlMatch, difference, refusal, rerouted};
 
 /// Renders the value of the plan's `ingresses` key.
 pub(in crate::plan) fn render(served: &IngressPlan) -> Value {
@@ -23,6 +23,9 @@ pub(in crate::plan) fn render(served: &IngressPlan) -> Value {
 
 fn tunnel(tunnel: &TunnelRoutes, served: &IngressPlan) -> Value {
     let object = tunnel.object.as_ref().map(|key| json!({ "namespace": key.namespace, "name": key.name }));
+    let rerouted = rerouted(tunnel).into_iter().map(|(key, change)| {
+        json!({ "namespace": key.namespace, "name": key.name, "message": change.to_string() })
+    });
     json!({
         "name": tunnel.tunnel.name,
         "id": shown(&tunnel.tunnel.id),
@@ -31,6 +34,7 @@ fn tunnel(tunnel: &TunnelRoutes, served: &IngressPlan) -> Value {
         "rules": tunnel.rules.iter().map(|one| rule(one, tunnel)).collect::<Vec<_>>(),
         "removed": served.removed(tunnel),
         "refused": refusal(tunnel),
+        "rerouted": rerouted.collect::<Vec<_>>(),
     })
 }
 
@@ -58,7 +62,7 @@ fn hosts(served: &IngressPlan) -> Vec<Value> {
 fn host(zone: &str, plan: &HostPlan) -> Value {
     let (outcome, why) = match &plan.outcome {
         HostOutcome::Served => ("served", None),
-        HostOutcome::Conflict(why) => ("conflict", Some(why)),
+        HostOutcome::Conflict(why) | HostOutcome::Rejected(why) => ("conflict", Some(why)),
         HostOutcome::Claimed { .. } => ("claimed", None),
         HostOutcome::Frozen => ("frozen", None),
         HostOutcome::LetGo { .. } => ("let-go", None),
@@ -90,7 +94,7 @@ fn reached(reached: &UrlMatch) -> Value {
 }
 
 fn told(served: &IngressPlan) -> Vec<Value> {
-    let one = |notice: &plan::ingress::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": super::is_blocking(notice) });
+    let one = |notice: &plan::ingress::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
     let ingress = |(key, notices): (&kinds::Key, &Vec<plan::ingress::Notice>)| {
         let told: Vec<Value> = notices.iter().map(one).collect();
         json!({ "namespace": key.namespace, "name": key.name, "notices": told })

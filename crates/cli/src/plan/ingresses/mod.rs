@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::Key;
 use operator::ingress::{LiveState, Routes, TunnelRoutes};
 use plan::ingress::exposure::PathOutcome;
+use plan::ingress::migration::{RoutingChange, routing_changes};
 use plan::ingress::{ExposedIngress, Notice, Rule};
 use plan::model::request::is_placeholder_id;
 use plan::{Act, Write};
@@ -131,7 +132,7 @@ impl IngressPlan {
 
     /// The number of selected Ingresses that are wholly or partly blocked.
     pub(super) fn held(&self) -> usize {
-        self.told().filter(|(_, told)| told.iter().any(is_blocking)).count()
+        self.told().filter(|(_, told)| told.iter().any(Notice::blocks_sync)).count()
     }
 
     /// Adds the writes for Ingresses, and the blocked Ingresses, to the summary.
@@ -158,10 +159,12 @@ impl IngressPlan {
         live.iter().filter(|_| self.has_cluster && !tunnel.is_others).filter(stays).collect()
     }
 
-    /// Whether rules would be added to the tunnel or removed from it.
+    /// Whether rules would be added to the tunnel, removed from it or reordered.
     pub(super) fn changes(&self, tunnel: &TunnelRoutes) -> bool {
         let is_new = |rule: &Rule| difference(tunnel, rule) == Difference::New;
-        tunnel.rules.len() > 1 && tunnel.rules.iter().any(is_new) || !self.removed(tunnel).is_empty()
+        tunnel.rules.len() > 1 && tunnel.rules.iter().any(is_new)
+            || !self.removed(tunnel).is_empty()
+            || is_reordered(tunnel)
     }
 
     /// Whether the rules of any tunnel change.
@@ -214,6 +217,26 @@ pub(super) fn difference(tunnel: &TunnelRoutes, rule: &Rule) -> Difference {
     }
 }
 
+/// Whether the tunnel has exactly the desired rules, but in another order.
+pub(super) fn is_reordered(tunnel: &TunnelRoutes) -> bool {
+    let LiveState::Known(live) = &tunnel.live else { return false };
+    let wanted: Vec<Value> = tunnel.rules.iter().map(Rule::to_json).collect();
+    let has_all =
+        |rules: &[Value], of: &[Value]| of.iter().all(|one| rules.iter().any(|other| is_same(one, other)));
+    !tunnel.is_others
+        && live.iter().zip(&wanted).any(|(one, other)| !is_same(one, other))
+        && has_all(live, &wanted)
+        && has_all(&wanted, live)
+}
+
+/// The changes in routing that the tunnel's Ingresses get without an edit, each with the Ingress that it concerns.
+pub(super) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(Key, RoutingChange)> {
+    match &tunnel.live {
+        LiveState::Known(live) if !tunnel.is_others => routing_changes(&tunnel.exposed, live, &tunnel.rules),
+        _ => Vec::new(),
+    }
+}
+
 /// Whether a planned write is for Ingresses rather than for one of kflare's custom resources.
 pub(super) fn is_for_ingresses(act: &Act) -> bool {
     act.parts.iter().any(|part| kinds::kind(part.member.kind).is_none())
@@ -235,19 +258,6 @@ fn urls_of(exposed: &ExposedIngress) -> impl Iterator<Item = String> {
         let path = if path.path.is_empty() { "/" } else { &path.path };
         format!("https://{}{path}", host.to_ascii_lowercase())
     })
-}
-
-/// Whether a notice means that part of the Ingress cannot be served as specified.
-const fn is_blocking(notice: &Notice) -> bool {
-    !matches!(
-        notice,
-        Notice::TlsIgnored
-            | Notice::PathNote { .. }
-            | Notice::DuplicatePath { .. }
-            | Notice::PlainHttp { .. }
-            | Notice::CertificateDepth { .. }
-            | Notice::Synced
-    )
 }
 
 /// Whether two rules are equal, treating missing and empty fields alike.

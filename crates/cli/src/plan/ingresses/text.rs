@@ -11,7 +11,7 @@ use plan::model::request::is_placeholder_id;
 use plan::predict::shown;
 use serde_json::Value;
 
-use super::{Difference, IngressPlan, MatchedRule, difference, is_blocking, refusal, service_in};
+use super::{Difference, IngressPlan, MatchedRule, difference, is_reordered, refusal, rerouted, service_in};
 use crate::output::table::{Cell, TableStyle, lines};
 use crate::output::terminal::{Tone, harmless};
 use crate::plan::text::Style;
@@ -63,6 +63,7 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
         LiveState::Unasked => " (not compared with Cloudflare)",
         LiveState::Unread(_) => " (current rules could not be read)",
         LiveState::Known(_) if is_placeholder_id(&tunnel.tunnel.id) => " (new tunnel)",
+        LiveState::Known(_) if is_reordered(tunnel) => " (the order changes)",
         LiveState::Known(_) if served.changes(tunnel) => "",
         LiveState::Known(_) => " (no changes)",
     };
@@ -96,6 +97,10 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
         rows.push([sign("-", Tone::Bad), "".into(), host.into(), path.into(), "".into(), service.into()]);
     }
     table(out, ["", "#", "HOST", "PATH", "INGRESS", "SERVICE"], &rows, style);
+    for (key, change) in rerouted(tunnel) {
+        let text = harmless(&format!("Routing changes for Ingress {key}: {change}")).to_string();
+        let _ = writeln!(out, "{INDENT}{}", Tone::Unsure.paint(&text, style.colour));
+    }
     if let Some(why) = refusal(tunnel) {
         let text =
             format!("cloudflared would reject these rules, so they will not be applied: {}", harmless(&why));
@@ -129,7 +134,11 @@ fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan]) {
             [sign, shown(name).into_owned().into(), kind.into(), zone.into(), shown(what).into_owned().into()]
         };
         if let Some((tone, what)) = outcome(host) {
-            let mark = if matches!(host.outcome, HostOutcome::Conflict(_)) { "!" } else { "" };
+            let mark = if matches!(host.outcome, HostOutcome::Conflict(_) | HostOutcome::Rejected(_)) {
+                "!"
+            } else {
+                ""
+            };
             rows.push(cells(sign(mark, tone), &host.host, "", &what));
         }
         for write in &host.writes {
@@ -155,6 +164,7 @@ fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan]) {
 fn outcome(host: &HostPlan) -> Option<(Tone, String)> {
     let said = match &host.outcome {
         HostOutcome::Conflict(why) => (Tone::Unsure, why.clone()),
+        HostOutcome::Rejected(why) => (Tone::Unsure, format!("Cloudflare rejected the request: {why}")),
         HostOutcome::Served if host.writes.is_empty() => (Tone::Faint, "in sync".to_owned()),
         HostOutcome::Claimed { is_elsewhere: false } => (Tone::Faint, "managed by a DNSRecord".to_owned()),
         HostOutcome::Claimed { is_elsewhere: true } => {
@@ -192,7 +202,7 @@ fn told(out: &mut String, served: &IngressPlan, style: Style) {
         let location = served.named.get(key).map(|location| format!("  {}:{}", location.file, location.line));
         title(out, &format!("Ingress {key}{}", location.unwrap_or_default()), style);
         for notice in told {
-            let (sign, tone) = if is_blocking(notice) { ('!', Tone::Unsure) } else { (' ', Tone::Plain) };
+            let (sign, tone) = if notice.blocks_sync() { ('!', Tone::Unsure) } else { (' ', Tone::Plain) };
             let text = format!("{sign} {}: {}", notice.reason().name(), harmless(&notice.to_string()));
             let _ = writeln!(out, "{INDENT}{}", tone.paint(&text, style.colour));
         }

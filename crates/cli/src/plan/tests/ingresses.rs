@@ -422,3 +422,25 @@ fn ingresses_are_planned_in_a_cluster_without_our_kinds() {
         assert!(matches!(refused.downcast_ref(), Some(cluster::ClusterError::MissingCrds(_))), "{refused}");
     });
 }
+
+#[test]
+fn a_change_of_order_or_of_routing_without_an_edit_is_shown() {
+    in_world(options(), async |world| {
+        furnish(world);
+        apply(world, SHOP);
+        run(world).await;
+        let tunnel = world.cloudflare.tunnels()[0]["id"].as_str().unwrap().to_owned();
+        let config = world.cloudflare.tunnel_configuration(&tunnel).unwrap()["config"].take();
+        let (mut swapped, mut verbatim) = (config.clone(), config);
+        swapped["ingress"].as_array_mut().unwrap().swap(0, 1);
+        verbatim["ingress"][0]["path"] = "/api".into();
+        for (config, said) in [
+            (swapped, "in match order (the order changes)"),
+            (verbatim, "Routing changes for Ingress default/app: path \"/api\""),
+        ] {
+            world.cloudflare.configure_tunnel(&tunnel, &config).unwrap();
+            let text = text::render(&ask(world, Ask::apply(SHOP)).await.unwrap(), Style::default());
+            assert!(text.contains(said), "{text}");
+        }
+    });
+}

@@ -2,7 +2,7 @@
 //! It is derived from the manifests and the documentation of Kubernetes and kflare, and uses neither the planner nor
 //! Cloudflare's state.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::cloudflared::Configuration;
 use kinds::names::{self, ingress as key};
@@ -30,7 +30,12 @@ pub(super) struct Traffic {
     /// Hosts at which something may stay for one that is held: all that its namespace ever named.
     kept: BTreeSet<String>,
     paths: Vec<Path>,
-    last: BTreeSet<String>,
+    /// The namespaces that name each host, even without paths.
+    namespaces: BTreeMap<String, BTreeSet<String>>,
+    /// The oldest default backend of each host.
+    defaults: BTreeMap<String, String>,
+    /// The namespace and default backend of the oldest Ingress that names no host.
+    last: Option<(String, String)>,
 }
 
 /// A path that is served.
@@ -66,10 +71,20 @@ pub(super) fn adopts(ingress: &Value) -> bool {
     annotation(ingress, names::ADOPTION_POLICY) == "adopt"
 }
 
-/// The hosts that it names, in lower case; an empty one is every host.
+/// The hosts that it has paths or a default backend for, in lower case; an empty one is every host.
 pub(super) fn hosts(ingress: &Value) -> BTreeSet<String> {
-    let rules = ingress["spec"]["rules"].as_array().into_iter().flatten();
-    rules.filter(|rule| rule["http"].is_object()).map(|rule| text(rule, "/host").to_lowercase()).collect()
+    let has_default = ingress["spec"]["defaultBackend"].is_object();
+    let served = rules(ingress).filter(|rule| has_default || rule["http"].is_object());
+    served.map(|rule| text(rule, "/host").to_lowercase()).collect()
+}
+
+fn rules(ingress: &Value) -> impl Iterator<Item = &Value> {
+    ingress["spec"]["rules"].as_array().into_iter().flatten()
+}
+
+/// The hosts of all its rules, in lower case.
+fn named_hosts(ingress: &Value) -> BTreeSet<String> {
+    rules(ingress).map(|rule| text(rule, "/host").to_lowercase()).filter(|host| !host.is_empty()).collect()
 }
 
 /// Those of the annotations that worlds draw which nobody can read.
@@ -117,7 +132,8 @@ impl Traffic {
         };
         let ingresses: Vec<(Value, IngressState)> = all.into_iter().map(judged).collect();
         let kept = kept(facts, &ingresses);
-        let mut traffic = Self { ingresses, kept, paths: Vec::new(), last: BTreeSet::new() };
+        let (namespaces, defaults) = (BTreeMap::new(), BTreeMap::new());
+        let mut traffic = Self { ingresses, kept, paths: Vec::new(), namespaces, defaults, last: None };
         traffic.read(world);
         traffic
     }
@@ -136,7 +152,7 @@ impl Traffic {
         let served = self.ingresses.iter().enumerate();
         let served = served.filter(|(_, (_, standing))| *standing == IngressState::Served);
         for (owner, (ingress, _)) in served {
-            for rule in ingress["spec"]["rules"].as_array().into_iter().flatten() {
+            for rule in rules(ingress) {
                 for entry in rule["http"]["paths"].as_array().into_iter().flatten() {
                     let (path, kind) = (text(entry, "/path").to_owned(), text(entry, "/pathType").to_owned());
                     let path = Path {
@@ -149,27 +165,38 @@ impl Traffic {
                     self.paths.extend(path.is_usable().then_some(path));
                 }
             }
-            if self.last.is_empty() && ingress["spec"]["defaultBackend"].is_object() {
-                self.last.insert(target(world, ingress, &ingress["spec"]["defaultBackend"]));
+            let (namespace, named, default) =
+                (key_of(ingress).0, named_hosts(ingress), &ingress["spec"]["defaultBackend"]);
+            let default = default.is_object().then(|| target(world, ingress, default));
+            for host in &named {
+                self.namespaces.entry(host.clone()).or_default().insert(namespace.clone());
+                if let Some(default) = &default {
+                    self.defaults.entry(host.clone()).or_insert_with(|| default.clone());
+                }
+            }
+            if self.last.is_none() && named.is_empty() {
+                self.last = default.map(|default| (namespace, default));
             }
         }
-        if self.last.is_empty() {
-            self.last.insert("http_status:404".to_owned());
-        }
+    }
+
+    /// The backend for the unmatched paths of a named host, or of any other host if `host` is empty.
+    fn unmatched(&self, host: &str) -> String {
+        let may_serve =
+            |namespace| self.namespaces.get(host).is_none_or(|named_by| named_by.contains(namespace));
+        let last = self.last.as_ref().filter(|(namespace, _)| may_serve(namespace)).map(|(_, last)| last);
+        self.defaults.get(host).or(last).map_or("http_status:404", String::as_str).to_owned()
     }
 
     /// Where requests for a host and a path may lead: the precise host is chosen before paths are looked at, and of its paths
     /// the longest one. Who names one path twice says not which backend counts.
     pub(super) fn expected(&self, host: &str, path: &str) -> BTreeSet<String> {
-        let mut named: Vec<&str> = self.paths.iter().map(|path| path.host.as_str()).collect();
-        named.retain(|name| name.is_empty() || *name == host || covers(name, host));
-        let Some(closest) = named.into_iter().max_by_key(|name| (*name == host, name.len())) else {
-            return self.last.clone();
-        };
+        let named = self.namespaces.keys().filter(|name| *name == host || covers(name, host));
+        let closest = named.max_by_key(|name| (*name == host, name.len())).map_or("", String::as_str);
         let fits = |one: &&Path| one.host == closest && one.fits(path);
         let order = |one: &Path| (usize::MAX - one.path.len(), one.path.clone(), one.rank(), one.owner);
         let Some(first) = self.paths.iter().filter(fits).min_by_key(|one| order(one)) else {
-            return self.last.clone();
+            return BTreeSet::from([self.unmatched(closest)]);
         };
         let same = self.paths.iter().filter(fits).filter(|one| order(one) == order(first));
         same.map(|one| one.leads_to.clone()).collect()
@@ -177,7 +204,10 @@ impl Traffic {
 
     /// Hosts and paths to ask for: each that is named, one below it and one beside all.
     pub(super) fn samples(&self) -> BTreeSet<(String, String)> {
-        let mut samples = BTreeSet::new();
+        let named = self.namespaces.keys().map(|host| host.replace('*', "w"));
+        let unknown = self.last.iter().map(|_| "any.example.net".to_owned());
+        let mut samples: BTreeSet<_> =
+            named.chain(unknown).map(|host| (host, "/elsewhere".to_owned())).collect();
         for one in &self.paths {
             let host = match one.host.as_str() {
                 "" => "any.example.net".to_owned(),
@@ -185,7 +215,13 @@ impl Traffic {
             };
             let path = one.path.replace("[0-9]+", "12");
             let below = format!("{}/x", path.trim_end_matches('/'));
-            for path in [path.clone(), below, format!("{path}z"), "/elsewhere".to_owned()] {
+            for path in [
+                path.clone(),
+                below,
+                format!("{path}z"),
+                format!("/elsewhere{path}"),
+                "/elsewhere".to_owned(),
+            ] {
                 samples.insert((host.clone(), path));
             }
         }
@@ -209,7 +245,8 @@ impl Path {
             "Exact" => path == self.path,
             "Prefix" => path.strip_prefix(whole).is_some_and(|rest| rest.is_empty() || rest.starts_with('/')),
             _ => {
-                let rule = json!({ "hostname": "h.example", "path": self.path, "service": "http://h:1" });
+                let anchored = format!("^(?:{})", self.path);
+                let rule = json!({ "hostname": "h.example", "path": anchored, "service": "http://h:1" });
                 let config = json!({ "ingress": [rule, { "service": "http_status:404" }] });
                 Configuration::read(&config)
                     .is_ok_and(|read| read.rule_for("h.example", path.as_bytes()) == 0)
@@ -224,9 +261,7 @@ fn target(world: &World, ingress: &Value, backend: &Value) -> String {
     let unavailable = || "http_status:503".to_owned();
     let name = text(backend, "/service/name");
     let Some(service) = world.kubernetes.get("Service", Some(&namespace), name) else { return unavailable() };
-    if text(&service, "/spec/clusterIP") == "None" {
-        return unavailable();
-    }
+    let is_headless = text(&service, "/spec/clusterIP") == "None";
     let is_outside = text(&service, "/spec/type") == "ExternalName";
     let wanted = &backend["service"]["port"];
     let ports = service["spec"]["ports"].as_array().into_iter().flatten();
@@ -237,9 +272,12 @@ fn target(world: &World, ingress: &Value, backend: &Value) -> String {
             port["port"] == wanted["number"]
         }
     };
-    let listed = ports.into_iter().find(fits).map(|port| port["port"].clone());
+    let listed = ports.into_iter().find(fits).map(|port| match &port["targetPort"] {
+        target if is_headless && !target.is_null() => target.clone(),
+        _ => port["port"].clone(),
+    });
     let free = Some(wanted["number"].clone()).filter(|port| is_outside && port.is_number());
-    let Some(port) = listed.or(free) else { return unavailable() };
+    let Some(port) = listed.or(free).filter(Value::is_number) else { return unavailable() };
     let host = if is_outside {
         text(&service, "/spec/externalName").to_lowercase()
     } else {
@@ -263,7 +301,8 @@ fn kept(facts: &History, ingresses: &[(Value, IngressState)]) -> BTreeSet<String
     let mut kept = BTreeSet::new();
     for version in of_them.chain(others) {
         kept.extend(hosts(&version.object));
-        if version.object["spec"]["defaultBackend"].is_object() {
+        kept.extend(named_hosts(&version.object));
+        if version.object["spec"]["defaultBackend"].is_object() && named_hosts(&version.object).is_empty() {
             kept.insert(String::new());
         }
     }

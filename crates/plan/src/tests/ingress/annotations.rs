@@ -183,3 +183,22 @@ fn who_manages_dns_and_policies_of_our_own_are_not_guessed() {
         assert_eq!(desired_hosts(annotations), expected, "{annotations}");
     }
 }
+
+#[test]
+fn a_ca_pool_turns_verification_on_and_is_refused_where_it_has_no_effect() {
+    expect![[r#"
+        backend-protocol: https, own/ca-pool: /etc/ca/ca.crt
+            https:// ^/x(/|$) {"caPool":"/etc/ca/ca.crt","noTLSVerify":false}
+        backend-protocol: https, own/ca-pool: /etc/ca/ca.crt, proxy-ssl-verify: 'off'
+            annotation kflare.dev/ca-pool requires annotation cloudflare-tunnel-ingress-controller.strrl.dev/backend-protocol "https", and neither no-tls-verify "true" nor proxy-ssl-verify "off"
+        own/ca-pool: /etc/ca/ca.crt
+            annotation kflare.dev/ca-pool requires annotation cloudflare-tunnel-ingress-controller.strrl.dev/backend-protocol "https", and neither no-tls-verify "true" nor proxy-ssl-verify "off"
+        backend-protocol: https, own/ca-pool: ca.crt
+            invalid value "ca.crt" for annotation kflare.dev/ca-pool, expect the absolute path of a file in the cloudflared container
+    "#]].assert_eq(&table(&[
+        "backend-protocol: https, own/ca-pool: /etc/ca/ca.crt",
+        "backend-protocol: https, own/ca-pool: /etc/ca/ca.crt, proxy-ssl-verify: 'off'",
+        "own/ca-pool: /etc/ca/ca.crt",
+        "backend-protocol: https, own/ca-pool: ca.crt",
+    ]));
+}

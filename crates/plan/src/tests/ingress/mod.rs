@@ -3,12 +3,16 @@
 mod annotations;
 mod answers;
 mod class;
+mod default_backends;
 mod dns;
+mod foreign;
 mod handover;
 mod harness;
 mod hostile;
+mod migration;
 mod paths;
 mod property;
+mod record_attributes;
 mod rejected;
 mod release;
 mod retained;

@@ -32,9 +32,10 @@ fn characters_with_a_meaning_are_escaped_and_no_other_host_suffers() {
             app.example.com ^/v1\.0(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/a\+b(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             other.example.com / -> http://web-b.apps.svc.cluster.local:80 (apps/web)
-            own.example.com /v[0-9]+/.* -> http://web-a.apps.svc.cluster.local:80 (apps/own)
+            own.example.com ^/v[0-9]+/.* -> http://web-a.apps.svc.cluster.local:80 (apps/own)
             own.example.com  -> http://web-b.apps.svc.cluster.local:80 (apps/own)
             *  -> http_status:404 (last)
+            apps/web Warning PathNoted: path "/files[v1" of host "app.example.com" looks like a regular expression but is matched literally; for a regular expression, use pathType ImplementationSpecific
             apps/own Warning PathRefused: path "/(unclosed" of host "own.example.com" is skipped: it is not a valid regular expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`
         "#]],
     );
@@ -49,11 +50,11 @@ fn a_star_for_every_path_is_a_slash() {
            {host: deep.example.com, paths: [Prefix /deep/* web-a:80]}]}]",
         &expect![[r#"
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/web)
-            deep.example.com ^/deep/\*(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
+            deep.example.com ^/deep(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             own.example.com /* -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             *  -> http_status:404 (last)
-            apps/web Normal PathNoted: path "/*" of host "app.example.com" is treated as "/"
-            apps/web Warning PathNoted: path "/deep/*" of host "deep.example.com" ends with "*", which is matched literally; for a regular expression, use pathType ImplementationSpecific
+            apps/web Normal PathNoted: path "/*" of host "app.example.com" is treated as a prefix without the final "*"
+            apps/web Normal PathNoted: path "/deep/*" of host "deep.example.com" is treated as a prefix without the final "*"
         "#]],
     );
 }
@@ -67,7 +68,7 @@ ingresses: [{name: console-system/dashboard-via-tunnel, rules: [
         &expect![[r#"
             console.example.com / -> http://console.console-system.svc.cluster.local:80 (console-system/dashboard-via-tunnel)
             *  -> http_status:404 (last)
-            console-system/dashboard-via-tunnel Normal PathNoted: path "/*" of host "console.example.com" is treated as "/"
+            console-system/dashboard-via-tunnel Normal PathNoted: path "/*" of host "console.example.com" is treated as a prefix without the final "*"
         "#]],
     );
 }
@@ -96,14 +97,13 @@ ingresses:
     [Prefix / web-a:80, Prefix /new missing:80, Prefix /headless headless:80, Prefix /bucket Bucket]}]}
 - {name: apps/other, rules: [{host: other.example.com, paths: [Prefix / missing:80]}]}",
         &expect![[r#"
-            app.example.com ^/headless(/|$) -> http_status:503 (apps/web)
+            app.example.com ^/headless(/|$) -> http://headless.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/bucket(/|$) -> http_status:503 (apps/web)
             app.example.com ^/new(/|$) -> http_status:503 (apps/web)
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             other.example.com / -> http_status:503 (apps/other)
             *  -> http_status:404 (last)
             apps/web Warning BackendUnavailable: path "/new" of host "app.example.com" returns 503: Service apps/missing does not exist
-            apps/web Warning BackendUnavailable: path "/headless" of host "app.example.com" returns 503: Service apps/headless is headless, which is not supported
             apps/web Warning BackendUnavailable: path "/bucket" of host "app.example.com" returns 503: the backend is not a Service
             apps/other Warning BackendUnavailable: path "/" of host "other.example.com" returns 503: Service apps/missing does not exist
         "#]],
@@ -175,11 +175,77 @@ fn a_rule_without_paths_or_with_an_impossible_host_is_skipped_alone() {
         &expect![[r#"
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             *  -> http_status:404 (last)
-            apps/web Warning RuleSkipped: the rule for host "empty.example.com" has no http section and is skipped
+            apps/web Warning RuleSkipped: the rule for host "empty.example.com" has no paths and is skipped; add http.paths or spec.defaultBackend
             apps/web Warning RuleSkipped: the rule for host "a.*.example.com" is skipped: the host must be a DNS name, optionally prefixed with "*."
             apps/web Warning RuleSkipped: the rule for host "192.0.2.1" is skipped: the host must be a DNS name, optionally prefixed with "*."
             apps/web Warning PathRefused: path "/typed" of host "app.example.com" is skipped: its pathType is "prefix"; use Exact, Prefix or ImplementationSpecific
             apps/web Warning PathRefused: path "relative" of host "app.example.com" is skipped: it must start with "/" and must not contain "//"
+        "#]],
+    );
+}
+
+#[test]
+fn an_expression_is_anchored_unless_the_annotation_says_anywhere() {
+    check(
+        "ingresses:
+- {name: apps/start, rules: [{host: a.example.com, paths: [ImplementationSpecific /api web-b:80,
+    ImplementationSpecific / web-a:80, 'ImplementationSpecific /a)|(/b web-a:80']}]}
+- {name: apps/anywhere, annotations: {own/path-match: anywhere}, rules: [{host: b.example.com, paths: [
+    ImplementationSpecific /api web-b:80, Prefix /app web-a:80]}]}
+- {name: apps/typo, annotations: {own/path-match: everywhere}}",
+        &expect![[r#"
+            a.example.com ^/api -> http://web-b.apps.svc.cluster.local:80 (apps/start)
+            a.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/start)
+            b.example.com /api -> http://web-b.apps.svc.cluster.local:80 (apps/anywhere)
+            b.example.com ^/app(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/anywhere)
+            *  -> http_status:404 (last)
+            apps/start Warning PathRefused: path "/a)|(/b" of host "a.example.com" is skipped: it is not a valid regular expression for cloudflared: a `)` has no matching `(`; remove it, or write `\)`
+            apps/typo Warning TransformFailed: invalid value "everywhere" for annotation kflare.dev/path-match, available values: "anywhere" or "start"; the existing tunnel rules are kept
+        "#]],
+    );
+}
+
+#[test]
+fn prefixes_are_expressions_with_the_annotations_of_ingress_nginx() {
+    check(
+        "ingresses:
+- {name: apps/regex, annotations: {nginx/use-regex: 'true'}, rules: [{host: a.example.com, paths: [
+    'Prefix /?(.*) web-a:80', 'Prefix /api/?(.*) web-b:80', Exact /a.b web-c:80]}]}
+- {name: apps/rewrite, annotations: {nginx/rewrite-target: /$2}, rules: [{host: b.example.com, paths: [
+    'Prefix /api(/|$)(.*) web-b:80']}]}
+- {name: apps/literal, annotations: {nginx/use-regex: 'false'}, rules: [{host: c.example.com, paths: [
+    'Prefix /?(.*) web-a:80', 'Exact /v[12] web-a:80', Prefix /$metadata web-a:80]}]}",
+        &expect![[r#"
+            a.example.com (?i)^/api/?(.*) -> http://web-b.apps.svc.cluster.local:80 (apps/regex)
+            a.example.com ^/a\.b$ -> http://web-c.apps.svc.cluster.local:80 (apps/regex)
+            a.example.com /?(.*) -> http://web-a.apps.svc.cluster.local:80 (apps/regex)
+            b.example.com (?i)^/api(/|$)(.*) -> http://web-b.apps.svc.cluster.local:80 (apps/rewrite)
+            c.example.com ^/\$metadata(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/literal)
+            c.example.com ^/\?\(\.\*\)(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/literal)
+            c.example.com ^/v\[12\]$ -> http://web-a.apps.svc.cluster.local:80 (apps/literal)
+            *  -> http_status:404 (last)
+            apps/rewrite Warning AnnotationNotEnforced: not enforced: rewrites; requests reach the Service directly, so route the tunnel to the ingress controller that implements these annotations, or remove them: nginx.ingress.kubernetes.io/rewrite-target
+            apps/literal Warning PathNoted: path "/?(.*)" of host "c.example.com" looks like a regular expression but is matched literally; for a regular expression, use pathType ImplementationSpecific
+            apps/literal Warning PathNoted: path "/v[12]" of host "c.example.com" looks like a regular expression but is matched literally; for a regular expression, use pathType ImplementationSpecific
+        "#]],
+    );
+}
+
+#[test]
+fn a_headless_service_is_reached_at_its_target_port() {
+    check(
+        "services:
+  apps/db: {clusterIP: None, ports: [{port: 80, targetPort: 80}, {name: b, port: 81, targetPort: 8081}, {port: 82},
+    {port: 83, targetPort: http}]}
+ingresses: [{name: apps/web, rules: [{host: a.example.com, paths: [
+  Prefix /a db:80, Prefix /b db:b, Prefix /c db:82, Prefix /d db:83]}]}]",
+        &expect![[r#"
+            a.example.com ^/a(/|$) -> http://db.apps.svc.cluster.local:80 (apps/web)
+            a.example.com ^/b(/|$) -> http://db.apps.svc.cluster.local:8081 (apps/web)
+            a.example.com ^/c(/|$) -> http://db.apps.svc.cluster.local:82 (apps/web)
+            a.example.com ^/d(/|$) -> http_status:503 (apps/web)
+            *  -> http_status:404 (last)
+            apps/web Warning BackendUnavailable: path "/d" of host "a.example.com" returns 503: Service apps/db is headless, so cloudflared connects to its Pods directly and cannot resolve the named targetPort "http"; set targetPort to a number, or use a Service with a cluster IP
         "#]],
     );
 }

@@ -188,8 +188,16 @@ fn documented(all: &[Made], host: &str, path: &str) -> BTreeSet<String> {
         }
     }
     if services.is_empty() {
-        let defaults = here.iter().filter(|one| one.default.is_some());
-        let oldest = defaults.min_by_key(|one| (one.age, one.key()));
+        let chosen = chosen.filter(|host| !host.is_empty());
+        let names_it = |one: &Made| one.paths.iter().any(|path| Some(path[0]) == chosen);
+        let oldest = |is_candidate: &dyn Fn(&Made) -> bool| {
+            let defaults = here.iter().filter(|one| one.default.is_some() && is_candidate(one));
+            defaults.min_by_key(|one| (one.age, one.key()))
+        };
+        let last = oldest(&|one| one.paths.iter().all(|path| path[0].is_empty())).filter(|last| {
+            chosen.is_none() || here.iter().any(|one| one.namespace == last.namespace && names_it(one))
+        });
+        let oldest = oldest(&names_it).or(last);
         let url = oldest.and_then(|one| Some(one.url(one.default?)));
         services.insert(url.unwrap_or_else(|| NOT_FOUND.to_owned()));
     }
@@ -228,6 +236,7 @@ fn record() -> impl Strategy<Value = LiveRecord> {
                 proxied: flag,
                 ttl: 1,
                 comment,
+                tags: BTreeSet::new(),
                 is_claimed,
             }
         })

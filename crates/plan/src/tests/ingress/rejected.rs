@@ -89,3 +89,30 @@ fn who_wants_more_is_suspected_before_who_wants_another_backend() {
 fn where_rules_only_go_there_is_no_shorter_list() {
     check(BIG, &NEIGHBOUR.replace("Prefix /admin web-a:80, ", ""), &expect![""]);
 }
+
+#[test]
+fn a_rejected_default_backend_fails_alone() {
+    let neighbour = NEIGHBOUR.replace("Prefix /admin web-a:80, ", "");
+    let for_a_host = BIG.replace("rules: [", "default: 'web-b:80', rules: [{host: b.example.com}, ");
+    check(
+        &for_a_host,
+        &neighbour,
+        &expect![[r#"
+        a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
+        a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
+        *  -> http_status:404 (last)
+        apps/big Warning CloudflareSyncFailed: refused
+    "#]],
+    );
+    let hostless = format!("{BIG}, {{name: apps/last, default: 'web-b:80'}}");
+    check(
+        &hostless,
+        &neighbour,
+        &expect![[r#"
+        a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
+        a.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/big)
+        *  -> http_status:404 (last)
+        apps/last Warning CloudflareSyncFailed: refused
+    "#]],
+    );
+}

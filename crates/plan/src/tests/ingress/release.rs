@@ -233,7 +233,11 @@ fn ten_hosts_that_nobody_names_are_read_again_before_they_go() {
             .map(|n| {
                 (
                     host(n),
-                    crate::ingress::desired::DesiredHost::Serve { tunnel: tunnel("edge"), adopter: None },
+                    crate::ingress::desired::DesiredHost::Serve {
+                        tunnel: tunnel("edge"),
+                        adopter: None,
+                        attributes: crate::ingress::record::RecordAttributes::default(),
+                    },
                 )
             })
             .collect(),

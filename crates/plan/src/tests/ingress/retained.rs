@@ -173,7 +173,7 @@ ingresses:
 - {name: team/web, age: 5, default: 'web:80'}",
         &expect![[r#"
             app.example.com ^/api(/|$) -> http://web-b.apps.svc.cluster.local:80 (kept for apps/web)
-            app.example.com  -> http://web-a.apps.svc.cluster.local:80 (guard)
+            app.example.com  -> http://web-a.apps.svc.cluster.local:80 (kept for apps/web)
             *.example.com / -> http://web-b.apps.svc.cluster.local:80 (kept for apps/web)
             *  -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             team/web Warning DefaultBackendConflict: the default backend is ignored because the older Ingress apps/web already has one
@@ -192,6 +192,28 @@ fn a_rule_that_connectors_refuse_is_not_kept() {
 ingresses: [{name: apps/web, annotations: {own/paused: 'true'}}]",
         &expect![[r#"
             good.example.com  -> http://web-a.apps.svc.cluster.local:80 (kept for apps/web)
+            *  -> http_status:404 (last)
+        "#]],
+    );
+}
+
+#[test]
+fn a_paused_ingress_recognizes_the_expressions_of_earlier_versions() {
+    check(
+        "live:
+- {hostname: a.example.com, path: '^/a/\\*(/|$)', service: 'http_status:503'}
+- {hostname: a.example.com, path: /b, service: 'http_status:503'}
+- {hostname: b.example.com, path: '^/c(/|$)', service: 'http_status:503'}
+- {service: 'http_status:404'}
+ingresses:
+- {name: apps/a, annotations: {own/paused: 'true'}, rules: [{host: a.example.com, paths: [
+    Prefix /a/* web-a:80, ImplementationSpecific /b web-a:80]}]}
+- {name: apps/b, annotations: {own/paused: 'true', nginx/use-regex: 'true'}, rules: [
+    {host: b.example.com, paths: [Prefix /c web-a:80]}]}",
+        &expect![[r#"
+            a.example.com ^/a/\*(/|$) -> http_status:503 (kept for apps/a)
+            a.example.com /b -> http_status:503 (kept for apps/a)
+            b.example.com ^/c(/|$) -> http_status:503 (kept for apps/b)
             *  -> http_status:404 (last)
         "#]],
     );

@@ -20,7 +20,7 @@ fn exact_stands_before_prefix_and_longer_before_shorter() {
             app.example.com ^/install\.sh$ -> http://web-b.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/login$ -> http://web-b.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/login(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
-            app.example.com /login -> http://web-c.apps.svc.cluster.local:80 (apps/web)
+            app.example.com ^/login -> http://web-c.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/log$ -> http://web-b.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/log(/|$) -> http://web-c.apps.svc.cluster.local:80 (apps/web)
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/web)

@@ -59,6 +59,7 @@ struct ShortRecord {
     content: String,
     off: bool,
     comment: String,
+    tags: BTreeSet<String>,
     claimed: bool,
 }
 
@@ -88,6 +89,7 @@ impl ShortRecord {
             proxied: self.r#type != "TXT" && !self.off,
             ttl: 1,
             comment: self.comment.clone(),
+            tags: self.tags.clone(),
             is_claimed: self.claimed,
         }
     }
@@ -109,7 +111,7 @@ pub(super) fn apply(live: &[LiveRecord], plans: &[HostPlan]) -> Vec<LiveRecord> 
                 let record = records.get_mut(id).unwrap();
                 let mut item = serde_json::json!({
                     "id": record.id, "type": record.kind, "name": record.name, "content": record.content,
-                    "proxied": record.proxied, "ttl": record.ttl, "comment": record.comment,
+                    "proxied": record.proxied, "ttl": record.ttl, "comment": record.comment, "tags": record.tags,
                 });
                 item.as_object_mut().unwrap().extend(fields.clone());
                 *record = LiveRecord::read(&item, record.is_claimed).unwrap();

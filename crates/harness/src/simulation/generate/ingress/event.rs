@@ -59,6 +59,7 @@ impl Traffic {
         let at = self.any();
         let domains = self.domains.clone();
         self.ingresses[at].draw(&mut self.random, &domains);
+        self.ingresses[at].draw_default(&mut self.backends);
         let manifest = self.ingresses[at].manifest();
         self.block([format!("apply {manifest}")]);
     }

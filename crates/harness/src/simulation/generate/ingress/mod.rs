@@ -12,6 +12,9 @@ use crate::random::Random;
 /// Sets the numbers apart from those of the rest of the world.
 const SALT: u64 = 0x696e_6772_6573_7332;
 
+/// The salt of the stream for default backends and headless Services, which leaves a seed's other draws unchanged.
+const BACKENDS_SALT: u64 = 0x6261_636b_656e_6473;
+
 /// In how many of 100 worlds Ingresses are served: a world with them costs about twice as much as one without.
 const INGRESS_CHANCE: usize = 6;
 
@@ -70,6 +73,8 @@ const GROUPS: &[Group] = &[
 /// What is drawn so far.
 struct Traffic {
     random: Random,
+    /// The stream for default backends and headless Services.
+    backends: Random,
     /// The class names the Tunnel, and the flags name none.
     is_by_class: bool,
     groups: Vec<Group>,
@@ -89,7 +94,9 @@ pub(super) fn add(mut drawn: GeneratedWorld, domains: Vec<&'static str>) -> Gene
     let is_by_class = random.chance(BY_CLASS_CHANCE);
     let has_connector = random.chance(CONNECTOR_CHANCE);
     let groups = vec![Group::Edits];
-    let mut traffic = Traffic { random, is_by_class, groups, domains, ingresses: vec![], blocks: vec![] };
+    let backends = Random::new(drawn.seed ^ BACKENDS_SALT);
+    let mut traffic =
+        Traffic { random, backends, is_by_class, groups, domains, ingresses: vec![], blocks: vec![] };
     traffic.draw_groups();
     traffic.generate_objects();
     let cast = std::mem::take(&mut traffic.blocks);

@@ -16,6 +16,8 @@ pub(super) const CLASSES: [&str; 2] = ["cloudflare-tunnel", "other"];
 const NAMESPACES: [&str; 2] = ["default", "apps"];
 /// Services of a namespace.
 const SERVICES: [&str; 3] = ["web", "api", "old"];
+/// The version of a Service that is headless.
+const HEADLESS: usize = 2;
 
 /// One path of a host.
 #[derive(Clone, Debug)]
@@ -36,6 +38,10 @@ pub(super) struct Ingress {
     is_legacy: bool,
     paths: Vec<Path>,
     default: Option<&'static str>,
+    /// The hosts whose rules are written without `http`.
+    bare: Vec<String>,
+    /// It is written without rules.
+    is_hostless: bool,
 }
 
 impl Traffic {
@@ -50,7 +56,8 @@ impl Traffic {
         for namespace in NAMESPACES {
             for name in SERVICES {
                 if name != "old" || self.random.chance(30) {
-                    self.block([format!("apply {}", service(namespace, name, 0))]);
+                    let version = if self.backends.chance(15) { HEADLESS } else { 0 };
+                    self.block([format!("apply {}", service(namespace, name, version))]);
                 }
             }
         }
@@ -69,8 +76,11 @@ impl Traffic {
                 is_legacy: self.random.chance(20) && !self.is_by_class,
                 paths: vec![],
                 default: None,
+                bare: vec![],
+                is_hostless: false,
             };
             ingress.draw(&mut self.random, &self.domains);
+            ingress.draw_default(&mut self.backends);
             self.block([format!("apply {}", ingress.manifest())]);
             self.ingresses.push(ingress);
         }
@@ -128,6 +138,16 @@ impl Ingress {
         self.default = random.chance(10).then_some("web");
     }
 
+    /// Sometimes adds a default backend, and leaves out the paths of a host or all rules.
+    pub(super) fn draw_default(&mut self, random: &mut Random) {
+        if random.chance(35) {
+            self.default = random.pick(&SERVICES).copied();
+        }
+        let hosts = self.paths.iter().map(|path| path.host.clone()).filter(|host| !host.is_empty());
+        self.bare = hosts.filter(|_| random.chance(10)).collect();
+        self.is_hostless = self.default.is_some() && random.chance(25);
+    }
+
     /// `ingress/i1 -n apps`.
     pub(super) fn word(&self) -> String {
         format!("ingress/{} -n {}", self.name, self.namespace)
@@ -151,11 +171,12 @@ impl Ingress {
             .into_iter()
             .map(|(host, paths)| match host.as_str() {
                 "" => json!({ "http": { "paths": paths } }),
+                _ if self.bare.contains(&host) => json!({ "host": host.to_lowercase() }),
                 host => json!({ "host": host.to_lowercase(), "http": { "paths": paths } }),
             })
             .collect();
         let mut metadata = json!({ "name": self.name, "namespace": self.namespace });
-        let mut spec = json!({ "rules": rules });
+        let mut spec = if self.is_hostless { json!({}) } else { json!({ "rules": rules }) };
         if self.is_legacy {
             metadata["annotations"] = json!({ key::LEGACY_CLASS: CLASSES[0] });
         } else {
@@ -181,7 +202,15 @@ pub(super) fn service(namespace: &str, name: &str, version: usize) -> Value {
     let spec = match version {
         0 => json!({ "clusterIP": "10.0.0.10", "ports": [port("http", 80), port("https", 8_443)] }),
         1 => json!({ "clusterIP": "10.0.0.10", "ports": [port("http", 8_080)] }),
-        2 => json!({ "clusterIP": "None", "ports": [port("http", 80)] }),
+        HEADLESS => {
+            let mut port = port("http", 80);
+            match name {
+                "api" => port["targetPort"] = json!(8_080),
+                "old" => port["targetPort"] = json!("http"),
+                _ => {}
+            }
+            json!({ "clusterIP": "None", "ports": [port] })
+        }
         _ => {
             json!({ "type": "ExternalName", "externalName": "Out.example.net", "ports": [port("http", 80)] })
         }
