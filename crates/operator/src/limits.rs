@@ -68,6 +68,9 @@ pub const CONCURRENCY: usize = 8;
 /// stays within the Kubernetes limit of 253.
 pub const EVENT_NAME_MAX: usize = 230;
 
+/// Maximum size of an Event's `reportingInstance` in bytes. The API server rejects more, and a host name can be longer.
+pub const EVENT_INSTANCE_MAX: usize = 128;
+
 /// Cap on the exponent of a backoff. 2^16 seconds is far above every maximum backoff.
 pub const DOUBLINGS_MAX: u32 = 16;
 

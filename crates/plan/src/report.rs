@@ -349,7 +349,8 @@ fn at_seconds(now: Timestamp) -> String {
 }
 
 /// Truncates text to at most `bytes` bytes, at a character boundary.
-pub(crate) fn shortened(text: &str, bytes: usize) -> String {
+#[must_use]
+pub fn shortened(text: &str, bytes: usize) -> String {
     if text.len() <= bytes {
         return text.to_owned();
     }

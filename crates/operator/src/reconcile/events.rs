@@ -8,6 +8,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 use std::time::Duration;
 
+use cf_api::sanitize::one_line;
 use futures::StreamExt;
 use k8s_openapi::api::core::v1::{Event as CoreEvent, ObjectReference};
 use k8s_openapi::api::events::v1::Event as EventObject;
@@ -16,12 +17,14 @@ use kinds::{Kind, Resource, names};
 use kube::core::ApiResource;
 use kube::{Api, Client};
 use plan::Event;
+use plan::limits::NOTE_BYTES_MAX;
+use plan::report::shortened;
 use tokio::sync::mpsc;
 use tokio::sync::mpsc::error::TrySendError;
 
 use crate::cache::object;
 use crate::clock::Clock;
-use crate::limits::{EVENT_NAME_MAX, EVENTS_MAX, MAX_CONCURRENT_EVENT_WRITES};
+use crate::limits::{EVENT_INSTANCE_MAX, EVENT_NAME_MAX, EVENTS_MAX, MAX_CONCURRENT_EVENT_WRITES};
 use crate::reconcile::send::{is_forbidden, post_params};
 use crate::telemetry::error_chain::ErrorChain;
 use crate::telemetry::metrics::Metrics;
@@ -30,6 +33,8 @@ use crate::telemetry::metrics::Metrics;
 const CLUSTER_NAMESPACE: &str = "default";
 /// The `action` field of every Event.
 const ACTION: &str = "Reconcile";
+/// Part of the API server's answer to a create in a namespace that is being deleted.
+const TERMINATING: &str = "because it is being terminated";
 
 /// Queues Events for the [`Writer`].
 #[derive(Clone, Debug)]
@@ -115,11 +120,18 @@ impl Writer {
         });
         let write = |event: EventObject| {
             let (client, metrics) = (client.clone(), Arc::clone(&metrics));
+            let (name, reason) = (event.metadata.name.clone(), event.reason.clone());
             async move {
                 match tokio::time::timeout(timeout, create(client, event)).await {
                     Ok(Ok(())) => metrics.event_written(),
                     // The name is derived from the content, so a conflict means that this Event was already written.
                     Ok(Err(kube::Error::Api(status))) if status.code == 409 => metrics.event_written(),
+                    // A namespace that is being deleted accepts no Events, which is expected.
+                    Ok(Err(kube::Error::Api(status))) if !status.message.contains(TERMINATING) => {
+                        let error = one_line(&status.message, NOTE_BYTES_MAX);
+                        tracing::warn!(name, reason, error, "the API server rejected an Event");
+                        metrics.event_lost();
+                    }
                     Ok(Err(error)) => {
                         tracing::debug!(error = %ErrorChain(&error), "cannot write an Event");
                         metrics.event_lost();
@@ -169,6 +181,8 @@ fn event_object(
     let mut hasher = DefaultHasher::new();
     (&meta.uid, version, event.reason.name(), &event.note).hash(&mut hasher);
     let name: String = meta.name.chars().take(EVENT_NAME_MAX).collect();
+    // Each part of a name must end with a letter or digit.
+    let name = name.trim_end_matches(['.', '-']);
     EventObject {
         metadata: ObjectMeta {
             name: Some(format!("{name}.{:016x}", hasher.finish())),
@@ -177,7 +191,7 @@ fn event_object(
         },
         event_time: Some(now),
         reporting_controller: Some(names::EVENT_CONTROLLER.to_owned()),
-        reporting_instance: Some(instance.to_owned()),
+        reporting_instance: Some(shortened(instance, EVENT_INSTANCE_MAX)),
         action: Some(ACTION.to_owned()),
         reason: Some(event.reason.name().to_owned()),
         regarding: Some(ObjectReference {
@@ -189,7 +203,7 @@ fn event_object(
             resource_version: Some(meta.resource_version.clone()),
             ..ObjectReference::default()
         }),
-        note: Some(event.note.clone()),
+        note: Some(shortened(&one_line(&event.note, NOTE_BYTES_MAX), NOTE_BYTES_MAX)),
         type_: Some(if event.normal { "Normal" } else { "Warning" }.to_owned()),
         ..EventObject::default()
     }
@@ -200,6 +214,19 @@ mod tests {
     use kinds::Reason;
 
     use super::*;
+
+    #[test]
+    fn long_texts_are_cut_to_what_the_api_server_accepts() {
+        let mut object = Resource::default();
+        object.metadata.name = format!("{}-{}", "a".repeat(EVENT_NAME_MAX - 1), "b".repeat(20));
+        let event = Event { normal: false, reason: Reason::FieldConflict, note: "ü".repeat(600) };
+        let of = object::api_resource(kinds::kind("Zone").unwrap());
+        let at = MicroTime(jiff::Timestamp::UNIX_EPOCH);
+        let built = event_object(&of, &object, &event, &1, at, &"host".repeat(50));
+        assert_eq!(built.note.unwrap(), format!("{}…", "ü".repeat(510)));
+        assert_eq!(built.reporting_instance.unwrap().len(), EVENT_INSTANCE_MAX);
+        assert!(built.metadata.name.unwrap().contains("aa."), "the cut left a hyphen before the dot");
+    }
 
     #[test]
     fn a_second_event_about_an_object_that_was_not_written_in_between_is_another_one() {
