@@ -117,6 +117,20 @@ const _: () = assert!(NOTE_BYTES_MAX <= MESSAGE_BYTES_MAX);
 /// to revert manual changes quickly.
 pub const CONNECTOR_POLL_INTERVAL: Duration = Duration::from_secs(10);
 
+/// How long a connector may have no available Pod before users get a Warning. It allows for an image pull and the
+/// first connection.
+pub const CONNECTOR_UNAVAILABLE_AFTER: Duration = Duration::from_secs(120);
+
+/// The number of times that a connector's field is restored before kflare warns and backs off. A user may well repeat
+/// a manual edit once.
+pub const CONTESTED_AFTER: u32 = 3;
+
+/// The longest pause between restores of a contested field, and so the longest wait after the other controller stops.
+pub const CONTESTED_PAUSE_MAX: Duration = Duration::from_secs(300);
+
+/// How long a restore is remembered. It exceeds the ten minutes after which GitOps tools commonly apply again.
+pub const CONTESTED_MEMORY: Duration = Duration::from_secs(900);
+
 /// The default time for which a tunnel token is cached; a flag overrides it. The token changes only when rotated
 /// manually, and each refresh costs an API call.
 pub const TUNNEL_TOKEN_TTL: Duration = Duration::from_secs(300);

@@ -9,7 +9,7 @@ use anyhow::Context;
 use clap::Args;
 use clap::builder::BoolishValueParser;
 use operator::ingress::ConnectorConfig;
-use plan::connector::{Customization, Replicas};
+use plan::connector::{Customization, Pods, Replicas};
 
 use super::arguments::positive;
 
@@ -29,14 +29,11 @@ pub struct ConnectorArguments {
     pub no_connector: bool,
 
     /// Container image of cloudflared
-    #[arg(
-        long,
-        hide_short_help = true,
-        env = "CLOUDFLARED_IMAGE",
-        value_name = "IMAGE",
-        default_value = "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1"
-    )]
-    pub cloudflared_image: String,
+    ///
+    /// Without this flag, an existing Deployment keeps its image, and a new one runs Cloudflare's own
+    /// `cloudflare/cloudflared:2026.11.2`.
+    #[arg(long, hide_short_help = true, env = "CLOUDFLARED_IMAGE", value_name = "IMAGE")]
+    pub cloudflared_image: Option<String>,
 
     /// Pull policy of the cloudflared image
     #[arg(
@@ -74,7 +71,7 @@ pub struct ConnectorArguments {
     #[arg(long, hide_short_help = true, env = "CLOUDFLARED_REPLICA_COUNT", value_name = "NUMBER", default_value = "1", value_parser = replicas)]
     pub cloudflared_replica_count: Replicas,
 
-    /// JSON file with resources, probes, tolerations and other settings for the cloudflared Pods
+    /// JSON file with resources, probes, volumes, the rollout strategy and other settings for cloudflared
     #[arg(long, hide_short_help = true, env = "CLOUDFLARED_DEPLOYMENT_CONFIG", value_name = "FILE")]
     pub cloudflared_deployment_config: Option<PathBuf>,
 
@@ -107,7 +104,7 @@ impl ConnectorArguments {
             Customization::read(&text).with_context(at)
         });
         Ok(Some(ConnectorConfig {
-            image: self.cloudflared_image.clone(),
+            image: self.cloudflared_image.clone().filter(|image| !image.is_empty()),
             pull_policy: self.cloudflared_image_pull_policy.clone(),
             protocol: self.cloudflared_protocol.clone(),
             extra_args: words(&self.cloudflared_extra_args),
@@ -115,6 +112,7 @@ impl ConnectorArguments {
             customization: customization.transpose()?,
             owner: self.controller_deployment_name.clone().filter(|name| !name.is_empty()),
             token_interval: self.cloudflared_token_interval,
+            pods: Pods::Run,
         }))
     }
 }
@@ -162,6 +160,15 @@ mod tests {
         assert_eq!(interval(&[]), Some(plan::limits::TUNNEL_TOKEN_TTL));
         assert_eq!(interval(&["--cloudflared-token-interval=1m"]), Some(Duration::from_secs(60)));
         assert_eq!(interval(&["--cloudflared-token-interval=0"]), None);
+    }
+
+    #[test]
+    fn the_help_and_the_chart_name_the_default_image() {
+        let image = kinds::names::connector::DEFAULT_IMAGE;
+        let help = ConnectorArguments::augment_args(clap::Command::new("run")).render_long_help();
+        assert!(help.to_string().contains(image), "{help}");
+        let chart = include_str!("../../../../deploy/charts/kflare/templates/_cloudflared.tpl");
+        assert!(chart.contains(image), "update the image in _cloudflared.tpl");
     }
 
     #[test]

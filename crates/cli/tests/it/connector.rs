@@ -182,7 +182,7 @@ fn settings(situation: &Value, uid: &Value) -> Settings {
     let arguments = given["extraArgs"].as_array().unwrap();
     Settings {
         location: Location::Flags { namespace: NAMESPACE.to_owned(), owner },
-        image: text("image"),
+        image: None,
         pull_policy: text("pullPolicy"),
         protocol: text("protocol"),
         extra_args: arguments.iter().map(|argument| argument.as_str().unwrap().to_owned()).collect(),
@@ -219,6 +219,10 @@ async fn connectors_of_the_old_controller_are_taken_over_without_replacing_a_pod
             situation["name"]
         );
         assert_eq!(cluster.revisions(), revisions + 1, "{}: a new token rolls once", situation["name"]);
+        let deployment = cluster.read(Target::Deployment, &cluster.deployment).await;
+        let pod = &deployment["spec"]["template"]["spec"];
+        assert_eq!(pod["automountServiceAccountToken"], false, "{}: it gets the defaults", situation["name"]);
+        assert_eq!(pod["containers"][0]["image"], situation["settings"]["image"]);
     }
 }
 
@@ -235,6 +239,7 @@ async fn what_the_settings_no_longer_say_goes_with_the_old_controllers_fields() 
     let Lookup::Found(deployments) = cluster.standing().await.deployments else { panic!("no Deployment") };
     let (metadata, pod) = (&deployments[0]["metadata"], &deployments[0]["spec"]["template"]["spec"]);
     assert_eq!(pod["containers"][0]["resources"], json!({}), "{pod}");
+    assert_eq!(pod["automountServiceAccountToken"], false, "this roll also brings the defaults");
     for field in ["affinity", "nodeSelector", "priorityClassName", "tolerations", "volumes"] {
         assert!(pod.get(field).is_none(), "{field}: {pod}");
     }

@@ -121,6 +121,7 @@ pub(crate) fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failur
         flags: setup.ingress.unwrap_or_default(),
         connector: setup.connector,
         owned: setup.owned,
+        pending: setup.pending,
         resources: setup.resources,
         history: mode.history,
         portions: mode.portions,

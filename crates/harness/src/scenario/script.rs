@@ -70,6 +70,8 @@ pub struct Setup {
     pub connector: bool,
     /// It belongs to a Deployment.
     pub owned: bool,
+    /// kflare expects cloudflared's Pods to start, which they never do in the sandbox.
+    pub pending: bool,
     /// kflare's own kinds are kept as their objects say.
     pub resources: bool,
     /// The scenario is run again with a crash at each write; off where it orders its own.
@@ -91,6 +93,7 @@ impl Default for Setup {
             ingress: None,
             connector: false,
             owned: false,
+            pending: false,
             resources: true,
             sweep: true,
             switches: BTreeMap::new(),

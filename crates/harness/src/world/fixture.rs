@@ -67,6 +67,8 @@ pub struct Options {
     pub connector: bool,
     /// Its objects belong to the Deployment [`OWNER`].
     pub owned: bool,
+    /// kflare expects cloudflared's Pods to start, which they never do in the sandbox.
+    pub pending: bool,
     /// The operator keeps kflare's own kinds; without, it serves Ingresses alone.
     pub resources: bool,
     /// Kubernetes keeps every version of every object.
@@ -112,6 +114,7 @@ impl Default for Options {
             flags: DefaultTunnelFlags::default(),
             connector: false,
             owned: false,
+            pending: false,
             resources: true,
             history: false,
             owners: false,

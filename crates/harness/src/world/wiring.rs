@@ -10,7 +10,7 @@ use operator::cloudflare::transport::{self, Transport};
 use operator::credentials::entropy::Entropy;
 use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, IngressConfig};
 use operator::{Config, LeaderConfig};
-use plan::connector::Replicas;
+use plan::connector::{Pods, Replicas};
 use plan::ingress::comment::Template;
 use plan::model::policy::Deletion;
 use sandbox::clock::Clock;
@@ -81,7 +81,7 @@ fn ingress(template: &str, options: &Options) -> IngressConfig {
         comments: Template::read(template).ok().flatten(),
         adopts_configuration: false,
         connector: options.connector.then(|| ConnectorConfig {
-            image: "cloudflared".to_owned(),
+            image: Some("cloudflared".to_owned()),
             pull_policy: "IfNotPresent".to_owned(),
             protocol: "auto".to_owned(),
             extra_args: Vec::new(),
@@ -89,6 +89,7 @@ fn ingress(template: &str, options: &Options) -> IngressConfig {
             customization: None,
             owner: options.owned.then(|| OWNER.to_owned()),
             token_interval: plan::limits::TUNNEL_TOKEN_TTL,
+            pods: if options.pending { Pods::Run } else { Pods::Simulated },
         }),
     }
 }

@@ -1,4 +1,4 @@
-//! Parses the `--cloudflared-deployment-config` file, which customizes the default tunnel's cloudflared Pods.
+//! Parses the `--cloudflared-deployment-config` file, which customizes the cloudflared Deployments.
 //!
 //! Unknown keys and values of the wrong JSON type are rejected. The API server validates the contents of each value.
 
@@ -22,7 +22,7 @@ enum Shape {
     Probes,
 }
 
-/// The location in the Pod template where a key's value is written.
+/// The location in the Deployment where a key's value is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum FieldPath {
     Labels,
@@ -33,6 +33,8 @@ enum FieldPath {
     Container(&'static str),
     /// One container field per probe.
     Probes,
+    /// The Deployment's strategy, which is outside the Pod template.
+    Strategy,
 }
 
 const KEYS: &[(&str, Shape, FieldPath)] = &[
@@ -49,6 +51,7 @@ const KEYS: &[(&str, Shape, FieldPath)] = &[
     ("probes", Shape::Probes, FieldPath::Probes),
     ("volumes", Shape::List, FieldPath::Pod("volumes")),
     ("volumeMounts", Shape::List, FieldPath::Container("volumeMounts")),
+    ("strategy", Shape::Object, FieldPath::Strategy),
 ];
 
 /// Each probe's key in the file, and the container field that it sets.
@@ -126,6 +129,11 @@ impl Customization {
         &self.hash
     }
 
+    /// Returns the Deployment strategy, if the file sets one.
+    pub(super) fn strategy(&self) -> Option<&Value> {
+        self.fields.iter().find(|(at, _)| *at == FieldPath::Strategy).map(|(_, value)| value)
+    }
+
     /// Merges the customization into a Pod template. It replaces existing fields, except kflare's labels and
     /// annotations.
     pub(super) fn write(&self, template: &mut Value) {
@@ -135,6 +143,7 @@ impl Customization {
                 FieldPath::Annotations => add_missing(&mut template["metadata"]["annotations"], value),
                 FieldPath::Pod(field) => template["spec"][*field] = value.clone(),
                 FieldPath::Container(field) => template["spec"]["containers"][0][*field] = value.clone(),
+                FieldPath::Strategy => {}
                 FieldPath::Probes => {
                     for (name, field) in PROBES {
                         if let Some(probe) = value.get(name) {
@@ -147,9 +156,22 @@ impl Customization {
     }
 }
 
+/// Returns the fields of the Pod spec that a file can set.
+pub(super) fn pod_fields() -> impl Iterator<Item = &'static str> {
+    KEYS.iter().filter_map(|(.., at)| if let FieldPath::Pod(field) = at { Some(*field) } else { None })
+}
+
+/// Returns the fields of the container that a file can set.
+pub(super) fn container_fields() -> impl Iterator<Item = &'static str> {
+    let fields = KEYS
+        .iter()
+        .filter_map(|(.., at)| if let FieldPath::Container(field) = at { Some(*field) } else { None });
+    fields.chain(PROBES.map(|(_, field)| field))
+}
+
 /// Adds the entries that `target` does not have yet. The token version annotation is skipped, because kflare sets it
 /// later.
-fn add_missing(target: &mut Value, added: &Value) {
+pub(super) fn add_missing(target: &mut Value, added: &Value) {
     let (Some(target), Some(added)) = (target.as_object_mut(), added.as_object()) else { return };
     for (name, value) in added {
         if name != key::TOKEN_VERSION && !target.contains_key(name) {

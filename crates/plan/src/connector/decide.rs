@@ -9,16 +9,17 @@ use kinds::Key;
 use kinds::names::connector as key;
 use serde_json::{Value, json};
 
+use super::contention::Contention;
 use super::hold::Hold;
 use super::live::{
     LiveObjects, LiveSecret, TokenHash, is_terminating, resource_version, running, token_version,
 };
+use super::managers::{attributed, drift};
 use super::manifests::{self, Preserved};
 use super::migration::{has_other_manager, migrated};
 use super::removal::{former, removal};
 use super::settings::{Layout, Replicas, Settings};
 use super::step::{Apply, Difference, Migration, Step, Target};
-use super::subset::differences;
 use crate::model::snapshot::Lookup;
 
 /// The next action for a connector.
@@ -48,6 +49,17 @@ impl fmt::Display for Decision {
 /// used, so that other changes to the settings still reach the Pods.
 #[must_use]
 pub fn decide(settings: &Settings, token: &Lookup<TokenHash>, standing: &LiveObjects) -> Decision {
+    decide_with(settings, token, standing, &Contention::default())
+}
+
+/// Like [`decide`], but skips an object while all of its differences are in fields that `contention` backs off from.
+#[must_use]
+pub fn decide_with(
+    settings: &Settings,
+    token: &Lookup<TokenHash>,
+    standing: &LiveObjects,
+    contention: &Contention,
+) -> Decision {
     let layout = match Layout::of(&settings.location) {
         Ok(layout) => layout,
         Err(hold) => return Decision::Hold(hold),
@@ -55,7 +67,7 @@ pub fn decide(settings: &Settings, token: &Lookup<TokenHash>, standing: &LiveObj
     if let Some(removal) = former(&layout, standing) {
         return Decision::Step(Box::new(Step::Remove(removal)));
     }
-    match Connector::read(settings, layout, token, standing) {
+    match Connector::read(settings, layout, token, standing, contention) {
         Ok(connector) => connector.next().map_or(Decision::Done, |step| Decision::Step(Box::new(step))),
         Err(hold) => Decision::Hold(hold),
     }
@@ -69,6 +81,7 @@ struct Connector<'a> {
     deployment: Option<&'a Value>,
     budget: Option<&'a Value>,
     token: TokenHash,
+    contention: &'a Contention,
 }
 
 impl<'a> Connector<'a> {
@@ -77,6 +90,7 @@ impl<'a> Connector<'a> {
         layout: Layout,
         token: &Lookup<TokenHash>,
         standing: &'a LiveObjects,
+        contention: &'a Contention,
     ) -> Result<Self, Hold> {
         let secret = known(&standing.secret, "the connector's Secret")?;
         let deployments = known(&standing.deployments, "the connector's Deployment")?;
@@ -101,7 +115,7 @@ impl<'a> Connector<'a> {
                 return Err(Hold::Unknown { what: "the tunnel's token", why: why.clone() });
             }
         };
-        Ok(Self { settings, layout, secret, deployment, budget, token })
+        Ok(Self { settings, layout, secret, deployment, budget, token, contention })
     }
 
     fn next(&self) -> Option<Step> {
@@ -130,24 +144,23 @@ impl<'a> Connector<'a> {
     fn secret_step(&self) -> Option<Step> {
         let built = manifests::secret(&self.layout);
         let live = self.secret.map(|secret| &secret.object);
-        let mut why = live.map(|live| differences(&built, live)).unwrap_or_default();
+        let mut why = live.map(|live| drift(&built, live)).unwrap_or_default();
         // A metadata-only read of a Secret omits `type`. The field is immutable, so it need not be compared.
-        why.retain(|difference| difference.path != "type" && !is_envelope(difference));
+        why.retain(|difference| difference.path != "type");
         let current = self.secret.and_then(|secret| secret.token.as_ref());
-        if live.is_some() && current != Some(&self.token) {
+        if let Some(live) = live.filter(|_| current != Some(&self.token)) {
             let from = current.map_or_else(|| json!(null), |current| json!(format!("hash {current}")));
             let path = ["data".to_owned(), key::TOKEN_KEY.to_owned()];
-            why.push(Difference::at(&path, &from, &json!(format!("hash {}", self.token))));
+            let to = json!(format!("hash {}", self.token));
+            why.push(attributed(Difference::at(&path, &from, &to), live));
         }
         self.step(Target::Secret, live, built, why)
     }
 
     fn deployment_step(&self, live: Option<&Value>, token: TokenHash, version: String) -> Option<Step> {
-        let name = live.and_then(name_of).unwrap_or(&self.layout.deployment);
         let carried = Preserved { token, version, replicas: self.replicas(live) };
-        let built = manifests::deployment(self.settings, &self.layout, name, carried);
-        let mut why = live.map(|live| differences(&built, live)).unwrap_or_default();
-        why.retain(|difference| !is_envelope(difference));
+        let built = manifests::deployment(self.settings, &self.layout, live, &carried);
+        let why = live.map(|live| drift(&built, live)).unwrap_or_default();
         self.step(Target::Deployment, live, built, why)
     }
 
@@ -163,23 +176,17 @@ impl<'a> Connector<'a> {
             return removal(&self.layout, (Target::Budget, live), proof).map(Step::Remove);
         }
         let built = manifests::budget(&self.layout);
-        let mut why = self.budget.map(|live| differences(&built, live)).unwrap_or_default();
-        why.retain(|difference| !is_envelope(difference));
+        let why = self.budget.map(|live| drift(&built, live)).unwrap_or_default();
         self.step(Target::Budget, self.budget, built, why)
     }
 
-    /// Returns the replica count to apply.
+    /// Returns the live replica count, if it must be applied.
     ///
     /// Omitting a previously applied field removes it, which would scale the Deployment down. With external scaling,
     /// the current count is therefore reapplied until another field manager owns `spec.replicas`.
     fn replicas(&self, live: Option<&Value>) -> Option<u64> {
-        match self.settings.replicas {
-            Replicas::Fixed(count) => Some(count.into()),
-            Replicas::External => {
-                let live = live?;
-                (!has_other_manager(live, "f:replicas")).then(|| live["spec"]["replicas"].as_u64()).flatten()
-            }
-        }
+        let live = live.filter(|_| self.settings.replicas == Replicas::External)?;
+        live["spec"]["replicas"].as_u64().filter(|_| !has_other_manager(live, "f:replicas"))
     }
 
     fn step(
@@ -189,7 +196,7 @@ impl<'a> Connector<'a> {
         object: Value,
         why: Vec<Difference>,
     ) -> Option<Step> {
-        if live.is_some() && why.is_empty() {
+        if live.is_some() && why.iter().all(|difference| self.contention.defers(target, difference)) {
             return None;
         }
         let name = name_of(&object).unwrap_or_default();
@@ -203,11 +210,6 @@ impl<'a> Connector<'a> {
         let token = (target == Target::Secret).then(|| self.token.clone());
         Some(Step::Apply(Apply { target, key, object, token, force: live.is_some(), why }))
     }
-}
-
-/// Returns whether the difference is in `apiVersion` or `kind`, which the items of a list response omit.
-fn is_envelope(difference: &Difference) -> bool {
-    matches!(difference.path.as_str(), "apiVersion" | "kind")
 }
 
 pub(super) fn known<'l, T>(lookup: &'l Lookup<T>, what: &'static str) -> Result<Option<&'l T>, Hold> {

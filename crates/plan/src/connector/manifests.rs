@@ -5,8 +5,12 @@
 use kinds::names::{self, connector as key};
 use serde_json::{Map, Value, json};
 
+use super::customization::Customization;
+use super::decide::name_of;
 use super::live::{TokenHash, hex};
-use super::settings::{Layout, Settings};
+use super::settings::{Layout, Replicas, Settings};
+use super::subset::is_empty;
+use super::template::{Revision, fill, image, keeps_pods, template, yield_probes};
 
 /// How long a new Pod must be ready before an old one is terminated. Without a probe, cloudflared is ready immediately
 /// but takes a few seconds to connect.
@@ -23,7 +27,7 @@ pub(super) struct Preserved {
     pub(super) token: TokenHash,
     /// The value of the Pod template's token version annotation.
     pub(super) version: String,
-    /// The replica count. `None` leaves the field to another manager.
+    /// The live replica count, if it must be applied again although the count is managed externally.
     pub(super) replicas: Option<u64>,
 }
 
@@ -39,10 +43,34 @@ pub(super) fn secret(layout: &Layout) -> Value {
     object
 }
 
-/// Builds the Deployment with the given name.
-pub(super) fn deployment(settings: &Settings, layout: &Layout, name: &str, carried: Preserved) -> Value {
+/// Builds the Deployment. The Pod template gets the current defaults unless they alone would restart the live Pods.
+pub(super) fn deployment(
+    settings: &Settings,
+    layout: &Layout,
+    live: Option<&Value>,
+    carried: &Preserved,
+) -> Value {
+    let build = |revision| deployment_of(settings, layout, live, carried, revision);
+    let original =
+        live.and_then(|live| Some(build(Revision::Original)).filter(|built| keeps_pods(built, live, layout)));
+    original.unwrap_or_else(|| build(Revision::Restricted))
+}
+
+fn deployment_of(
+    settings: &Settings,
+    layout: &Layout,
+    live: Option<&Value>,
+    carried: &Preserved,
+    revision: Revision,
+) -> Value {
+    let name = live.and_then(name_of).unwrap_or(&layout.deployment);
     let labels = layout.selector.as_object().into_iter().flatten();
     let labels = labels.filter_map(|(name, value)| Some((name.as_str(), value.as_str()?)));
+    let image = image(settings, layout, live);
+    let mut template = template(settings, layout, image, revision);
+    if let Some(live) = live {
+        yield_probes(&mut template, live, layout);
+    }
     let mut object = json!({
         "apiVersion": "apps/v1",
         "kind": "Deployment",
@@ -50,14 +78,18 @@ pub(super) fn deployment(settings: &Settings, layout: &Layout, name: &str, carri
         "spec": {
             "minReadySeconds": READY_SECONDS,
             "selector": { "matchLabels": layout.selector },
-            "strategy": { "type": "RollingUpdate", "rollingUpdate": { "maxSurge": SURGE, "maxUnavailable": 0 } },
-            "template": template(settings, layout),
+            "strategy": strategy(settings, &template, live),
+            "template": template,
         },
     });
     if let Some(customization) = &settings.customization {
         object["metadata"]["annotations"][key::CUSTOMIZATION_HASH] = json!(customization.hash());
     }
+    if let Replicas::Fixed(count) = settings.replicas {
+        object["spec"]["replicas"] = json!(count);
+    }
     add_applied_hash(&mut object);
+    object["metadata"]["annotations"][key::IMAGE] = json!(image);
     object["metadata"]["annotations"][names::TOKEN_HASH] = json!(carried.token.to_string());
     object["spec"]["template"]["metadata"]["annotations"][key::TOKEN_VERSION] = json!(carried.version);
     if let Some(replicas) = carried.replicas {
@@ -94,60 +126,28 @@ fn metadata<'a>(layout: &Layout, name: &str, labels: impl IntoIterator<Item = (&
     metadata
 }
 
-fn template(settings: &Settings, layout: &Layout) -> Value {
-    let mut template = json!({
-        "metadata": { "labels": layout.selector, "annotations": {} },
-        "spec": { "restartPolicy": "Always", "containers": [container(settings, layout)] },
-    });
-    if let Some(name) = layout.template_name {
-        template["metadata"]["name"] = json!(name);
+/// Returns the rollout strategy: that of the customization file, completed with defaults.
+///
+/// An old Pod normally stays until its replacement is available. Under required anti-affinity the replacement may fit
+/// on no node until an old Pod is gone.
+fn strategy(settings: &Settings, template: &Value, live: Option<&Value>) -> Value {
+    let given = settings.customization.as_ref().and_then(Customization::strategy);
+    let mut strategy = given.cloned().unwrap_or_default();
+    fill(&mut strategy, &json!({ "type": "RollingUpdate" }));
+    if strategy["type"] == "RollingUpdate" {
+        let excludes_pods = |template: &Value| {
+            let anti_affinity = &template["spec"]["affinity"]["podAntiAffinity"];
+            !is_empty(&anti_affinity["requiredDuringSchedulingIgnoredDuringExecution"])
+        };
+        let surge = &strategy["rollingUpdate"]["maxSurge"];
+        let needs_room = surge == 0
+            || surge == "0%"
+            || excludes_pods(template)
+            || live.is_some_and(|live| excludes_pods(&live["spec"]["template"]));
+        let defaults = json!({ "maxSurge": SURGE, "maxUnavailable": u8::from(needs_room) });
+        fill(&mut strategy["rollingUpdate"], &defaults);
     }
-    if !layout.plain {
-        add_probes_and_spread(&mut template, layout);
-    }
-    if let Some(customization) = &settings.customization {
-        customization.write(&mut template);
-    }
-    template
-}
-
-fn container(settings: &Settings, layout: &Layout) -> Value {
-    let mut command = vec!["cloudflared", "--protocol", &settings.protocol, "--no-autoupdate", "tunnel"];
-    command.extend(settings.extra_args.iter().map(String::as_str));
-    let metrics = format!("0.0.0.0:{}", key::METRICS_PORT);
-    command.extend(["--metrics", &metrics, "run"]);
-    json!({
-        "name": layout.container,
-        "image": settings.image,
-        "imagePullPolicy": settings.pull_policy,
-        "command": command,
-        "env": [{
-            "name": key::TOKEN_VARIABLE,
-            "valueFrom": { "secretKeyRef": { "name": layout.secret, "key": key::TOKEN_KEY } },
-        }],
-    })
-}
-
-/// Adds the defaults that STRRL's ingress controller does not set. A Pod is ready only while it is connected, is
-/// restarted after a minute without a connection, and is scheduled on a different node than the others if possible.
-fn add_probes_and_spread(template: &mut Value, layout: &Layout) {
-    let probe = |seconds: u32, failures: u32| {
-        json!({
-            "httpGet": { "path": key::READY_PATH, "port": key::METRICS_PORT },
-            "periodSeconds": seconds,
-            "failureThreshold": failures,
-        })
-    };
-    let container = &mut template["spec"]["containers"][0];
-    container["readinessProbe"] = probe(10, 3);
-    container["livenessProbe"] = probe(10, 6);
-    container["startupProbe"] = probe(2, 60);
-    template["spec"]["topologySpreadConstraints"] = json!([{
-        "maxSkew": 1,
-        "topologyKey": "kubernetes.io/hostname",
-        "whenUnsatisfiable": "ScheduleAnyway",
-        "labelSelector": { "matchLabels": layout.selector },
-    }]);
+    strategy
 }
 
 /// Stores a hash of the manifest in the applied-hash annotation. Call this before adding [`Preserved`] values, which

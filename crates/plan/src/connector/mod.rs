@@ -14,10 +14,13 @@
 //! check beforehand that kflare manages the tunnel and that STRRL's ingress controller is not running
 //! ([`predecessor`]).
 
+mod availability;
+mod contention;
 mod customization;
 mod decide;
 mod hold;
 mod live;
+mod managers;
 mod manifests;
 mod migration;
 mod predecessor;
@@ -25,12 +28,15 @@ mod removal;
 mod settings;
 mod step;
 mod subset;
+mod template;
 
 #[cfg(test)]
 mod tests;
 
+pub use self::availability::{Availability, Pods};
+pub use self::contention::Contention;
 pub use self::customization::{Customization, CustomizationError};
-pub use self::decide::{Decision, decide};
+pub use self::decide::{Decision, decide, decide_with};
 pub use self::hold::Hold;
 pub use self::live::{LiveObjects, LiveSecret, TokenHash};
 pub use self::predecessor::predecessor;

@@ -16,8 +16,9 @@ const NAME_MAX: usize = 253 - 11;
 pub struct Settings {
     /// The tunnel that the connector serves.
     pub location: Location,
-    /// The cloudflared container image.
-    pub image: String,
+    /// The cloudflared container image. With `None`, an existing connector keeps its image and a new one gets the
+    /// default.
+    pub image: Option<String>,
     /// The image pull policy.
     pub pull_policy: String,
     /// The protocol that cloudflared uses to connect to Cloudflare.
@@ -49,6 +50,25 @@ pub enum Location {
         /// The Cloudflare tunnel ID.
         id: String,
     },
+}
+
+impl Location {
+    /// Returns the namespace and name that a new connector's Deployment gets.
+    #[must_use]
+    pub fn deployment(&self) -> Key {
+        match self {
+            Self::Flags { namespace, .. } => Key::new(namespace.clone(), key::DEPLOYMENT),
+            Self::Tunnel { tunnel, .. } => {
+                Key::new(tunnel.namespace.clone(), format!("{}{}", tunnel.name, key::SUFFIX))
+            }
+        }
+    }
+
+    /// Returns whether this is the default tunnel and the Deployment has its label, under whatever name.
+    pub(super) fn is_default_connector(&self, deployment: &Value) -> bool {
+        matches!(self, Self::Flags { .. })
+            && deployment["metadata"]["labels"][key::CONNECTOR_LABEL] == key::DEPLOYMENT
+    }
 }
 
 /// The Deployment that owns the default tunnel's connector objects.
@@ -83,7 +103,7 @@ pub(super) struct Layout {
     /// The name that STRRL's ingress controller sets in the Pod template. Omitting it would roll the Pods.
     pub(super) template_name: Option<&'static str>,
     pub(super) owner: Option<Value>,
-    /// Whether to build the objects as STRRL's ingress controller does, without default probes, topology spread or a
+    /// Whether to build the objects as STRRL's ingress controller does, without topology spread or a
     /// PodDisruptionBudget.
     pub(super) plain: bool,
 }
@@ -103,7 +123,7 @@ impl Layout {
                 plain: true,
             }),
             Location::Tunnel { tunnel, uid, id } => {
-                let name = format!("{}{}", tunnel.name, key::SUFFIX);
+                let name = location.deployment().name;
                 if name.len() > NAME_MAX {
                     return Err(Hold::NameTooLong { name });
                 }

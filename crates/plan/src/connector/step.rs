@@ -101,11 +101,21 @@ pub struct Difference {
     pub from: String,
     /// The desired value.
     pub to: String,
+    /// The parts of `path`, which can contain dots themselves.
+    pub(super) segments: Vec<String>,
+    /// The other field manager that most likely wrote the live value.
+    pub(super) manager: Option<String>,
 }
 
 impl Difference {
     pub(super) fn at(path: &[String], from: &Value, to: &Value) -> Self {
-        Self { path: path.join("."), from: shown(from), to: shown(to) }
+        Self {
+            path: path.join("."),
+            from: shown(from),
+            to: shown(to),
+            segments: path.to_vec(),
+            manager: None,
+        }
     }
 }
 

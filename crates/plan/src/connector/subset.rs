@@ -22,54 +22,75 @@ const QUANTITIES: [&str; 3] = ["limits", "requests", "sizeLimit"];
 /// The maximum number of differences reported for one object.
 const DIFFERENCES_MAX: usize = 20;
 
+/// Fields for which `false` differs from unset, so the API server does not omit it.
+const UNSET_IS_TRUE: [&str; 2] = ["allowPrivilegeEscalation", "automountServiceAccountToken"];
+
+/// Selects the paths whose differences do not count.
+type Ignored<'a> = &'a dyn Fn(&[String]) -> bool;
+
 /// Returns the fields of `built` that are missing or different in `live`.
-pub(super) fn differences(built: &Value, live: &Value) -> Vec<Difference> {
+pub(super) fn differences(built: &Value, live: &Value, ignored: Ignored<'_>) -> Vec<Difference> {
     let mut found = Vec::new();
-    compare(built, live, &mut Vec::new(), &mut found);
+    compare(built, live, &mut Vec::new(), &mut |path, from, to| {
+        if found.len() < DIFFERENCES_MAX && !ignored(path) {
+            found.push(Difference::at(path, from, to));
+        }
+    });
     found
 }
 
-fn compare(built: &Value, live: &Value, path: &mut Vec<String>, found: &mut Vec<Difference>) {
+fn compare(
+    built: &Value,
+    live: &Value,
+    path: &mut Vec<String>,
+    differs: &mut impl FnMut(&[String], &Value, &Value),
+) {
+    let field = path.last().map_or("", String::as_str);
     match (built, live) {
-        _ if found.len() == DIFFERENCES_MAX => {}
         (Value::Object(fields), Value::Object(_)) => {
             for (name, value) in fields {
                 path.push(name.clone());
-                compare(value, &live[name], path, found);
+                compare(value, &live[name], path, differs);
                 path.pop();
             }
         }
-        (Value::Array(wanted), Value::Array(there)) => match keys_of(path) {
+        (Value::Array(wanted), Value::Array(there)) => match keys_of(field) {
             Some(keys) => {
                 for element in wanted {
                     let is_it = |other: &&Value| keys.iter().all(|key| element[*key] == other[*key]);
-                    path.push(keys.iter().map(|key| text(&element[*key])).collect::<Vec<_>>().join(","));
-                    compare(element, there.iter().find(is_it).unwrap_or(&Value::Null), path, found);
+                    path.push(element_name(element, keys));
+                    compare(element, there.iter().find(is_it).unwrap_or(&Value::Null), path, differs);
                     path.pop();
                 }
             }
             None if wanted.len() == there.len() => {
                 for (index, (wanted, there)) in wanted.iter().zip(there).enumerate() {
                     path.push(index.to_string());
-                    compare(wanted, there, path, found);
+                    compare(wanted, there, path, differs);
                     path.pop();
                 }
             }
-            None => found.push(Difference::at(path, live, built)),
+            None => differs(path, live, built),
         },
-        _ if built == live || (live.is_null() && is_empty(built)) => {}
+        _ if built == live => {}
+        _ if live.is_null() && is_empty(built) && !UNSET_IS_TRUE.contains(&field) => {}
         _ if is_quantity(path) && same_quantity(built, live) => {}
-        _ => found.push(Difference::at(path, live, built)),
+        _ => differs(path, live, built),
     }
 }
 
-fn keys_of(path: &[String]) -> Option<&'static [&'static str]> {
-    let last = path.last()?;
-    KEYED.iter().find(|(name, _)| name == last).map(|(_, keys)| *keys)
+/// Returns the key fields of a list, or `None` if its elements are matched by position.
+pub(super) fn keys_of(list: &str) -> Option<&'static [&'static str]> {
+    KEYED.iter().find(|(name, _)| *name == list).map(|(_, keys)| *keys)
+}
+
+/// Returns the path segment of an element of a keyed list.
+pub(super) fn element_name(element: &Value, keys: &[&str]) -> String {
+    keys.iter().map(|key| text(&element[*key])).collect::<Vec<_>>().join(",")
 }
 
 /// Returns whether the API server omits this value when it serializes an object.
-fn is_empty(value: &Value) -> bool {
+pub(super) fn is_empty(value: &Value) -> bool {
     match value {
         Value::Null | Value::Bool(false) => true,
         Value::Bool(true) => false,

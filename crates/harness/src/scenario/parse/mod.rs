@@ -332,8 +332,8 @@ fn setup(words: &mut Words) -> Result<Setup, Problem> {
                 setup.ingress = known[one_of("value", state, ["off", "on", "account", "classes"])?];
             }
             Some(("connector", state)) => {
-                let state = one_of("value", state, ["off", "on", "owned"])?;
-                (setup.connector, setup.owned) = (state > 0, state == 2);
+                let state = one_of("value", state, ["off", "on", "owned", "pending"])?;
+                (setup.connector, setup.owned, setup.pending) = (state > 0, state >= 2, state == 3);
             }
             Some(("resources", state)) => setup.resources = one_of("value", state, ["off", "on"])? == 1,
             Some(("sweep", state)) => setup.sweep = one_of("value", state, ["off", "on"])? == 1,

@@ -66,7 +66,12 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             ["/regarding/uid", "/involvedObject/uid"].iter().any(|pointer| text(event.last(), pointer) == uid)
         };
         // These Events do not accompany a change of the condition.
-        let others = [Reason::ConnectorConflict.name(), Reason::DriftCorrected.name()];
+        let others = [
+            Reason::ConnectorConflict.name(),
+            Reason::ConnectorUnavailable.name(),
+            Reason::DriftCorrected.name(),
+            Reason::FieldConflict.name(),
+        ];
         let of_condition = |event: &&Versions| !others.contains(&text(event.last(), "/reason"));
         let events = facts.events().filter(about).filter(of_condition).count();
         let turns = turns(life);

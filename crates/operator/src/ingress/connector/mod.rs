@@ -3,6 +3,7 @@
 //! The reconcile reads the connector's Kubernetes objects every 10 seconds and on watch events, and applies the steps
 //! that `plan::connector` returns. This module decides whether a tunnel needs a connector, and fetches its token.
 
+mod health;
 pub(crate) mod objects;
 pub(crate) mod watch;
 
@@ -11,23 +12,23 @@ use std::time::Duration;
 
 use cf_api::budget::Class;
 use cf_api::request::{Method, Request};
-use cf_api::sanitize::one_line;
 use kinds::names::ingress::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::connector::{
-    Customization, Decision, Hold, Location, Owner, Replicas, Settings, Target, TokenHash, decide,
+    Customization, Decision, Hold, Location, Owner, Pods, Replicas, Settings, Target, TokenHash, decide_with,
     predecessor, remove,
 };
 use plan::ingress::Selection;
 use plan::ingress::acts::TUNNEL_TOKEN;
 use plan::ingress::class::of_class;
 use plan::ingress::objects::IngressClass;
-use plan::limits::{CONNECTOR_POLL_INTERVAL, NOTE_BYTES_MAX, POLL_INTERVAL_MIN};
+use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
 use plan::{Event, Lookup, MemberId};
 use serde_json::Value;
 use tokio::time::Instant;
 
+use self::health::Observed;
 use self::objects::{ConnectorObjects, api_resource, deployments};
 use super::Index;
 use super::index::last_sync::TunnelOwnership;
@@ -47,8 +48,8 @@ const STEPS_MAX: usize = 7;
 /// Settings for the cloudflared Deployment.
 #[derive(Clone, Debug)]
 pub struct ConnectorConfig {
-    /// The cloudflared container image.
-    pub image: String,
+    /// The cloudflared container image, if the user chose one.
+    pub image: Option<String>,
     /// The image pull policy.
     pub pull_policy: String,
     /// The protocol that cloudflared uses to connect to Cloudflare.
@@ -63,6 +64,8 @@ pub struct ConnectorConfig {
     pub owner: Option<String>,
     /// How long a tunnel token is cached before it is fetched again.
     pub token_interval: Duration,
+    /// Whether the cluster runs Pods.
+    pub pods: Pods,
 }
 
 /// The token that cloudflared runs with. Its `Debug` output omits the value.
@@ -85,6 +88,7 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<Requeue, Reco
     if !matches!(need, Need::Run(_)) {
         // Forget the last warning, so that it is published again if the problem returns.
         work.index(|index, _| index.fingerprints.is_news(&tunnel, None));
+        health::forget(work, &tunnel);
     }
     match need {
         Need::None => Ok(Requeue::Forget),
@@ -93,19 +97,26 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<Requeue, Reco
         Need::Run(source) => {
             work.open(&source).await?;
             let token = token(work, &source, &tunnel, config.token_interval).await?;
-            apply_steps(work, &config, &source, &tunnel, token).await
+            let mut observed = None;
+            let done = apply_steps(work, &config, (&source, &tunnel), token, &mut observed).await;
+            if let Some(observed) = &observed {
+                let blocked = done.as_ref().err().map(|failure| failure.message.as_str());
+                health::report(work, (&source, &tunnel), observed, config.pods, blocked);
+            }
+            done
         }
         Need::End(key, location) => end(work, &key, &location, at).await,
     }
 }
 
-/// Applies steps until the connector's objects are in sync.
+/// Applies steps until the connector's objects are in sync. Leaves the last state that it read in `observed`, also on
+/// failure.
 async fn apply_steps(
     work: &ReconcileContext<'_>,
     config: &ConnectorConfig,
-    source: &TunnelSource,
-    tunnel: &str,
+    (source, tunnel): (&TunnelSource, &str),
     (token, hash): (Option<TunnelToken>, Lookup<TokenHash>),
+    observed: &mut Option<Observed>,
 ) -> Result<Requeue, ReconcileError> {
     for _ in 0..STEPS_MAX {
         let (location, parts, listed, about) = match source {
@@ -113,14 +124,19 @@ async fn apply_steps(
             TunnelSource::Tunnel(key) => of_tunnel(work, key, tunnel)?,
         };
         let settings = settings(config, location);
-        let standing = parts.standing(listed).await?;
-        match decide(&settings, &hash, &standing) {
+        let live = parts.standing(listed).await?;
+        let Observed { live, about, .. } =
+            observed.insert(Observed { location: settings.location.clone(), live, about });
+        match decide_with(&settings, &hash, live, &health::contention(work, tunnel)) {
             Decision::Done => {
                 work.index(|index, _| index.fingerprints.is_news(tunnel, None));
                 return Ok(Requeue::After(work.pause(CONNECTOR_POLL_INTERVAL), Class::Drift));
             }
-            Decision::Hold(hold) => return Err(held(work, tunnel, &hold, about)),
-            Decision::Step(step) => parts.send(&step, token.as_ref()).await?,
+            Decision::Hold(hold) => return Err(held(work, tunnel, &hold, about.clone())),
+            Decision::Step(step) => {
+                parts.send(&step, token.as_ref()).await?;
+                health::sent(work, tunnel, &step, about);
+            }
         }
     }
     Err(ReconcileError::fault(
@@ -151,7 +167,7 @@ async fn end(
     ))
 }
 
-/// The object on which Events about a blocked connector are published.
+/// The object on which Events about a connector are published.
 type EventTarget = Option<(ApiResource, Resource)>;
 
 /// A connector's location, its objects, the Deployments in its namespace if they were listed, and its Event target.
@@ -275,7 +291,7 @@ impl Index {
 
 /// Publishes one Event for a blocked connector, and returns an error that schedules a retry.
 fn held(work: &ReconcileContext<'_>, tunnel: &str, hold: &Hold, about: EventTarget) -> ReconcileError {
-    let note = one_line(&hold.to_string(), NOTE_BYTES_MAX);
+    let note = hold.to_string();
     let told = hold.reason().map(|reason| (reason, note.clone()));
     let is_news = work.index(|index, _| index.fingerprints.is_news(tunnel, told)) == Some(true);
     if let (Some((of, object)), Some(reason)) = (about.filter(|_| is_news), hold.reason()) {

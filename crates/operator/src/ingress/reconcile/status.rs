@@ -188,6 +188,7 @@ impl Index {
             return vec![notice];
         }
         let (key, mut notices) = (&one.owner.key, Vec::new());
+        notices.extend(served.connector.clone());
         notices.extend(served.rules.notices.get(key).into_iter().flatten().cloned());
         notices.extend(served.rules.failure.clone().filter(|_| served.rules.at < Some(since)));
         let Some(account) = &served.account else { return notices };

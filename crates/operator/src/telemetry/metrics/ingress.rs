@@ -1,5 +1,5 @@
-//! Metrics of the Ingress controller. They have the same names as in STRRL's ingress controller, which kflare can
-//! replace.
+//! Metrics of the Ingress controller. Those that STRRL's ingress controller also has keep its names, because kflare can
+//! replace it.
 
 use std::sync::atomic::AtomicU64;
 
@@ -67,6 +67,11 @@ struct Record {
     record_type: &'static str,
 }
 
+#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct Connector {
+    connector: String,
+}
+
 /// Metrics of the Ingress controller.
 #[derive(Debug, Default)]
 pub struct IngressMetrics {
@@ -74,6 +79,7 @@ pub struct IngressMetrics {
     exposures: Gauge,
     errors: Family<Failed, Counter>,
     records: Family<Record, Counter>,
+    unavailable: Family<Connector, Gauge>,
 }
 
 impl IngressMetrics {
@@ -98,6 +104,20 @@ impl IngressMetrics {
             "DNS record writes for Ingress hostnames",
             self.records.clone(),
         );
+        registry.register(
+            "kflare_connector_unavailable",
+            "1 if a cloudflared Deployment has had no available Pod for two minutes",
+            self.unavailable.clone(),
+        );
+    }
+
+    /// Records whether the connector with this namespace and name is unavailable. `None` removes its series.
+    pub fn connector(&self, connector: String, is_unavailable: Option<bool>) {
+        let label = Connector { connector };
+        match is_unavailable {
+            Some(is_unavailable) => _ = self.unavailable.get_or_create(&label).set(is_unavailable.into()),
+            None => _ = self.unavailable.remove(&label),
+        }
     }
 
     /// Records that the tunnel's rules were in sync at `at` and served `exposures` Ingress paths.

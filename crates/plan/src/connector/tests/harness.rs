@@ -23,7 +23,7 @@ pub(super) fn flags() -> Settings {
     let owner = Owner { name: "ctic-cloudflare-tunnel-ingress-controller".to_owned(), uid: UID.to_owned() };
     Settings {
         location: Location::Flags { namespace: "ctic-system".to_owned(), owner: Some(Lookup::Found(owner)) },
-        image: IMAGE.to_owned(),
+        image: Some(IMAGE.to_owned()),
         pull_policy: "IfNotPresent".to_owned(),
         protocol: "auto".to_owned(),
         extra_args: Vec::new(),

@@ -141,14 +141,15 @@ fn a_token_that_somebody_wrote_into_the_secret_is_put_back() {
 #[test]
 fn while_the_token_cannot_be_read_the_rest_still_reaches_the_pods() {
     let unknown = Lookup::Unknown("403".to_owned());
-    let settings = Settings { image: "example.com/cloudflared:2".to_owned(), ..flags() };
+    let settings = Settings { image: Some("example.com/cloudflared:2".to_owned()), ..flags() };
     after(
         &settings,
         &unknown,
         |_| {},
         &expect![[r#"
             apply Deployment ctic-system/controlled-cloudflared-connector
-              metadata.annotations.kflare.dev/applied-hash: "100b7a6ee50d54979abf62e5171a8fb935b3c0779b0c948633f2d35047420b2b" -> "952bba00c13ff6dd9694120d7112b9d1e091cda55bec070cfc8f77cd22829b07"
+              metadata.annotations.kflare.dev/applied-hash: "db2100b111e1c8509d34301017e6c64150b8d730f46d2d1dbc26f480b8b95013" -> "2778d269353133df07387d1d8861a80f7d3096d9db3ba0d34df13b483c789ff2"
+              metadata.annotations.kflare.dev/image: "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1" -> "example.com/cloudflared:2"
               spec.template.spec.containers.controlled-cloudflared-connector.image: "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1" -> "example.com/cloudflared:2"
             done
         "#]],
@@ -213,7 +214,7 @@ fn the_old_pod_stays_until_the_new_one_has_run_for_a_while() {
         let mut cluster = Cluster::is_in_sync(&settings);
         let rolling = json!({ "maxSurge": 0, "maxUnavailable": 1 });
         cluster.deployment()["spec"]["strategy"]["rollingUpdate"] = rolling;
-        let newer = Settings { image: "example.com/cloudflared:2".to_owned(), ..settings };
+        let newer = Settings { image: Some("example.com/cloudflared:2".to_owned()), ..settings };
         cluster.run(&newer, &token("first"));
         let spec = cluster.deployment()["spec"].clone();
         let strategy = json!({
@@ -229,7 +230,7 @@ fn an_image_is_run_as_it_is_written() {
     let old = "registry.example.com:5000/cloudflare-tunnel-ingress-controller";
     for image in ["registry.example.com:5000/cloudflared", "cloudflared:2026.10", old] {
         let mut cluster = Cluster::empty();
-        cluster.run(&Settings { image: image.to_owned(), ..flags() }, &token("first"));
+        cluster.run(&Settings { image: Some(image.to_owned()), ..flags() }, &token("first"));
         assert_eq!(cluster.template()["spec"]["containers"][0]["image"], image);
         let found = predecessor(&[cluster.deployment().clone()]).is_some();
         assert_eq!(found, image == old, "a port is no tag: {image}");
@@ -289,7 +290,7 @@ fn what_is_not_known_is_not_written() {
         let mut cluster = Cluster::is_in_sync(&flags());
         change(&mut cluster);
         // Change the image, so that a write would be needed.
-        let settings = Settings { image: "example.com/cloudflared:2".to_owned(), ..settings.clone() };
+        let settings = Settings { image: Some("example.com/cloudflared:2".to_owned()), ..settings.clone() };
         let decision = decide(&settings, &token("second"), &cluster.standing);
         let Decision::Hold(hold) = &decision else { panic!("{decision}") };
         format!("{hold}{}\n", if hold.needs_user_action() { " (needs somebody)" } else { "" })

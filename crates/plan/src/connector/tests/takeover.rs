@@ -44,7 +44,7 @@ impl Situation {
             *owner = None;
         }
         Settings {
-            image: given.image.clone(),
+            image: Some(given.image.clone()),
             pull_policy: given.pull_policy.clone(),
             protocol: given.protocol.clone(),
             extra_args: given.extra_args.clone(),
@@ -73,6 +73,9 @@ fn what_the_old_controller_left_runs_on_untouched_and_the_rest_is_written_once()
         let template = cluster.template();
         let told = cluster.run(&situation.settings(), &token("first"));
         assert_eq!(cluster.template(), template, "{}: a Pod would be replaced", situation.name);
+        let mut without_flag = situation.cluster();
+        without_flag.run(&Settings { image: None, ..situation.settings() }, &token("first"));
+        assert_eq!(without_flag.template(), template, "{}: the image was not kept", situation.name);
         assert_eq!(cluster.run(&situation.settings(), &token("first")), "done\n", "{}", situation.name);
         text += &format!("{}\n{told}\n", situation.name);
     }
@@ -80,17 +83,32 @@ fn what_the_old_controller_left_runs_on_untouched_and_the_rest_is_written_once()
 }
 
 #[test]
-fn only_a_command_that_must_change_changes_the_pods() {
+fn a_roll_that_is_needed_anyway_adds_the_defaults_and_keeps_the_image() {
     for situation in Situation::all() {
         let mut cluster = situation.cluster();
         let before = cluster.template();
-        let settings = Settings { protocol: "quic".to_owned(), ..situation.settings() };
+        let settings = Settings { protocol: "quic".to_owned(), image: None, ..situation.settings() };
         cluster.run(&settings, &token("first"));
-        let mut after = cluster.template();
+        let after = cluster.template();
         assert_eq!(after["spec"]["containers"][0]["command"][2], "quic", "{}", situation.name);
-        after["spec"]["containers"][0]["command"][2] = before["spec"]["containers"][0]["command"][2].clone();
-        assert_eq!(after, before, "{}", situation.name);
+        let (container, was) = (&after["spec"]["containers"][0], &before["spec"]["containers"][0]);
+        assert_eq!(container["image"], was["image"], "{}", situation.name);
+        assert!(container["readinessProbe"].is_object(), "{}", situation.name);
+        assert_eq!(after["spec"]["automountServiceAccountToken"], false, "{}", situation.name);
+        assert_eq!(cluster.run(&settings, &token("first")), "done\n", "{}", situation.name);
     }
+}
+
+#[test]
+fn a_probe_that_was_added_by_hand_gets_no_second_handler() {
+    let situation = &Situation::all()[0];
+    let mut cluster = situation.cluster();
+    let probe = serde_json::json!({ "tcpSocket": { "port": 44483 } });
+    cluster.deployment()["spec"]["template"]["spec"]["containers"][0]["livenessProbe"] = probe.clone();
+    cluster.run(&situation.settings(), &token("second"));
+    let container = &cluster.template()["spec"]["containers"][0];
+    assert_eq!(container["livenessProbe"], probe);
+    assert!(container["readinessProbe"].is_object());
 }
 
 #[test]

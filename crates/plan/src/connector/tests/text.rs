@@ -32,13 +32,13 @@ fn a_file_that_cannot_be_used_says_why() {
         resources: {}: the file is not valid JSON: expected value at line 1 column 1
         []: the file must contain a JSON object, such as {"resources": {…}}
         {} {}: the file is not valid JSON: trailing characters at line 1 column 4
-        {"toleration":[]}: unknown key toleration; valid keys are resources, securityContext, podSecurityContext, podLabels, podAnnotations, nodeSelector, tolerations, affinity, topologySpreadConstraints, priorityClassName, probes, volumes, volumeMounts
+        {"toleration":[]}: unknown key toleration; valid keys are resources, securityContext, podSecurityContext, podLabels, podAnnotations, nodeSelector, tolerations, affinity, topologySpreadConstraints, priorityClassName, probes, volumes, volumeMounts, strategy
         {"resources":[]}: resources must be an object
         {"podLabels":{"a":1}}: podLabels must be an object with string values
         {"tolerations":{}}: tolerations must be a list
         {"priorityClassName":1}: priorityClassName must be a string
         {"probes":[]}: probes must be an object with liveness, readiness and startup
-        {"probes":{"ready":{}}}: unknown key probes.ready; valid keys are resources, securityContext, podSecurityContext, podLabels, podAnnotations, nodeSelector, tolerations, affinity, topologySpreadConstraints, priorityClassName, probes, volumes, volumeMounts
+        {"probes":{"ready":{}}}: unknown key probes.ready; valid keys are resources, securityContext, podSecurityContext, podLabels, podAnnotations, nodeSelector, tolerations, affinity, topologySpreadConstraints, priorityClassName, probes, volumes, volumeMounts, strategy
         {"probes":{"liveness":1}}: probes.liveness must be an object
         {"volumes":[],"Volumes":[]}: duplicate key volumes; remove one
         {"resources":{},"RESOURCES":null}: taken
@@ -54,7 +54,7 @@ fn keys_are_known_by_any_capitals_and_nulls_say_nothing() {
     let pod = &cluster.template()["spec"];
     let container = &pod["containers"][0];
     assert_eq!(pod["nodeSelector"]["a"], "b");
-    assert!(pod.get("affinity").is_none() && container.get("startupProbe").is_none(), "{pod}");
+    assert!(pod.get("affinity").is_none() && container["startupProbe"]["periodSeconds"] == 2, "{pod}");
     assert_eq!(container["resources"], serde_json::json!({ "limits": { "memory": "1Gi" } }));
     assert_eq!(container["livenessProbe"]["periodSeconds"], 7);
 }
@@ -65,7 +65,7 @@ fn what_a_file_no_longer_says_is_taken_back() {
     let told = cluster.run(&customized("{}"), &token("first"));
     expect![[r#"
         apply Deployment ctic-system/controlled-cloudflared-connector
-          metadata.annotations.kflare.dev/applied-hash: "c02a57aba42f3696572c1cd11ecc4ccdfde9e29a6f78f4e7f791db4dc994abb0" -> "e5be3aaf108d0d5990ad05bbc34e13ae49b54d69b0a0e44386f0618789bc4cf6"
+          metadata.annotations.kflare.dev/applied-hash: "fa6b5c97991fd3f4e8fceafd09fc7298f126610ba4207cfda7dc57caf69b8773" -> "1511c7ab38ed32bc1010162e87b590940abd0d52dbd9a80bda396e2639588ab1"
           metadata.annotations.strrl.dev/cloudflared-config-hash: "6ee69670c54e7f1963867ffd474b97f55bde7e9471ff9770550668e4717d7547" -> "44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a"
         done
     "#]].assert_eq(&told);

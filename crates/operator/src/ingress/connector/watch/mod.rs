@@ -21,6 +21,7 @@ use plan::model::unit::Projection;
 use serde_json::json;
 use tokio::time::Instant;
 
+use super::health::Health;
 use super::objects::api_resource;
 use crate::cache::Cache;
 use crate::cache::object::Object;
@@ -97,6 +98,8 @@ pub(crate) struct Fingerprints {
     written: BTreeMap<(ConnectorWatch, Key), Instant>,
     /// The last warning published for each tunnel's connector.
     told: BTreeMap<String, (Reason, String)>,
+    /// The history of each tunnel's connector.
+    pub(super) health: BTreeMap<String, Health>,
 }
 
 impl Fingerprints {

@@ -61,6 +61,8 @@ pub(crate) struct ManagedTunnel {
     pub(crate) may_hold: bool,
     /// The token that cloudflared runs with, and when it was last requested from Cloudflare.
     pub(crate) token: Option<(Option<TunnelToken>, Instant)>,
+    /// The warning for the tunnel's Ingresses while its connector has no available Pod.
+    pub(crate) connector: Option<Notice>,
     /// Whether the caches suggest that kflare may already own the tunnel.
     pub(crate) may_be_ours: bool,
     /// Whether the flags or a class reference the tunnel. If not, it is released once its rules and records are

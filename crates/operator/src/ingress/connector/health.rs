@@ -1,0 +1,115 @@
+//! Reports a connector that has no available Pod, or whose fields another controller keeps changing.
+//!
+//! `plan::connector` decides both from the history that this module keeps between reconciles.
+
+use std::time::Duration;
+
+use kinds::Reason;
+use plan::Event;
+use plan::connector::{Availability, Contention, LiveObjects, Location, Pods, Step};
+use plan::ingress::Notice;
+use tokio::time::Instant;
+
+use super::EventTarget;
+use crate::ingress::index::tunnels::TunnelSource;
+use crate::ingress::reconcile::context::ReconcileContext;
+
+/// The history of one tunnel's connector.
+#[derive(Debug)]
+pub(super) struct Health {
+    start: Instant,
+    availability: Availability,
+    contention: Contention,
+    /// The connector's label in the metrics, once it has been exported.
+    exported: Option<String>,
+}
+
+/// Runs a closure on a connector's history, with the current time.
+fn with<T>(
+    work: &ReconcileContext<'_>,
+    tunnel: &str,
+    look: impl FnOnce(&mut Health, Duration) -> T,
+) -> Option<T> {
+    work.index(|index, _| {
+        let health = index.fingerprints.health.entry(tunnel.to_owned()).or_insert_with(|| Health {
+            start: Instant::now(),
+            availability: Availability::default(),
+            contention: Contention::default(),
+            exported: None,
+        });
+        let now = health.start.elapsed();
+        health.contention.advance(now);
+        look(health, now)
+    })
+}
+
+/// Returns the connector's recent restores.
+pub(super) fn contention(work: &ReconcileContext<'_>, tunnel: &str) -> Contention {
+    with(work, tunnel, |health, _| health.contention.clone()).unwrap_or_default()
+}
+
+/// Records a step that succeeded, and warns if it restored a field once too often.
+pub(super) fn sent(work: &ReconcileContext<'_>, tunnel: &str, step: &Step, about: &EventTarget) {
+    let Step::Apply(apply) = step else { return };
+    if let Some(event) = with(work, tunnel, |health, _| health.contention.applied(apply)).flatten() {
+        warn(work, about, &event);
+    }
+}
+
+/// The last state of a connector that a reconcile read.
+pub(super) struct Observed {
+    pub(super) location: Location,
+    pub(super) live: LiveObjects,
+    pub(super) about: EventTarget,
+}
+
+/// Reports whether the connector has an available Pod: in the metrics, on its Event target and on its Ingresses.
+pub(super) fn report(
+    work: &ReconcileContext<'_>,
+    (source, tunnel): (&TunnelSource, &str),
+    Observed { location, live, about }: &Observed,
+    pods: Pods,
+    blocked: Option<&str>,
+) {
+    let label = location.deployment().to_string();
+    let note = with(work, tunnel, |health, now| {
+        health.exported = Some(label.clone());
+        health.availability.observe(location, live, pods, blocked, now)
+    });
+    let note = note.flatten();
+    work.metrics().connector(label, Some(note.is_some()));
+    let is_news = set_notice(work, source, note.clone().map(Notice::ConnectorUnavailable));
+    if let Some(note) = note.filter(|_| is_news) {
+        warn(work, about, &Event { normal: false, reason: Reason::ConnectorUnavailable, note });
+    }
+}
+
+/// Drops the history, the metric and the Warning of a connector that kflare does not run.
+pub(super) fn forget(work: &ReconcileContext<'_>, tunnel: &str) {
+    let health = work.index(|index, _| index.fingerprints.health.remove(tunnel)).flatten();
+    if let Some(label) = health.and_then(|health| health.exported) {
+        work.metrics().connector(label, None);
+    }
+    if let Some(source) = work.index(|index, _| index.source_of(tunnel).cloned()).flatten() {
+        set_notice(work, &source, None);
+    }
+}
+
+/// Stores the Warning for the tunnel's Ingresses, and returns whether it changed.
+fn set_notice(work: &ReconcileContext<'_>, source: &TunnelSource, notice: Option<Notice>) -> bool {
+    let changed = work.index(|index, queue| {
+        let served = index.served.get_mut(source).filter(|served| served.connector != notice)?;
+        served.connector = notice;
+        index.wake_every_ingress(queue);
+        Some(())
+    });
+    changed.flatten().is_some()
+}
+
+/// Logs the Warning too, because the default tunnel has no Event target without `--controller-deployment-name`.
+fn warn(work: &ReconcileContext<'_>, about: &EventTarget, event: &Event) {
+    tracing::warn!(reason = event.reason.name(), "{}", event.note);
+    if let Some((of, object)) = about {
+        work.context.publish(of, object, event);
+    }
+}
