@@ -110,6 +110,27 @@ pub const DERIVED_DELETES_SHARE: usize = 2;
 /// The delay before the cluster is read a second time to confirm a mass removal.
 pub const MASS_REMOVAL_CONFIRM_DELAY: Duration = Duration::from_secs(60);
 
+/// The retry delay of an Ingress reconcile that waits for a watch, a list or another reconcile to catch up.
+pub const CATCH_UP_DELAY: Duration = Duration::from_secs(1);
+
+/// The interval between checks for whether STRRL's ingress controller has stopped. Its Deployment is not watched.
+pub const PREDECESSOR_RECHECK: Duration = Duration::from_secs(10);
+
+/// The maximum number of unknown tunnels looked up per reconcile of a zone. Each costs an API call, and a replaced tunnel
+/// needs only one. Hosts on the remaining tunnels stay in conflict or unchanged until the next reconcile.
+pub const UNKNOWN_TUNNELS_MAX: usize = 20;
+
+/// The minimum time before a drift check retries a host's records that Cloudflare rejected. The cause can disappear
+/// without any visible change, but rarely does.
+pub const REJECTED_HOST_RETRY: Duration = Duration::from_secs(3_600);
+
+/// How often in a row another writer replaces a tunnel's rules before Ingresses are warned. Once may be an edit by hand.
+pub const OVERWRITES_REPORTED: usize = 2;
+
+/// The first delay before an Ingress's address is written a third time. It doubles up to [`POLL_INTERVAL_MAX`], so that two
+/// controllers that claim one Ingress do not flood the API server.
+pub const CONTESTED_RETRY_FIRST: Duration = Duration::from_secs(10);
+
 const _: () = assert!(READS_MAY_LAG.as_secs() < CREATE_INTENT_LIFETIME.as_secs());
 const _: () = assert!(NOTE_BYTES_MAX <= MESSAGE_BYTES_MAX);
 

@@ -8,6 +8,8 @@ use clap::Args;
 use kinds::names::ingress as names;
 use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, IngressConfig};
 use plan::ingress::comment::Template;
+use plan::ingress::domain_filter::{Domain, DomainFilter};
+use plan::ingress::host_ownership::HostOwnership;
 
 const INGRESS: &str = "Ingress";
 
@@ -75,6 +77,21 @@ pub struct IngressArguments {
     /// Replace a tunnel's existing rules, even if kflare did not create them
     #[arg(long, hide_short_help = true, env = "ADOPT_TUNNEL_CONFIGURATION")]
     pub adopt_tunnel_configuration: bool,
+
+    /// Which namespaces may use a host
+    ///
+    /// With "shared", any namespace may add paths to any host. With "namespace", a host and what its wildcard covers
+    /// belong to the namespace of its oldest Ingress, which can admit others with the annotation
+    /// kflare.dev/allowed-namespaces.
+    #[arg(long, hide_short_help = true, env = "HOST_OWNERSHIP", value_name = "MODE", default_value = "shared", value_parser = ["shared", "namespace"])]
+    pub host_ownership: String,
+
+    /// Serve only Ingress hosts in these domains
+    ///
+    /// Repeat the flag or separate domains with commas. A domain includes its subdomains; with a leading dot, it
+    /// includes only them. Other hosts get no rule and no DNS record, and other zones are not read.
+    #[arg(long, hide_short_help = true, env = "DOMAIN_FILTER", value_name = "DOMAIN", value_delimiter = ',', value_parser = Domain::parse)]
+    pub domain_filter: Vec<Option<Domain>>,
 }
 
 impl IngressArguments {
@@ -125,6 +142,11 @@ impl IngressArguments {
             cluster_domain: self.cluster_domain.clone(),
             comments,
             adopts_configuration: self.adopt_tunnel_configuration,
+            domains: DomainFilter(self.domain_filter.iter().flatten().cloned().collect()),
+            host_ownership: match self.host_ownership.as_str() {
+                "namespace" => HostOwnership::Namespace,
+                _ => HostOwnership::Shared,
+            },
             connector,
         }
     }

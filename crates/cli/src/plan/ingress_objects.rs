@@ -10,7 +10,7 @@ use kinds::{Key, Kind, Resource};
 use kube::{Api, Client};
 use operator::Config;
 use operator::cache::object::Object;
-use operator::ingress::{DefaultTunnelAccess, IngressConfig, Watched, names_tunnels};
+use operator::ingress::{DefaultTunnelAccess, IngressConfig, Watched, names_tunnels, watched_resource};
 use operator::preview::{Extent, IngressObjects};
 use plan::MemberId;
 use plan::ingress::class::{ClassNames, Classes, of_class};
@@ -31,7 +31,8 @@ type Named<T> = BTreeMap<(&'static str, Key), T>;
 /// The manifest's kind, if it is an Ingress, an IngressClass or a Service.
 pub(super) fn kind_of(manifest: &Manifest) -> Option<Watched> {
     let is = |of: &Watched| {
-        manifest.object["kind"] == of.kind() && manifest.object["apiVersion"] == of.api_resource().api_version
+        manifest.object["kind"] == of.kind()
+            && manifest.object["apiVersion"] == watched_resource(*of).api_version
     };
     Watched::ALL.into_iter().find(is)
 }
@@ -57,7 +58,7 @@ impl Live {
     ) -> Result<Self, ClusterError> {
         let mut live = Self::default();
         for of in Watched::ALL {
-            let resource = of.api_resource();
+            let resource = watched_resource(of);
             let api: Api<Object> = Api::all_with(client.clone(), &resource);
             let name = match resource.group.as_str() {
                 "" => resource.plural.clone(),
@@ -97,7 +98,7 @@ impl Overlaid {
     pub(super) fn base(&self, of: Watched, manifest: &Manifest) -> Option<Value> {
         let object = self.live.get(&(of.kind(), key_of(manifest)))?;
         let mut whole = serde_json::to_value(object).unwrap_or_default();
-        whole["apiVersion"] = json!(of.api_resource().api_version);
+        whole["apiVersion"] = json!(watched_resource(of).api_version);
         whole["kind"] = json!(of.kind());
         Some(whole)
     }

@@ -63,6 +63,8 @@ impl Running {
             ingress: ingress.then(crate::world::DefaultTunnelFlags::default),
             connector: false,
             owned: false,
+            own_hosts: false,
+            domains: String::new(),
             resources: true,
             log: place.log(),
         };

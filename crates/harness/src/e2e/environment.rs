@@ -66,6 +66,8 @@ impl RealEnvironment {
             ingress: options.ingress.as_ref().map(|_| options.flags),
             connector: options.connector,
             owned: options.owned,
+            own_hosts: options.own_hosts,
+            domains: options.domains.clone(),
             resources: options.resources,
             log,
         };

@@ -39,6 +39,8 @@ pub(crate) struct ProcessOptions {
     pub(crate) ingress: Option<DefaultTunnelFlags>,
     pub(crate) connector: bool,
     pub(crate) owned: bool,
+    pub(crate) own_hosts: bool,
+    pub(crate) domains: String,
     pub(crate) resources: bool,
     pub(crate) log: PathBuf,
 }
@@ -121,6 +123,8 @@ impl Process {
         } else if !orders.resources {
             command.args(["--controllers", "ingress,connector"]);
         }
+        command.args(["--host-ownership", if orders.own_hosts { "namespace" } else { "shared" }]);
+        command.args(["--domain-filter", &orders.domains]);
         if orders.owned {
             command.args(["--controller-deployment-name", OWNER]);
         }

@@ -122,6 +122,8 @@ pub(crate) fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failur
         connector: setup.connector,
         owned: setup.owned,
         pending: setup.pending,
+        own_hosts: setup.own_hosts,
+        domains: setup.domains.clone(),
         resources: setup.resources,
         history: mode.history,
         portions: mode.portions,

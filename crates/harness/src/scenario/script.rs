@@ -72,6 +72,10 @@ pub struct Setup {
     pub owned: bool,
     /// kflare expects cloudflared's Pods to start, which they never do in the sandbox.
     pub pending: bool,
+    /// With `--host-ownership=namespace`.
+    pub own_hosts: bool,
+    /// The value of `--domain-filter`.
+    pub domains: String,
     /// kflare's own kinds are kept as their objects say.
     pub resources: bool,
     /// The scenario is run again with a crash at each write; off where it orders its own.
@@ -94,6 +98,8 @@ impl Default for Setup {
             connector: false,
             owned: false,
             pending: false,
+            own_hosts: false,
+            domains: String::new(),
             resources: true,
             sweep: true,
             switches: BTreeMap::new(),

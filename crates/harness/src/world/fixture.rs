@@ -69,6 +69,10 @@ pub struct Options {
     pub owned: bool,
     /// kflare expects cloudflared's Pods to start, which they never do in the sandbox.
     pub pending: bool,
+    /// With `--host-ownership=namespace`.
+    pub own_hosts: bool,
+    /// The value of `--domain-filter`.
+    pub domains: String,
     /// The operator keeps kflare's own kinds; without, it serves Ingresses alone.
     pub resources: bool,
     /// Kubernetes keeps every version of every object.
@@ -115,6 +119,8 @@ impl Default for Options {
             connector: false,
             owned: false,
             pending: false,
+            own_hosts: false,
+            domains: String::new(),
             resources: true,
             history: false,
             owners: false,

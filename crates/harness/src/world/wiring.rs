@@ -12,6 +12,8 @@ use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, Ing
 use operator::{Config, LeaderConfig};
 use plan::connector::{Pods, Replicas};
 use plan::ingress::comment::Template;
+use plan::ingress::domain_filter::{Domain, DomainFilter};
+use plan::ingress::host_ownership::HostOwnership;
 use plan::model::policy::Deletion;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::Cloudflare;
@@ -80,6 +82,10 @@ fn ingress(template: &str, options: &Options) -> IngressConfig {
         cluster_domain: "cluster.local".to_owned(),
         comments: Template::read(template).ok().flatten(),
         adopts_configuration: false,
+        domains: DomainFilter(
+            options.domains.split(',').filter_map(|entry| Domain::parse(entry).ok()?).collect(),
+        ),
+        host_ownership: if options.own_hosts { HostOwnership::Namespace } else { HostOwnership::Shared },
         connector: options.connector.then(|| ConnectorConfig {
             image: Some("cloudflared".to_owned()),
             pull_policy: "IfNotPresent".to_owned(),

@@ -17,19 +17,7 @@ use plan::model::snapshot::{Claim, Lookup};
 
 use self::inputs::InUse;
 use self::row::Row;
-pub use self::row::is_newer;
-
-/// The origin of an object version.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
-    /// A page of a list. Accepted even with a lower resourceVersion, because versions restart after an etcd restore,
-    /// unless the cached version arrived after the list began.
-    List,
-    /// A watch event.
-    Watch,
-    /// The response to a write by kflare, with the fingerprint expected if there was no concurrent write.
-    Own(Option<u64>),
-}
+pub use plan::model::version::{Source, is_newer};
 
 /// The properties of an object that affect other objects.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,12 +3,11 @@
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
-use kinds::resource::Meta;
 use kinds::{Key, Kind, Resource, table};
 use plan::model::create_intent::CreateIntent;
 
+use super::ObjectSummary;
 use super::census::Readiness;
-use super::{ObjectSummary, Source};
 use crate::cache::object;
 
 #[derive(Debug)]
@@ -92,25 +91,5 @@ impl Row {
             blocked_by_cloudflare: object::is_blocked_by_cloudflare(kind, resource),
             unanswered: CreateIntent::of(resource).filter(|_| is_unlabelled).map(Box::new),
         })
-    }
-}
-
-/// Returns true if `object` should replace the cached copy, whose resourceVersion is `known`.
-///
-/// Versions of one object can be compared as integers (KEP-5504, and always on etcd). Non-integer versions are only
-/// compared for equality. `learned` and `list_began` are the values of the cache's change counter when the cached copy
-/// was stored and when the list began.
-pub fn is_newer(object: &Meta, known: &str, learned: u64, source: Source, list_began: u64) -> bool {
-    let version = &object.resource_version;
-    if version == known {
-        // The API server does not store the write that removes the last finalizer (`deleteDuringUpdate`), so its
-        // response has the old version. Accept it, or the cleanup would be repeated until the watch reports the
-        // deletion.
-        let is_removed = object.deletion_timestamp.is_some() && object.finalizers.is_empty();
-        return is_removed && matches!(source, Source::Own(_));
-    }
-    match (version.parse::<u64>(), known.parse::<u64>()) {
-        (Ok(version), Ok(earlier)) => version > earlier || source == Source::List && learned <= list_began,
-        _ => true,
     }
 }

@@ -5,11 +5,8 @@
 
 use std::sync::Arc;
 
-use plan::connector::predecessor;
 use tokio::sync::watch;
 
-use super::connector::objects::deployments;
-use super::reconcile::context::{ReconcileContext, ReconcileError};
 use crate::leader::{Candidate, Leadership, Lease};
 use crate::state::Shared;
 
@@ -39,17 +36,9 @@ pub async fn compete_for_lease(
 
 /// Queues the reconciles that were waiting for the Lease.
 fn begin(shared: &Shared) {
-    if let Some((index, queue)) = shared.lock().ingress_and_queue() {
-        index.wake_tunnels(queue);
-    }
+    shared.lock().update_ingress_index(|index, wakes| index.wake_tunnels(wakes));
     shared.notify();
 }
 
 /// Publishes the state of a leader election.
 pub type LeadershipSender = watch::Sender<Leadership>;
-
-/// Returns the name of a Deployment that runs STRRL's ingress controller and has or wants Pods.
-pub(super) async fn running(work: &ReconcileContext<'_>) -> Result<Option<String>, ReconcileError> {
-    let deployments = work.beside(deployments(work).await)?;
-    Ok(predecessor(&deployments).map(str::to_owned))
-}

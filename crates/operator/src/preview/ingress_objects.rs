@@ -38,9 +38,9 @@ impl IngressObjects {
         for of in Watched::ALL {
             let of_kind = || objects.iter().filter(|(one, _)| *one == of).map(|(_, object)| object);
             let held: BTreeSet<Key> = of_kind().map(Resource::key).collect();
-            state.update_ingress_index(|known, queue| {
-                of_kind().for_each(|object| known.take(of, object.clone(), Source::List, queue));
-                known.take_list(of, &held, queue);
+            state.update_ingress_index(|known, wakes| {
+                of_kind().for_each(|object| known.take(of, object.clone(), Source::List, wakes));
+                known.take_list(of, &held, wakes);
             });
         }
     }

@@ -32,7 +32,7 @@ use crate::cache::{Cache, Source};
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
 use crate::credentials::Credentials;
-use crate::ingress::{Index, IngressConfig, Routes};
+use crate::ingress::{Index, Routes};
 use crate::leader::Lease;
 use crate::limits::PREVIEW_RECONCILES_MAX;
 use crate::operator::Config;
@@ -125,7 +125,7 @@ pub async fn preview(
     let mut reconciles = ReconcileCounts::default();
     let mut now = Instant::now();
     loop {
-        let slices = run.next(&shared, &mut reconciles, &overlay, &mut now);
+        let slices = run.next(&shared, &mut reconciles, &mut now);
         if slices.is_empty() {
             break;
         }
@@ -138,12 +138,17 @@ pub async fn preview(
             state.queue.finish(&slice.unit, again, now);
         }
     }
-    let state = shared.lock();
+    let mut state = shared.lock();
     let seen = |member: &MemberId| state.cache.get(member.kind, &member.key).found().cloned();
     let looked_at = reconciles.counts.into_keys().filter(|member| kinds::kind(member.kind).is_some());
     let objects = looked_at.map(|member| (member.clone(), seen(&member))).collect();
-    let known = state.ingress.as_ref().filter(|_| extent != Extent::OwnershipOnly);
-    let routes = known.map(|known| Routes::of(known, &overlay, &reconciles.restless));
+    let routes = state.ingress.as_mut().filter(|_| extent != Extent::OwnershipOnly).map(|index| {
+        let mut routes = Routes::of(index, &reconciles.restless);
+        routes.tokens = overlay.predicted(|predicted| predicted.tokens.clone());
+        routes.assumed = overlay
+            .predicted(|predicted| predicted.unread.iter().filter(|_| !index.is_partial).cloned().collect());
+        routes
+    });
     let mut acts = overlay.acts();
     acts.retain(|act| !routes.as_ref().is_some_and(|routes| routes.is_unsaid(act)));
     let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
@@ -198,13 +203,7 @@ struct Run {
 
 impl Run {
     /// Returns the next slices that can run concurrently. Skips the delay during which a unit batches its members.
-    fn next(
-        &self,
-        shared: &Shared,
-        reconciles: &mut ReconcileCounts,
-        overlay: &Overlay,
-        now: &mut Instant,
-    ) -> Vec<Slice> {
+    fn next(&self, shared: &Shared, reconciles: &mut ReconcileCounts, now: &mut Instant) -> Vec<Slice> {
         let mut state = shared.lock();
         let mut slices = Vec::new();
         loop {
@@ -213,9 +212,7 @@ impl Run {
             while slices.len() < self.concurrency
                 && let Some(mut slice) = next_slice(&mut state, self.later, *now)
             {
-                if !self.includes_unit(&slice.unit, &mut state, overlay)
-                    || !reconciles.is_within_limit(&slice)
-                {
+                if !self.includes_unit(&slice.unit, &mut state) || !reconciles.is_within_limit(&slice) {
                     let members = slice.members.into_keys();
                     let again = members.map(|member| (member, Requeue::Resync)).collect();
                     state.queue.finish(&slice.unit, again, *now);
@@ -233,13 +230,13 @@ impl Run {
     }
 
     /// Returns true if the preview reconciles this unit. For units derived from Ingresses, that depends on the extent.
-    fn includes_unit(&self, unit: &UnitKey, state: &mut State, overlay: &Overlay) -> bool {
+    fn includes_unit(&self, unit: &UnitKey, state: &mut State) -> bool {
         match (unit, self.extent) {
             (UnitKey::Object(_) | UnitKey::Children { .. } | UnitKey::Phase { .. }, _) => true,
             (UnitKey::Projection { .. }, Extent::OwnershipOnly) => false,
             (UnitKey::Projection { of: Projection::HostRecords, place }, Extent::Hosts) => {
                 let known = state.ingress.as_mut();
-                known.is_some_and(|known| known.needs_zone_records(&place.name, overlay))
+                known.is_some_and(|known| known.needs_zone_records(&place.name))
             }
             (UnitKey::Projection { .. }, Extent::Hosts | Extent::Everywhere) => true,
         }
@@ -264,24 +261,13 @@ fn shared(world: World, config: &Config) -> Arc<Shared> {
     cache.namespaces_listed(&names);
     let queue = Queue::new(config.timings.clone(), config.seed, None);
     let served = world.traffic.zip(config.ingress.clone());
-    let (traffic, known) = served.map(|(traffic, ingress)| (traffic, known(ingress, world.complete))).unzip();
+    let (traffic, known) =
+        served.map(|(traffic, ingress)| (traffic, Index::for_preview(ingress, world.complete))).unzip();
     let shared = Shared::new(cache, queue, known, Arc::new(Metrics::default()));
     if let Some(traffic) = traffic {
         traffic.fill(&shared);
     }
     Arc::new(shared)
-}
-
-/// Returns an empty Ingress index, configured for a preview.
-fn known(mut config: IngressConfig, complete: bool) -> Index {
-    // A plan does not show the in-cluster objects for cloudflared.
-    config.connector = None;
-    // Without the cluster, the owner of existing tunnel rules is unknown. Assume that kflare manages them, as is
-    // assumed for other existing objects.
-    config.adopts_configuration |= !complete;
-    let mut known = Index::new(config);
-    known.is_partial = !complete;
-    known
 }
 
 fn context(

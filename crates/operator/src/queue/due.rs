@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use plan::{MemberId, UnitKey};
+use plan::{MemberId, NextCheck, UnitKey};
 use tokio::time::Instant;
+
+use crate::timings::Timings;
 
 /// The reason why a queue entry is delayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -71,6 +73,24 @@ pub enum Requeue {
     Unchanged,
     /// Never, because the member was deleted.
     Forget,
+}
+
+impl Requeue {
+    /// Converts the request of `plan`, whose delays are not scaled by the operator's timings.
+    #[must_use]
+    pub fn of(next: NextCheck, timings: &Timings) -> Self {
+        match next {
+            NextCheck::Drift => Self::Settled,
+            NextCheck::Unsettled(after) => Self::Unsettled(timings.pause(after)),
+            NextCheck::Wait | NextCheck::Event => Self::OnChange,
+            NextCheck::Resync => Self::Resync,
+            NextCheck::After(after, class) => Self::After(timings.pause(after), class),
+            NextCheck::Fault(not_before) => Self::Fault(not_before),
+            NextCheck::Now(class) => Self::Now(class),
+            NextCheck::Unchanged => Self::Unchanged,
+            NextCheck::Forget => Self::Forget,
+        }
+    }
 }
 
 /// The work for one reconcile: a unit and those of its members that were dequeued.

@@ -347,18 +347,10 @@ pub(crate) fn note(context: &Context, act: &Act, outcome: &Outcome, expected: Op
 }
 
 fn settle(state: &mut crate::state::State, id: &MemberId, member: &Member, report: &Report) -> Requeue {
-    let timings = state.queue.timings();
-    let again = match report.next {
-        NextCheck::Drift => Requeue::Settled,
-        NextCheck::Unsettled(after) => Requeue::Unsettled(timings.pause(after)),
-        NextCheck::Wait | NextCheck::Event => Requeue::OnChange,
-        NextCheck::Resync => Requeue::Resync,
-        NextCheck::After(after, class) => Requeue::After(timings.pause(after), class),
-        NextCheck::Fault(not_before) => Requeue::Fault(not_before),
-        NextCheck::Now(class) => Requeue::Now(class),
-        NextCheck::Unchanged => return Requeue::Unchanged,
-        NextCheck::Forget => Requeue::Forget,
-    };
+    let again = Requeue::of(report.next, state.queue.timings());
+    if again == Requeue::Unchanged {
+        return again;
+    }
     state.record_token_verdict(
         id,
         token_verdict::own_cred(member),

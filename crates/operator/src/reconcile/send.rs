@@ -11,9 +11,10 @@ use cf_api::error::{ApiError, TransportFailure};
 use cf_api::page::Pages;
 use cf_api::request::Request as Call;
 use cf_api::token::Secret;
-use k8s_openapi::ByteString;
+use k8s_openapi::api::coordination;
 use k8s_openapi::api::core::v1;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use k8s_openapi::{ByteString, NamespaceResourceScope};
 use kinds::table::Paging;
 use kinds::{Resource, names};
 use kube::api::{DeleteParams, GetParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
@@ -27,7 +28,7 @@ use serde_json::{Value, json};
 use crate::cache::object::{self, Object};
 use crate::cloudflare::{CallError, CallOptions, Cloudflare};
 use crate::credentials::Tokens;
-use crate::ingress::Watched;
+use crate::ingress::{Watched, watched_resource};
 use crate::leader::Lease;
 use crate::timings::deadline::ReconcileTimer;
 
@@ -177,7 +178,8 @@ impl Sender {
                 let api = object::api(&self.kubernetes, kind, &patch.key);
                 self.written(api.patch(&patch.key.name, &params, &body)).await.map(Resource::from)
             }
-            Target::Secret => self.changed_secret(patch, &whole).await,
+            Target::Secret => self.changed_metadata::<v1::Secret>(patch, &whole).await,
+            Target::Lease => self.changed_metadata::<coordination::v1::Lease>(patch, &whole).await,
             Target::Ingress => self.changed_ingress(patch, None).await,
             Target::IngressStatus => self.changed_ingress(patch, Some(STATUS)).await,
         }
@@ -187,7 +189,7 @@ impl Sender {
     /// controller allow `update` but not `patch`. The patch includes a `resourceVersion`, so updating the merged object
     /// has the same effect and the same conflicts.
     async fn changed_ingress(&self, patch: &Patch, part: Option<&str>) -> Result<Resource, WriteError> {
-        let (of, name) = (Watched::Ingress.api_resource(), &patch.key.name);
+        let (of, name) = (watched_resource(Watched::Ingress), &patch.key.name);
         let api: Api<Object> = Api::namespaced_with(self.kubernetes.clone(), &patch.key.namespace, &of);
         let (params, body) = (params(), KubePatch::Merge(&patch.body));
         let patched = async {
@@ -222,8 +224,13 @@ impl Sender {
         self.written(self.kubernetes.request::<Object>(put.map_err(malformed)?)).await.map(Resource::from)
     }
 
-    async fn changed_secret(&self, patch: &Patch, whole: &Value) -> Result<Resource, WriteError> {
-        let api: Api<v1::Secret> = Api::namespaced(self.kubernetes.clone(), &patch.key.namespace);
+    /// Writes a Secret or a Lease, and returns only its metadata.
+    async fn changed_metadata<K>(&self, patch: &Patch, whole: &Value) -> Result<Resource, WriteError>
+    where
+        K: kube::Resource<Scope = NamespaceResourceScope, DynamicType = ()>,
+        K: Clone + std::fmt::Debug + serde::Serialize + serde::de::DeserializeOwned,
+    {
+        let api: Api<K> = Api::namespaced(self.kubernetes.clone(), &patch.key.namespace);
         let name = &patch.key.name;
         let metadata = match patch.verb {
             // Request only metadata, so that the response does not contain the data of a user's Secret.
@@ -231,9 +238,9 @@ impl Sender {
                 self.written(api.patch_metadata(name, &params(), &KubePatch::Merge(whole))).await?.metadata
             }
             Verb::Create => {
-                let secret = serde_json::from_value(whole.clone());
-                let secret = secret.map_err(|_| WriteError::NotSent(TransportFailure::Malformed))?;
-                self.written(api.create(&post_params(), &secret)).await?.metadata
+                let object = serde_json::from_value(whole.clone());
+                let object = object.map_err(|_| WriteError::NotSent(TransportFailure::Malformed))?;
+                self.written(api.create(&post_params(), &object)).await?.meta().clone()
             }
             Verb::Delete => {
                 self.written(api.delete(name, &delete_params(&patch.body))).await?;

@@ -3,6 +3,7 @@
 //! One mutex guards all of it, so that applying a watch event and enqueueing the affected members is atomic. The mutex
 //! is never held across an `await`.
 
+mod ingresses;
 pub mod memory;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,12 +15,11 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
-use plan::model::unit::Projection;
-use plan::{CredId, Lookup, MemberId, Memory, UnitKey};
+use plan::{CredId, MemberId, Memory, UnitKey};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
-use crate::cache::{Cache, Change, ObjectSummary, Source};
+use crate::cache::{Cache, Change, Source};
 use crate::credentials::rejected::{RejectedTokens, TokenVerdict};
 use crate::ingress;
 use crate::queue::{Queue, Requeue, routing};
@@ -34,6 +34,10 @@ pub struct State {
     pub queue: Queue,
     /// The index of Ingresses, or `None` if the Ingress controller is disabled.
     pub ingress: Option<ingress::Index>,
+    /// The fingerprints and the history of the connectors.
+    pub(crate) connectors: ingress::Fingerprints,
+    /// The origin of the time that the Ingress index works with.
+    started: Instant,
     /// The time at which this process became leader. Writes from before it are not in any unit's memory.
     pub since: Option<Instant>,
     memories: Memories,
@@ -68,6 +72,8 @@ impl Shared {
             cache,
             queue,
             ingress,
+            connectors: ingress::Fingerprints::default(),
+            started: Instant::now(),
             since: None,
             memories: Memories::default(),
             founded: BTreeMap::new(),
@@ -146,70 +152,10 @@ impl State {
         self.cache.is_synced() && self.ingress.as_ref().is_none_or(ingress::Index::is_synced)
     }
 
-    /// Borrows the Ingress index together with the work queue.
-    pub fn ingress_and_queue(&mut self) -> Option<(&mut ingress::Index, &mut Queue)> {
-        self.ingress.as_mut().map(|known| (known, &mut self.queue))
-    }
-
-    /// Updates the Ingress index with `take`. If it changed, enqueues the resources whose deletion may be waiting for
-    /// Ingresses.
-    pub fn update_ingress_index(&mut self, take: impl FnOnce(&mut ingress::Index, &mut Queue)) {
-        let Self { ingress, queue, cache, .. } = self;
-        let Some(known) = ingress else { return };
-        let before = known.changes();
-        if known.update_affects_tunnels(|known| take(known, queue)) {
-            known.survey(cache, queue);
-        }
-        if known.changes() == before {
-            return;
-        }
-        let waiting = known.waiting(cache);
-        let woken = routing::wake(cache, queue, waiting, Instant::now());
-        self.count(woken);
-    }
-
-    /// Recomputes which tunnels the Ingress controller serves.
-    pub fn survey(&mut self) {
-        let Self { ingress, queue, cache, .. } = self;
-        if let Some(known) = ingress {
-            known.survey(cache, queue);
-        }
-    }
-
-    /// Enqueues a resource whose Cloudflare object was found to have changed.
-    pub fn wake(&mut self, kind: &'static str, key: &Key) {
-        self.wake_all(BTreeSet::from([MemberId { kind, key: key.clone() }]));
-    }
-
     /// Enqueues resources with the priority of a user's change.
     pub fn wake_all(&mut self, members: BTreeSet<MemberId>) {
         let woken = routing::wake(&self.cache, &mut self.queue, members, Instant::now());
         self.count(woken);
-    }
-
-    /// Describes the Ingresses or the connector that block a resource's deletion. Child resources are not included.
-    #[must_use]
-    pub fn dependents(&self, member: &MemberId) -> Vec<String> {
-        let Some(known) = &self.ingress else { return Vec::new() };
-        let ingresses = known.dependents(member, &self.cache);
-        let connector = known.connector_of(member, &self.cache).filter(|_| ingresses.is_empty());
-        ingresses.into_iter().chain(connector).collect()
-    }
-
-    /// Describes the Ingresses or connectors that would break if the resource's Cloudflare object were deleted.
-    #[must_use]
-    pub fn tenants(&self, member: &MemberId) -> Vec<String> {
-        self.ingress.as_ref().map_or_else(Vec::new, |known| known.tenants(member, &self.cache))
-    }
-
-    /// Checks whether Ingresses already manage the tunnel configuration that this unit would write. If so, returns a
-    /// description of them for the status message.
-    #[must_use]
-    pub fn rival(&self, unit: &UnitKey) -> Lookup<String> {
-        let UnitKey::Children { kind, parent } = unit else { return Lookup::Missing };
-        let is_shared = Projection::TunnelRules.beside() == Some(*kind);
-        let known = self.ingress.as_ref().filter(|_| is_shared);
-        known.map_or(Lookup::Missing, |known| known.owner(parent, &self.cache))
     }
 
     /// Applies a version of an object to the cache and enqueues the affected members.
@@ -251,10 +197,7 @@ impl State {
     fn secret_changed(&mut self, key: &Key) {
         let woken = routing::secret_changed(&self.cache, &mut self.queue, key, Instant::now());
         self.count(woken);
-        let Self { ingress, queue, cache, .. } = self;
-        if let Some(known) = ingress {
-            cache.users_of_secret(key).for_each(|account| known.token_changed(account, cache, queue));
-        }
+        self.ingress_token_changed(key);
     }
 
     /// Records the resourceVersion of a Secret that kflare wrote, so that the resulting watch event triggers no
@@ -420,27 +363,14 @@ impl State {
             let woken = self.rejected_tokens.leave(&change.member, None);
             self.retry(woken);
         }
-        let claim = |seen: &Option<ObjectSummary>| seen.as_ref().and_then(|seen| seen.claim.clone());
-        if claim(&change.before) != claim(&change.after)
-            && Projection::TunnelRules.beside() == Some(change.member.kind)
-            && let Some(known) = &self.ingress
-        {
-            known.wake_rules(&mut self.queue);
-        }
         if ingress::names_tunnels(change.member.kind) {
             self.survey();
         }
         let woken = routing::route(&self.cache, &mut self.queue, change, awaited, Instant::now());
         self.count(woken);
-        // Do this after enqueueing the resources that reference the zone, so that they get a hostname before an Ingress
+        // Do this after enqueueing the resources that reference a zone, so that they get a hostname before an Ingress
         // does.
-        let ready = change.after.as_ref().and_then(ready_claim);
-        if let (Some(known), Some(zone)) = (&self.ingress, ready)
-            && change.member.kind == ingress::zone_kind()
-            && change.before.as_ref().and_then(ready_claim) != ready
-        {
-            known.zone_appears(zone, &mut self.queue);
-        }
+        self.route_to_ingresses(change);
     }
 
     fn count(&self, added: usize) {
@@ -448,11 +378,6 @@ impl State {
         let (objects, bytes) = self.cache.size();
         self.metrics.cached(objects, bytes);
     }
-}
-
-/// Returns the external ID that an object claims, if the object is Ready.
-fn ready_claim(seen: &ObjectSummary) -> Option<&str> {
-    seen.claim.as_deref().filter(|_| seen.ready_generation.is_some())
 }
 
 #[cfg(test)]

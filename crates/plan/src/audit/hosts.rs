@@ -24,6 +24,12 @@ const FIELDS: [&str; 6] = ["name", "type", "content", "ttl", "proxied", "comment
 pub struct SyncedHosts(BTreeMap<String, (String, Option<Key>)>);
 
 impl SyncedHosts {
+    /// Whether any host has been in sync and is not released yet.
+    #[must_use]
+    pub fn has_hosts(&self) -> bool {
+        !self.0.is_empty()
+    }
+
     /// Takes the plans of the whole zone. Records the hosts that need no write, and forgets those without a plan.
     pub fn planned(&mut self, plans: &[HostPlan], desired: &DesiredHosts) {
         let planned: BTreeSet<&String> = plans.iter().map(|plan| &plan.host).collect();

@@ -15,6 +15,7 @@
 //! ([`predecessor`]).
 
 mod availability;
+mod config;
 mod contention;
 mod customization;
 mod decide;
@@ -34,6 +35,7 @@ mod template;
 mod tests;
 
 pub use self::availability::{Availability, Pods};
+pub use self::config::ConnectorConfig;
 pub use self::contention::Contention;
 pub use self::customization::{Customization, CustomizationError};
 pub use self::decide::{Decision, decide, decide_with};

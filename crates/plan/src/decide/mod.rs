@@ -5,6 +5,7 @@
 
 pub mod adoption;
 pub(crate) mod api_error;
+pub(crate) mod batch;
 pub mod deletion;
 pub mod difference;
 pub mod lifecycle;

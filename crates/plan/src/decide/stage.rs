@@ -12,6 +12,7 @@ use kinds::Kind;
 use kinds::table::Batch;
 use serde_json::{Map, Value, json};
 
+use crate::decide::batch;
 use crate::decide::lifecycle::step;
 use crate::limits::UNBATCHED_CREATES_MAX;
 use crate::model::act::{Act, CredId, Decision, Part, Patch, Proof, Request, Write};
@@ -163,19 +164,15 @@ fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<Ready<'_>>) -> Vec<Act> {
         let quarantined = snapshot.memory.quarantine.get(*id) == Some(&member.object.metadata.generation);
         match batch_of(member.kind) {
             Some(batch) if planned.batchable && !quarantined => {
-                let limit = (batch.limit)(plan_of(member)).max(1);
-                let limit =
-                    member.progress.rejected_batch_size.map_or(limit, |parts| (parts / 2).max(1)).min(limit);
+                let limit = batch::limit((batch.limit)(plan_of(member)), member.progress.rejected_batch_size);
                 batches.entry((cred.clone(), limit)).or_default().push(ready);
             }
             _ => single.push(act(ready)),
         }
     }
-    for ((_, limit), group) in batches {
-        let mut group = group.into_iter().peekable();
-        while group.peek().is_some() {
-            let chunk: Vec<_> = group.by_ref().take(limit).collect();
-            single.extend(batch(chunk));
+    for ((_, limit), mut group) in batches {
+        while !group.is_empty() {
+            single.extend(batch(batch::take(&mut group, limit, |_| 1)));
         }
     }
     single

@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 
 use super::dns::HostPlan;
 use super::record::{RecordWrite, tunnel_target};
-use crate::model::act::{Act, CredId, Part, Patch, Proof, Request, Target, Write};
+use crate::model::act::{Act, CredId, Part, Patch, Proof, Request, Target, Verb, Write};
 use crate::model::unit::MemberId;
 
 /// The API path for all tunnels of an account.
@@ -18,6 +18,8 @@ pub const TUNNELS: &str = "/accounts/{account_id}/cfd_tunnel";
 pub const TUNNEL: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}";
 /// The API path for a tunnel's rules, which can only be replaced as a whole.
 pub const CONFIGURATION: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/configurations";
+/// The API path for the cloudflared processes that are connected to a tunnel.
+pub const CONNECTIONS: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/connections";
 /// The API path for the token that cloudflared runs with.
 pub const TUNNEL_TOKEN: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/token";
 /// The API path for all DNS records of a zone.
@@ -28,11 +30,25 @@ const BATCH: &str = "/zones/{zone_id}/dns_records/batch";
 /// The port that clients connect to, as reported in the Ingress status.
 const PORT: u16 = 443;
 
+/// The proof that kflare owns all rules of the tunnel with this ID.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OwnedTunnel(String);
+
+impl OwnedTunnel {
+    /// Returns the proof if `annotation`, the stored value of `kflare.dev/tunnel-taken`, names the tunnel.
+    #[must_use]
+    pub fn recorded(annotation: Option<&str>, id: &str) -> Option<Self> {
+        (annotation == Some(id)).then(|| Self(id.to_owned()))
+    }
+}
+
 /// Builds Cloudflare writes for one member, using one API token.
 #[derive(Clone, Debug)]
 pub struct Writer {
     /// The member that the writes are attributed to.
     pub member: MemberId,
+    /// The Cloudflare account ID.
+    pub account: String,
     /// The API token to use.
     pub cred: CredId,
 }
@@ -48,9 +64,9 @@ impl Writer {
     ///
     /// # Errors
     /// Fails if the account ID is not a valid URL path segment.
-    pub fn tunnel(&self, account: &str, name: &str) -> Result<Act, PathError> {
+    pub fn tunnel(&self, name: &str) -> Result<Act, PathError> {
         let body = json!({"name": name, "config_src": "cloudflare"});
-        let call = Call::new(Method::Post, TUNNELS, &[account])?.body(body.clone());
+        let call = Call::new(Method::Post, TUNNELS, &[&self.account])?.body(body.clone());
         Ok(self.call(call, vec![(Write::Create(body), Proof::NotNeeded)]))
     }
 
@@ -58,9 +74,9 @@ impl Writer {
     ///
     /// # Errors
     /// Fails if an ID is not a valid URL path segment.
-    pub fn configuration(&self, account: &str, tunnel: &str, config: Value) -> Result<Act, PathError> {
+    pub fn configuration(&self, OwnedTunnel(tunnel): &OwnedTunnel, config: Value) -> Result<Act, PathError> {
         let body = json!({ "config": config });
-        let call = Call::new(Method::Put, CONFIGURATION, &[account, tunnel])?.body(body.clone());
+        let call = Call::new(Method::Put, CONFIGURATION, &[&self.account, tunnel])?.body(body.clone());
         let write = Write::Update(tunnel.to_owned(), body);
         Ok(self.call(call, vec![(write, Proof::ManagedTunnel(tunnel.to_owned()))]))
     }
@@ -125,18 +141,6 @@ fn part_of(write: &RecordWrite) -> (Write, Proof) {
     }
 }
 
-/// The number of leading `hosts` that fit in a batch of `limit` writes. The writes of one host are never split, so the
-/// first host is always included.
-#[must_use]
-pub fn batch_len(hosts: &[&HostPlan], limit: usize) -> usize {
-    let mut writes = 0;
-    let fits = |host: &&&HostPlan| {
-        writes += host.writes.len();
-        writes <= limit
-    };
-    hosts.iter().take_while(fits).count().max(1).min(hosts.len())
-}
-
 /// Adds or removes kflare's finalizer on an Ingress. Returns `None` if no change is needed. The patch includes the
 /// `resourceVersion`, so it fails if `ingress` is stale.
 #[must_use]
@@ -179,6 +183,16 @@ pub fn taken(member: &MemberId, object: &Resource, tunnel: Option<&str>) -> Act 
     let write = if tunnel.is_some() { Write::Claim } else { Write::UpdateAnnotations };
     let part = Part { member: member.clone(), write, why: Vec::new(), proof: Proof::NotNeeded };
     let patch = Patch::merge(Target::Kind(names::PARAMETERS_KIND), object.key(), body);
+    Act { request: Request::Kubernetes(patch), parts: vec![part], send_by: None }
+}
+
+/// Sets the same annotation for the default tunnel on kflare's Lease, which is created unless it `exists`.
+#[must_use]
+pub fn taken_on_lease(member: &MemberId, lease: Key, exists: bool, tunnel: Option<&str>) -> Act {
+    let body = json!({ "metadata": { "name": lease.name, "annotations": { TUNNEL_TAKEN: tunnel } } });
+    let part = Part { member: member.clone(), write: Write::Claim, why: Vec::new(), proof: Proof::NotNeeded };
+    let verb = if exists { Verb::Patch } else { Verb::Create };
+    let patch = Patch { verb, ..Patch::merge(Target::Lease, lease, body) };
     Act { request: Request::Kubernetes(patch), parts: vec![part], send_by: None }
 }
 

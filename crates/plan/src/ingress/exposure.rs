@@ -3,7 +3,7 @@
 //! An invalid path or a missing Service affects only that path. If the desired state cannot be determined, for example
 //! because an annotation is invalid or a Service lookup failed, the Ingress is held: its existing rules are kept.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use jiff::Timestamp;
@@ -248,6 +248,15 @@ impl ExposedIngress {
             hosts.retain(|host| !is_denied(host));
         }
         self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
+    }
+
+    /// Removes the hosts for which `deny` returns a warning, and adds those warnings while the Ingress is served.
+    pub(super) fn deny_hosts(&mut self, deny: impl Fn(&str) -> Option<Notice>) {
+        let denied: BTreeMap<String, Notice> =
+            self.named_hosts().filter_map(|host| Some((host.to_owned(), deny(host)?))).collect();
+        self.without_hosts(|host| denied.contains_key(host));
+        self.paths.retain(|path| !denied.contains_key(&path.host));
+        self.notices.extend(denied.into_values().filter(|_| self.standing == IngressState::Served));
     }
 
     /// Converts the Ingress for planning a tunnel that it does not use. It gets no rules there, and its leftover rules

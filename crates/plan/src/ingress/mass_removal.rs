@@ -1,14 +1,61 @@
 //! Guards against mass deletion of tunnel rules and DNS records caused by an incomplete view of the cluster.
 //!
 //! A rule or record is also deleted when no Ingress lists its host, but an incomplete list of Ingresses looks the same.
-//! If many would be deleted for that reason, kflare first lists the Ingresses again.
+//! Such a removal is always confirmed by an uncached list. A large one is confirmed again after a delay.
 
-use crate::limits::{DERIVED_DELETES_MIN, DERIVED_DELETES_SHARE};
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use super::index::Moment;
+use crate::MemberId;
+use crate::limits::{DERIVED_DELETES_MIN, DERIVED_DELETES_SHARE, MASS_REMOVAL_CONFIRM_DELAY};
 
 /// Whether deleting `derived` of the `standing` existing items must first be confirmed by a second full list.
 #[must_use]
 pub const fn needs_relist(standing: usize, derived: usize) -> bool {
     derived >= DERIVED_DELETES_MIN && derived.saturating_mul(DERIVED_DELETES_SHARE) > standing
+}
+
+/// The removal of the rules or records of hosts that no Ingress lists.
+#[derive(Clone, Debug)]
+pub(crate) struct Removal {
+    hosts: BTreeSet<String>,
+    is_large: bool,
+}
+
+impl Removal {
+    /// Returns `None` if there are no hosts. A removal after a class was deleted is large, since it may be recreated.
+    pub(crate) fn of(hosts: BTreeSet<String>, standing: usize, is_class_gone: bool) -> Option<Self> {
+        let is_large = is_class_gone || needs_relist(standing, hosts.len());
+        (!hosts.is_empty()).then_some(Self { hosts, is_large })
+    }
+}
+
+/// The large removals that await confirmation: when each unit first planned its removal, and the hosts in it.
+#[derive(Debug, Default)]
+pub(crate) struct PendingRemovals(BTreeMap<MemberId, (Moment, BTreeSet<String>)>);
+
+/// The time that a large removal must still wait.
+#[derive(Debug)]
+pub(crate) struct Delay {
+    pub(crate) left: Duration,
+    /// The warning to log when the wait begins.
+    pub(crate) warning: Option<String>,
+}
+
+impl PendingRemovals {
+    /// Notes the removal that a unit plans now. Returns `None` if it may proceed. A different removal waits anew.
+    pub(crate) fn delay(&mut self, unit: &MemberId, removal: Option<&Removal>, now: Moment) -> Option<Delay> {
+        let before = self.0.remove(unit);
+        let Removal { hosts, .. } = removal.filter(|removal| removal.is_large)?;
+        let since = before.filter(|(_, known)| known == hosts).map(|(since, _)| since);
+        let left = (since.unwrap_or(now) + MASS_REMOVAL_CONFIRM_DELAY)
+            .checked_sub(now)
+            .filter(|left| !left.is_zero())?;
+        self.0.insert(unit.clone(), (since.unwrap_or(now), hosts.clone()));
+        let warning = || format!("delaying a large removal of {} hosts to list Ingresses again", hosts.len());
+        Some(Delay { left, warning: since.is_none().then(warning) })
+    }
 }
 
 #[cfg(test)]
@@ -21,5 +68,22 @@ mod tests {
             [(9, 9), (10, 10), (19, 10), (20, 10), (21, 10), (100, 50), (100, 51), (0, 0), (5, usize::MAX)];
         let expected = [false, true, true, false, false, false, true, false, true];
         assert_eq!(cases.map(|(standing, derived)| needs_relist(standing, derived)), expected);
+    }
+
+    #[test]
+    fn a_large_removal_waits_once_and_again_if_its_hosts_change() {
+        let (mut pending, unit) =
+            (PendingRemovals::default(), MemberId { kind: "unit", key: kinds::Key::default() });
+        let mut delay = |hosts: usize, at: u64| {
+            let removal = Removal::of((0..hosts).map(|host| host.to_string()).collect(), hosts, false);
+            let delay = pending.delay(&unit, removal.as_ref(), Duration::from_secs(at))?;
+            Some((delay.left.as_secs(), delay.warning.is_some()))
+        };
+        let delays =
+            [(9, 0), (10, 0), (10, 20), (11, 30), (11, 90), (11, 91)].map(|(hosts, at)| delay(hosts, at));
+        assert_eq!(
+            delays,
+            [None, Some((60, true)), Some((40, false)), Some((60, true)), None, Some((60, true))]
+        );
     }
 }

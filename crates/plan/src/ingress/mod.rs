@@ -1,7 +1,7 @@
 //! Computes the tunnel rules and DNS records that serve Kubernetes Ingresses through a Cloudflare Tunnel.
 //!
-//! All functions are pure. They take Ingresses, Services, IngressClasses and the live state in Cloudflare, and return
-//! the writes to perform. The main steps are:
+//! All functions are pure. [`index`] holds what the controller knows, and [`reconcile`] decides each read and write from
+//! it. Start there to follow an Ingress edit. They are built from these steps:
 //!
 //! ```text
 //! select         Ingress + IngressClasses       -> whether it is served, and through which tunnel
@@ -19,13 +19,17 @@ pub mod backend;
 mod builder;
 pub mod class;
 pub mod comment;
+mod config;
 pub mod desired;
 pub mod dns;
+pub mod domain_filter;
 pub mod exposure;
 mod fallback;
 pub mod foreign;
 pub mod handover;
 mod host;
+pub mod host_ownership;
+pub mod index;
 pub mod mass_removal;
 pub mod migration;
 pub mod notice;
@@ -33,13 +37,17 @@ pub mod objects;
 mod order;
 pub mod owner_record;
 pub mod path;
+pub mod preview;
+pub mod reconcile;
 pub mod record;
 mod retained;
 pub mod rules;
 pub mod zone;
 
 pub use self::class::{Selection, select};
+pub use self::config::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};
 pub use self::exposure::{ExposedIngress, ExposureContext, expose};
+pub use self::index::Index;
 pub use self::mass_removal::needs_relist;
 pub use self::notice::Notice;
 pub use self::rules::{Change, Rule, assemble, change};

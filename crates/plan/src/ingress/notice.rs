@@ -202,6 +202,48 @@ pub enum Notice {
         "cannot configure the tunnel: it has rules that kflare did not create ({0}); remove them, or set --adopt-tunnel-configuration to replace them"
     )]
     ForeignRules(String),
+    /// The tunnel has rules for hosts that no Ingress here names, and a connector is serving them.
+    #[error(
+        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no Ingress here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration to replace the rules"
+    )]
+    TunnelInUse(String),
+    /// Another writer keeps replacing the rules of a tunnel that kflare owns.
+    #[error(
+        "another writer keeps replacing the tunnel's rules, and kflare keeps restoring them; stop editing them elsewhere, and give each cluster its own tunnel name"
+    )]
+    RulesOverwritten,
+    /// The tunnel with this name was deleted in Cloudflare.
+    #[error("tunnel {0:?} was deleted in Cloudflare, so no request arrives until it is created again")]
+    TunnelDeleted(String),
+    /// Another controller keeps replacing the address in the status.
+    #[error(
+        "field manager {manager:?} keeps changing the address in the status to {address:?}; if that is another kflare installation, give each its own --controller-class and --ingress-class"
+    )]
+    AddressContested {
+        /// The field manager of the latest write to the status.
+        manager: String,
+        /// The address that it wrote.
+        address: String,
+    },
+    /// The host belongs to another namespace.
+    #[error(
+        "host {host:?} is not served because it belongs to the namespace of the older Ingress {owner}; use another host, or ask for this namespace to be added to that Ingress's annotation {}",
+        key::ALLOWED_NAMESPACES
+    )]
+    HostNotAllowed {
+        /// The host of the rule.
+        host: String,
+        /// The oldest Ingress that names or covers the host.
+        owner: Key,
+    },
+    /// The host is outside the domains that kflare serves.
+    #[error(
+        "host {host:?} is not served because it is outside --domain-filter; use another host, or add its domain to the flag"
+    )]
+    HostFiltered {
+        /// The host of the rule.
+        host: String,
+    },
     /// Another resource, such as a TunnelConfiguration, manages all rules of the tunnel.
     #[error(
         "cannot configure the tunnel: it is managed by {0}; delete that resource, or use another tunnel for Ingresses"
@@ -264,13 +306,20 @@ impl Notice {
             | Self::HostClaimed { .. }
             | Self::HostElsewhere { .. } => Reason::DNSRecordConflict,
             Self::CertificateDepth { .. } => Reason::CertificateNotCovering,
-            Self::ForeignRules(_) => Reason::TunnelConfigurationConflict,
+            Self::ForeignRules(_) | Self::TunnelInUse(_) | Self::RulesOverwritten => {
+                Reason::TunnelConfigurationConflict
+            }
+            Self::AddressContested { .. } => Reason::FieldConflict,
+            Self::HostNotAllowed { .. } => Reason::HostNotAllowed,
+            Self::HostFiltered { .. } => Reason::HostFiltered,
             Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
             Self::Released => Reason::Released,
             Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
-            Self::NotWritten(_) | Self::NotRemoved { .. } | Self::Rival(_) | Self::NoTunnel(_) => {
-                Reason::CloudflareSyncFailed
-            }
+            Self::NotWritten(_)
+            | Self::NotRemoved { .. }
+            | Self::Rival(_)
+            | Self::NoTunnel(_)
+            | Self::TunnelDeleted(_) => Reason::CloudflareSyncFailed,
             Self::Synced => Reason::CloudflareSynced,
         }
     }
@@ -283,6 +332,7 @@ impl Notice {
             && !matches!(
                 self,
                 Self::TlsIgnored
+                    | Self::RulesOverwritten
                     | Self::DuplicatePath { differs: false, .. }
                     | Self::PlainHttp { .. }
                     | Self::CertificateDepth { .. }

@@ -16,6 +16,12 @@ pub fn zone_of<'z>(host: &str, zones: &'z [Zone]) -> Option<&'z Zone> {
     zones.iter().filter(holds).max_by_key(|zone| (zone.name.len(), &zone.id))
 }
 
+/// Whether a host is the zone's apex or a subdomain of it.
+#[must_use]
+pub fn is_below(host: &str, zone: &str) -> bool {
+    below(host, zone).is_some()
+}
+
 /// Whether the host is too deep for the zone's universal certificate, which covers the apex and one subdomain level.
 #[must_use]
 pub fn is_deeper_than_certificate(host: &str, zone: &Zone) -> bool {

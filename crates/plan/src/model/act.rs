@@ -157,6 +157,8 @@ pub enum Target {
     Ingress,
     /// The status of an Ingress.
     IngressStatus,
+    /// kflare's Lease, which records the ownership of the default tunnel.
+    Lease,
 }
 
 impl Target {
@@ -166,6 +168,7 @@ impl Target {
         match self {
             Self::Kind(kind) => kind,
             Self::Secret => "Secret",
+            Self::Lease => "Lease",
             Self::Ingress | Self::IngressStatus => "Ingress",
         }
     }

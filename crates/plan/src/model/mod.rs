@@ -13,3 +13,4 @@ pub mod request;
 pub mod snapshot;
 pub mod step;
 pub mod unit;
+pub mod version;

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use kinds::Reason;
 
 use crate::decide::api_error::{call_of, error_rule, hold_from_rejected_write, suggested_fix};
+use crate::decide::batch;
 use crate::limits;
 use crate::model::act::{Part, Write};
 use crate::model::hold::Hold;
@@ -18,12 +19,7 @@ use crate::observe::lag;
 /// Applies the error to one part of a request that had `parts` parts.
 pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, parts: usize) {
     let class = error.class();
-    let retriable = matches!(class, ErrorClass::RateLimited | ErrorClass::Transient);
-    // An error about the token or the parent applies to the whole request, not to one part of a batch.
-    let concerns_all =
-        matches!(class, ErrorClass::Unauthorized | ErrorClass::Forbidden) || error.doubts_identifier();
-    if parts > 1 && !retriable && !concerns_all {
-        // Cloudflare does not document how to identify the rejected part, so retry with smaller batches.
+    if parts > 1 && batch::may_concern_one_part(error) {
         if let Some(member) = snapshot.members.get_mut(&part.member) {
             member.progress.rejected_batch_size = Some(parts);
         }
@@ -73,7 +69,7 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
         _ => {
             member.progress.hold = Some(hold_for(member, part, error));
             snapshot.memory.full |= error.exceeds_quota();
-            if !retriable && !concerns_all {
+            if batch::may_concern_one_part(error) {
                 snapshot.memory.quarantine.insert(part.member.clone(), member.object.metadata.generation);
             }
         }

@@ -91,6 +91,8 @@ fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
         cluster_domain: "cluster.local".to_owned(),
         comments: None,
         adopts_configuration: false,
+        domains: Default::default(),
+        host_ownership: Default::default(),
         connector: None,
     });
     ingress.flags = ingress.flags.or_else(|| is_asked_for.then(unsaid));

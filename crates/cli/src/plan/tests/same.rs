@@ -422,6 +422,7 @@ fn line(act: &Act) -> String {
             let plural = match asked.target {
                 plan::model::act::Target::Kind(name) => kinds::kind(name).map_or("", |kind| kind.plural),
                 plan::model::act::Target::Secret => "secrets",
+                plan::model::act::Target::Lease => "leases",
                 plan::model::act::Target::Ingress | plan::model::act::Target::IngressStatus => "ingresses",
             };
             let name = Some(&asked.key.name).filter(|_| asked.verb != Verb::Create);

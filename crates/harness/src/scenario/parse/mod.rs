@@ -335,6 +335,8 @@ fn setup(words: &mut Words) -> Result<Setup, Problem> {
                 let state = one_of("value", state, ["off", "on", "owned", "pending"])?;
                 (setup.connector, setup.owned, setup.pending) = (state > 0, state >= 2, state == 3);
             }
+            Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
+            Some(("domains", list)) => list.clone_into(&mut setup.domains),
             Some(("resources", state)) => setup.resources = one_of("value", state, ["off", "on"])? == 1,
             Some(("sweep", state)) => setup.sweep = one_of("value", state, ["off", "on"])? == 1,
             Some((name, value)) if name.starts_with("cf.") => {
@@ -351,6 +353,8 @@ fn setup(words: &mut Words) -> Result<Setup, Problem> {
                     "replicas=",
                     "ingress=",
                     "connector=",
+                    "hosts=",
+                    "domains=",
                     "resources=",
                     "sweep=",
                     "cf.",

@@ -20,8 +20,9 @@ pub(super) fn asked_for(facts: &History, change: &Change, seconds: i64) -> bool 
             })
         }),
         (ObjectKind::TunnelConfiguration, found) => {
-            let rules = found.as_ref().and_then(|found| found.pointer("/config/ingress")?.as_array());
-            rules.is_none_or(|rules| rules.len() <= 1) || was_taken(facts, change)
+            is_empty(found.as_ref())
+                || was_taken(facts, change)
+                || was_recorded_while_empty(facts, change, seconds)
         }
         _ => false,
     }
@@ -53,6 +54,24 @@ fn deletes_adopted_cname(facts: &History, change: &Change, seconds: i64) -> bool
 fn was_taken(facts: &History, change: &Change) -> bool {
     let mut earlier = facts.changes.iter().take_while(|other| other.at < change.at);
     earlier.any(|other| other.object == change.object && other.id == change.id && other.who != OUT_OF_BAND)
+}
+
+fn is_empty(configuration: Option<&Value>) -> bool {
+    let rules = configuration.and_then(|found| found.pointer("/config/ingress")?.as_array());
+    rules.is_none_or(|rules| rules.len() <= 1)
+}
+
+/// A tunnel that has no rules is taken by an annotation alone, without a write to Cloudflare.
+fn was_recorded_while_empty(facts: &History, change: &Change, seconds: i64) -> bool {
+    let versions = facts.others_of("Lease").chain(facts.lives.values()).flat_map(|life| &life.versions);
+    let recorded = versions.filter(|version| annotation(&version.object, names::TUNNEL_TAKEN) == change.id);
+    recorded.map(|version| version.at).min().is_some_and(|at| {
+        let is_earlier = |other: &&Change| other.at < before(at, seconds);
+        let mut earlier =
+            facts.changes.iter().filter(is_earlier).filter(|other| other.object == change.object);
+        at <= change.at
+            && is_empty(earlier.rfind(|other| other.id == change.id).and_then(|last| last.after.as_ref()))
+    })
 }
 
 fn names_host(ingress: &Value, host: &str) -> bool {

@@ -11,8 +11,7 @@ use plan::ingress::Notice;
 use tokio::time::Instant;
 
 use super::EventTarget;
-use crate::ingress::index::tunnels::TunnelSource;
-use crate::ingress::reconcile::context::ReconcileContext;
+use crate::ingress::context::ReconcileContext;
 
 /// The history of one tunnel's connector.
 #[derive(Debug)]
@@ -25,33 +24,28 @@ pub(super) struct Health {
 }
 
 /// Runs a closure on a connector's history, with the current time.
-fn with<T>(
-    work: &ReconcileContext<'_>,
-    tunnel: &str,
-    look: impl FnOnce(&mut Health, Duration) -> T,
-) -> Option<T> {
-    work.index(|index, _| {
-        let health = index.fingerprints.health.entry(tunnel.to_owned()).or_insert_with(|| Health {
-            start: Instant::now(),
-            availability: Availability::default(),
-            contention: Contention::default(),
-            exported: None,
-        });
-        let now = health.start.elapsed();
-        health.contention.advance(now);
-        look(health, now)
-    })
+fn with<T>(work: &ReconcileContext<'_>, tunnel: &str, look: impl FnOnce(&mut Health, Duration) -> T) -> T {
+    let mut state = work.context.shared.lock();
+    let health = state.connectors.health.entry(tunnel.to_owned()).or_insert_with(|| Health {
+        start: Instant::now(),
+        availability: Availability::default(),
+        contention: Contention::default(),
+        exported: None,
+    });
+    let now = health.start.elapsed();
+    health.contention.advance(now);
+    look(health, now)
 }
 
 /// Returns the connector's recent restores.
 pub(super) fn contention(work: &ReconcileContext<'_>, tunnel: &str) -> Contention {
-    with(work, tunnel, |health, _| health.contention.clone()).unwrap_or_default()
+    with(work, tunnel, |health, _| health.contention.clone())
 }
 
 /// Records a step that succeeded, and warns if it restored a field once too often.
 pub(super) fn sent(work: &ReconcileContext<'_>, tunnel: &str, step: &Step, about: &EventTarget) {
     let Step::Apply(apply) = step else { return };
-    if let Some(event) = with(work, tunnel, |health, _| health.contention.applied(apply)).flatten() {
+    if let Some(event) = with(work, tunnel, |health, _| health.contention.applied(apply)) {
         warn(work, about, &event);
     }
 }
@@ -66,7 +60,7 @@ pub(super) struct Observed {
 /// Reports whether the connector has an available Pod: in the metrics, on its Event target and on its Ingresses.
 pub(super) fn report(
     work: &ReconcileContext<'_>,
-    (source, tunnel): (&TunnelSource, &str),
+    tunnel: &str,
     Observed { location, live, about }: &Observed,
     pods: Pods,
     blocked: Option<&str>,
@@ -76,9 +70,8 @@ pub(super) fn report(
         health.exported = Some(label.clone());
         health.availability.observe(location, live, pods, blocked, now)
     });
-    let note = note.flatten();
     work.metrics().connector(label, Some(note.is_some()));
-    let is_news = set_notice(work, source, note.clone().map(Notice::ConnectorUnavailable));
+    let is_news = set_notice(work, tunnel, note.clone().map(Notice::ConnectorUnavailable));
     if let Some(note) = note.filter(|_| is_news) {
         warn(work, about, &Event { normal: false, reason: Reason::ConnectorUnavailable, note });
     }
@@ -86,24 +79,16 @@ pub(super) fn report(
 
 /// Drops the history, the metric and the Warning of a connector that kflare does not run.
 pub(super) fn forget(work: &ReconcileContext<'_>, tunnel: &str) {
-    let health = work.index(|index, _| index.fingerprints.health.remove(tunnel)).flatten();
+    let health = work.context.shared.lock().connectors.health.remove(tunnel);
     if let Some(label) = health.and_then(|health| health.exported) {
         work.metrics().connector(label, None);
     }
-    if let Some(source) = work.index(|index, _| index.source_of(tunnel).cloned()).flatten() {
-        set_notice(work, &source, None);
-    }
+    set_notice(work, tunnel, None);
 }
 
 /// Stores the Warning for the tunnel's Ingresses, and returns whether it changed.
-fn set_notice(work: &ReconcileContext<'_>, source: &TunnelSource, notice: Option<Notice>) -> bool {
-    let changed = work.index(|index, queue| {
-        let served = index.served.get_mut(source).filter(|served| served.connector != notice)?;
-        served.connector = notice;
-        index.wake_every_ingress(queue);
-        Some(())
-    });
-    changed.flatten().is_some()
+fn set_notice(work: &ReconcileContext<'_>, tunnel: &str, notice: Option<Notice>) -> bool {
+    work.plan(|cx| cx.index.set_connector_notice(tunnel, notice, cx.wakes)) == Some(true)
 }
 
 /// Logs the Warning too, because the default tunnel has no Event target without `--controller-deployment-name`.

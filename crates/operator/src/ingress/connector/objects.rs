@@ -13,13 +13,15 @@ use kube::api::{DeleteParams, ListParams, Patch, PatchParams, Preconditions};
 use kube::core::{ApiResource, PartialObjectMeta};
 use plan::Lookup;
 use plan::connector::{Apply, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
+use plan::ingress::index::TunnelToken;
+use plan::ingress::reconcile::ReconcileError;
 use plan::limits::CONNECTOR_POLL_INTERVAL;
 use serde_json::{Value, json};
 
-use super::TunnelToken;
 use super::watch::{ConnectorWatch, WatchScope};
 use crate::cache::object::Object;
-use crate::ingress::reconcile::context::{ReconcileContext, ReconcileError, with_kubernetes_timeout};
+use crate::ingress::context::ReconcileContext;
+use crate::ingress::gather::with_kubernetes_timeout;
 use crate::limits::KUBERNETES_PAGE;
 
 /// A client for one connector's Kubernetes objects.
@@ -120,9 +122,14 @@ impl<'w> ConnectorObjects<'w> {
         let api = self.api(target);
         let call = api.patch_metadata(&key.name, params, patch);
         let answer: PartialObjectMeta<Object> = with_kubernetes_timeout(self.work, &doing, call).await?;
-        let (of, fresh) =
-            (ConnectorWatch { target, whose: self.whose }, self.work.pause(CONNECTOR_POLL_INTERVAL));
-        self.work.index(|index, _| index.fingerprints.wrote(of, key.clone(), &answer.metadata, fresh));
+        let mut state = self.work.context.shared.lock();
+        let fresh = state.queue.timings().pause(CONNECTOR_POLL_INTERVAL);
+        state.connectors.wrote(
+            ConnectorWatch { target, whose: self.whose },
+            key.clone(),
+            &answer.metadata,
+            fresh,
+        );
         Ok(())
     }
 

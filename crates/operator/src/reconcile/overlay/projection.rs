@@ -62,6 +62,12 @@ impl Overlay {
                 state.ingress.as_ref().and_then(|known| known.ingress(&patch.key))
             }
             Target::Secret => None,
+            // The annotation is internal bookkeeping, so plans do not show it.
+            Target::Lease => {
+                let lease = predict::patched(&kinds::Resource::default(), &patch.body);
+                return lease
+                    .map_or(Outcome::Gone, |lease| Outcome::Done(Reply::Kubernetes(Box::new(lease))));
+            }
         };
         drop(state);
         let Some(base) = base else { return Outcome::Gone };
@@ -70,8 +76,8 @@ impl Overlay {
         }
         match predict::patched(&base, &patch.body) {
             Ok(object) if object.is_deleting() && object.metadata.finalizers.is_empty() => {
-                shared.lock().update_ingress_index(|known, queue| {
-                    known.take_deletion(Watched::Ingress, &patch.key, None, queue);
+                shared.lock().update_ingress_index(|known, wakes| {
+                    known.take_deletion(Watched::Ingress, &patch.key, None, wakes);
                 });
                 Outcome::Gone
             }

@@ -79,6 +79,7 @@ pub struct IngressMetrics {
     exposures: Gauge,
     errors: Family<Failed, Counter>,
     records: Family<Record, Counter>,
+    overwrites: Counter,
     unavailable: Family<Connector, Gauge>,
 }
 
@@ -105,6 +106,11 @@ impl IngressMetrics {
             self.records.clone(),
         );
         registry.register(
+            "kflare_tunnel_rules_overwritten",
+            "Times that another writer replaced a tunnel's rules again after kflare had restored them",
+            self.overwrites.clone(),
+        );
+        registry.register(
             "kflare_connector_unavailable",
             "1 if a cloudflared Deployment has had no available Pod for two minutes",
             self.unavailable.clone(),
@@ -124,6 +130,11 @@ impl IngressMetrics {
     pub fn synced(&self, at: Timestamp, exposures: usize) {
         self.synced.set(at.as_duration().as_secs_f64());
         self.exposures.set(i64::try_from(exposures).unwrap_or(i64::MAX));
+    }
+
+    /// Counts a repeated replacement of a tunnel's rules by another writer.
+    pub fn overwritten(&self) {
+        self.overwrites.inc();
     }
 
     /// Counts a failed Cloudflare request.

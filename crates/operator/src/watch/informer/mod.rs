@@ -18,7 +18,7 @@ use tokio::time::Instant;
 
 use crate::cache::Source;
 use crate::cache::object::{self, Object};
-use crate::ingress::{ConnectorWatch, Watched};
+use crate::ingress::{ConnectorWatch, Watched, watched_resource};
 use crate::limits::{CONFIG_MAP_PAGE, KUBERNETES_PAGE};
 use crate::state::Shared;
 use crate::telemetry::error_chain::ErrorChain;
@@ -66,7 +66,7 @@ pub async fn watch_ingress_side(
     timings: Timings,
     seed: u64,
 ) {
-    let api: Api<Object> = Api::all_with(client, &of.api_resource());
+    let api: Api<Object> = Api::all_with(client, &watched_resource(of));
     let sink = IngressSide { of, shared: Arc::clone(&shared) };
     watch(api, of.kind(), watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
@@ -253,26 +253,24 @@ struct IngressSide {
 
 impl Sink<Object> for IngressSide {
     fn list_begins(&mut self) {
-        if let Some((known, _)) = self.shared.lock().ingress_and_queue() {
-            known.list_begins(self.of);
-        }
+        self.shared.lock().update_ingress_index(|known, _| known.list_begins(self.of));
     }
 
     fn applied(&mut self, object: Object, source: Source) {
-        self.shared.lock().update_ingress_index(|known, queue| {
-            known.take(self.of, Resource::from(object), source, queue);
+        self.shared.lock().update_ingress_index(|known, wakes| {
+            known.take(self.of, Resource::from(object), source, wakes);
         });
     }
 
     fn deleted(&mut self, object: Object) {
         let uid = object.metadata.uid.clone();
-        self.shared.lock().update_ingress_index(|known, queue| {
-            known.take_deletion(self.of, &key_of(&object), uid.as_deref(), queue);
+        self.shared.lock().update_ingress_index(|known, wakes| {
+            known.take_deletion(self.of, &key_of(&object), uid.as_deref(), wakes);
         });
     }
 
     fn listed(&mut self, held: &BTreeSet<Key>) {
-        self.shared.lock().update_ingress_index(|known, queue| known.take_list(self.of, held, queue));
+        self.shared.lock().update_ingress_index(|known, wakes| known.take_list(self.of, held, wakes));
     }
 }
 
@@ -283,21 +281,15 @@ struct Connectors {
 
 impl Sink<PartialObjectMeta<Object>> for Connectors {
     fn applied(&mut self, object: PartialObjectMeta<Object>, _: Source) {
-        if let Some((known, queue)) = self.shared.lock().ingress_and_queue() {
-            known.update_fingerprint(self.of, key_of(&object), &object.metadata, queue);
-        }
+        self.shared.lock().update_fingerprint(self.of, key_of(&object), &object.metadata);
     }
 
     fn deleted(&mut self, object: PartialObjectMeta<Object>) {
-        self.shared.lock().update_ingress_index(|known, queue| {
-            known.remove_fingerprint(self.of, key_of(&object), queue);
-        });
+        self.shared.lock().remove_fingerprint(self.of, key_of(&object));
     }
 
     fn listed(&mut self, held: &BTreeSet<Key>) {
-        self.shared
-            .lock()
-            .update_ingress_index(|known, queue| known.replace_fingerprints(self.of, held, queue));
+        self.shared.lock().replace_fingerprints(self.of, held);
     }
 }
 

@@ -16,6 +16,7 @@ use kube::runtime::watcher;
 use kube::{Api, Client};
 use plan::MemberId;
 use plan::connector::Target;
+use plan::ingress::index::TunnelSource;
 use plan::limits::CONNECTOR_POLL_INTERVAL;
 use plan::model::unit::Projection;
 use serde_json::json;
@@ -23,11 +24,8 @@ use tokio::time::Instant;
 
 use super::health::Health;
 use super::objects::api_resource;
-use crate::cache::Cache;
 use crate::cache::object::Object;
-use crate::ingress::Index;
-use crate::ingress::index::tunnels::TunnelSource;
-use crate::queue::Queue;
+use crate::state::State;
 
 /// The connectors that a watch covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -124,6 +122,14 @@ impl Fingerprints {
         })
     }
 
+    /// Whether the tunnel with this ID may have a connector Deployment. The default one is not labelled with an ID.
+    pub(crate) fn has_deployment(&self, id: &str, is_default: bool) -> bool {
+        let mut deployments = self.rows.iter().filter(|((of, _), _)| of.target == Target::Deployment);
+        deployments.any(|((of, _), seen)| {
+            seen.tunnel.as_deref() == Some(id) || is_default && of.whose == WatchScope::Flags
+        })
+    }
+
     /// Stores a tunnel's current warning, and returns whether it is new and should be published. `None` clears it.
     pub(crate) fn is_news(&mut self, tunnel: &str, told: Option<(Reason, String)>) -> bool {
         match told {
@@ -136,80 +142,57 @@ impl Fingerprints {
     }
 }
 
-impl Index {
+impl State {
     /// The connector Deployment that blocks a Tunnel's deletion. Cloudflare does not delete a tunnel with active
     /// connections.
-    pub(crate) fn connector_of(&self, tunnel: &MemberId, cache: &Cache) -> Option<String> {
-        self.config.connector.as_ref()?;
+    pub(crate) fn connector_of(&self, tunnel: &MemberId) -> Option<String> {
+        self.ingress.as_ref()?.config.connector.as_ref()?;
         let kind = kinds::kind(PARAMETERS_KIND).filter(|kind| kind.name == tunnel.kind)?;
-        let object = cache.get(kind.name, &tunnel.key);
+        let object = self.cache.get(kind.name, &tunnel.key);
         let id = object.found()?.status_str(kind.identity.status)?;
         let name = format!("{}{}", tunnel.key.name, key::SUFFIX);
         let deployment = Key::new(tunnel.key.namespace.clone(), name);
         let of = ConnectorWatch { target: Target::Deployment, whose: WatchScope::Tunnels };
-        let seen = self.fingerprints.rows.get(&(of, deployment.clone()))?;
+        let seen = self.connectors.rows.get(&(of, deployment.clone()))?;
         (seen.tunnel.as_deref() == Some(id)).then(|| format!("Deployment {deployment}"))
     }
 
     /// Handles a watch event for an object, and queues its connector if the fingerprint changed.
-    pub(crate) fn update_fingerprint(
-        &mut self,
-        of: ConnectorWatch,
-        key: Key,
-        meta: &ObjectMeta,
-        queue: &mut Queue,
-    ) {
+    pub(crate) fn update_fingerprint(&mut self, of: ConnectorWatch, key: Key, meta: &ObjectMeta) {
         let seen = watched_object(of.target, meta);
-        let before = self.fingerprints.rows.insert((of, key.clone()), seen.clone());
+        let before = self.connectors.rows.insert((of, key.clone()), seen.clone());
         if before.as_ref() != Some(&seen) {
-            self.wake_for_change(of, key, [before, Some(seen)], queue);
+            self.wake_for_change(of, key, [before, Some(seen)]);
         }
     }
 
     /// Handles an object that was deleted or no longer matches the watch's selector.
-    pub(crate) fn remove_fingerprint(&mut self, of: ConnectorWatch, key: Key, queue: &mut Queue) {
-        let before = self.fingerprints.rows.remove(&(of, key.clone()));
+    pub(crate) fn remove_fingerprint(&mut self, of: ConnectorWatch, key: Key) {
+        let before = self.connectors.rows.remove(&(of, key.clone()));
         if before.is_some() {
-            self.wake_for_change(of, key, [before, None], queue);
+            self.wake_for_change(of, key, [before, None]);
         }
     }
 
     /// Completes a list. Objects whose keys are not in `held` are treated as deleted.
-    pub(crate) fn replace_fingerprints(
-        &mut self,
-        of: ConnectorWatch,
-        held: &BTreeSet<Key>,
-        queue: &mut Queue,
-    ) {
-        let rows = self.fingerprints.rows.keys().filter(|(one, key)| *one == of && !held.contains(key));
+    pub(crate) fn replace_fingerprints(&mut self, of: ConnectorWatch, held: &BTreeSet<Key>) {
+        let rows = self.connectors.rows.keys().filter(|(one, key)| *one == of && !held.contains(key));
         let gone: Vec<Key> = rows.map(|(_, key)| key.clone()).collect();
-        gone.into_iter().for_each(|key| self.remove_fingerprint(of, key, queue));
+        gone.into_iter().for_each(|key| self.remove_fingerprint(of, key));
     }
 
-    fn wake_for_change(
-        &self,
-        of: ConnectorWatch,
-        key: Key,
-        fingerprints: [Option<WatchedObject>; 2],
-        queue: &mut Queue,
-    ) {
-        let fresh = queue.timings().pause(CONNECTOR_POLL_INTERVAL);
-        if self.fingerprints.written.get(&(of, key)).is_some_and(|at| at.elapsed() < fresh) {
+    fn wake_for_change(&mut self, of: ConnectorWatch, key: Key, fingerprints: [Option<WatchedObject>; 2]) {
+        let fresh = self.queue.timings().pause(CONNECTOR_POLL_INTERVAL);
+        if self.connectors.written.get(&(of, key)).is_some_and(|at| at.elapsed() < fresh) {
             return;
         }
-        match of.whose {
-            WatchScope::Flags => self.wake_connector(&TunnelSource::Default, queue),
+        let tunnels = fingerprints.into_iter().flatten().filter_map(|watched_object| watched_object.tunnel);
+        self.update_ingress_index(|index, wakes| match of.whose {
+            WatchScope::Flags => index.wake_connector(&TunnelSource::Default, wakes),
             WatchScope::Tunnels => {
-                let tunnels: BTreeSet<Box<str>> = fingerprints
-                    .into_iter()
-                    .flatten()
-                    .filter_map(|watched_object| watched_object.tunnel)
-                    .collect();
-                for tunnel in tunnels {
-                    self.wake(Projection::Connector, Key::new("", tunnel), queue);
-                }
+                wakes.extend(tunnels.map(|id| Projection::Connector.member(Key::new("", id))))
             }
-        }
+        });
     }
 }
 
