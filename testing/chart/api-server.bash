@@ -62,7 +62,10 @@ strrl_release_is_upgraded() {
     field_is '{.spec.strategy.rollingUpdate.maxSurge}' 0 "${deployment[@]}" || fail "both controllers would run at once"
     helm_does upgrade "${release[@]}" --values "$VALUES/tunnel.yaml"
     field_is '{.metadata.uid} {.spec.strategy.rollingUpdate.maxSurge} {..env[?(@.name=="CLOUDFLARED_IMAGE")].value}' \
-        "$uid 1 registry.example.com:5000/cloudflared:old" "${deployment[@]}" || fail "$(k get "${deployment[@]}" -o yaml)"
+        "$uid 1 " "${deployment[@]}" || fail "$(k get "${deployment[@]}" -o yaml)"
+    helm_does upgrade "${release[@]}" --values "$VALUES/tunnel.yaml" --set cloudflared.image.tag=new
+    field_is '{..env[?(@.name=="CLOUDFLARED_IMAGE")].value}' registry.example.com:5000/cloudflared:new "${deployment[@]}" ||
+        fail "a tag alone should keep the running repository: $(k get "${deployment[@]}" -o yaml)"
     holds "a release of STRRL's chart keeps its Deployment and its cloudflared image"
 }
 

@@ -184,9 +184,22 @@ class Predecessors(unittest.TestCase):
             '{"app":"controlled-cloudflared-connector"}},"topologyKey":"kubernetes.io/hostname"}]}},"podLabels":{"team":"edge"},'
             '"probes":{"readiness":{"httpGet":{"path":"/ready","port":44483}}},"resources":{"limits":{"cpu":1,"memory":"256Mi"}}}\n',
         )
-        self.assertEqual(release.env["CLOUDFLARED_IMAGE"], "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1")
+        self.assertNotIn("CLOUDFLARED_IMAGE", release.env)
         self.assertEqual(release.container["args"][-2:], ["--cloudflared-extra-args=--edge-ip-version", "--cloudflared-extra-args=4"])
         self.assertEqual(Release(*values("tunnel"), *FROM_STRRL).cloudflared_config(), "{}\n")
+
+    def test_half_an_image_is_completed_from_the_same_build(self) -> None:
+        fork = "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1"
+        cases = {
+            ("tag=2026.9.3", ()): "cloudflare/cloudflared:2026.9.3",
+            ("tag=2026.9.3", tuple(FROM_STRRL)): "cloudflare/cloudflared:2026.9.3",
+            ("tag=2026.7.3-host-metrics.1", ()): fork,
+            ("repository=ghcr.io/strrl/cloudflared", ()): fork,
+            ("repository=mirror.example.com/cloudflared", tuple(FROM_STRRL)): "mirror.example.com/cloudflared:2026.7.3-host-metrics.1",
+        }
+        for (value, origin), image in cases.items():
+            release = Release(*values("tunnel"), *origin, "--set", f"cloudflared.image.{value}")
+            self.assertEqual(release.env["CLOUDFLARED_IMAGE"], image)
 
     def test_the_go_kflare_keeps_its_objects_and_settings(self) -> None:
         release = Release(*values("go-kflare"))

@@ -190,6 +190,23 @@ tests:
         eval_time: 41m
         exp_samples: []
 
+  - name: ConnectorUnavailable fires for the connector that has no Pod, and resolves when it has one
+    interval: 1m
+    input_series:
+      - series: 'kflare_connector_unavailable{job="kflare-metrics",namespace="ops",instance="a",connector="apps/web-cloudflared"}'
+        values: 1x4 0x5
+      - series: 'kflare_connector_unavailable{job="kflare-metrics",namespace="ops",instance="a",connector="apps/api-cloudflared"}'
+        values: 0x10
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareConnectorUnavailable",alertstate="firing"}
+        eval_time: 2m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareConnectorUnavailable",alertstate="firing",severity="critical",job="kflare-metrics",namespace="ops",connector="apps/web-cloudflared"}'
+            value: 1
+      - expr: ALERTS{alertname="KflareConnectorUnavailable",alertstate="firing"}
+        eval_time: 6m
+        exp_samples: []
+
   - name: DriftCorrected fires on the first correction, but not on a restart
     interval: 1m
     input_series:

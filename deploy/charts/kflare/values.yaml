@@ -268,6 +268,7 @@ metrics:
       KflareRateLimited: {enabled: true, for: 0s, severity: warning}
       KflareBudgetLow: {enabled: true, for: 15m, severity: warning}
       KflareResourcesNotReady: {enabled: true, for: 30m, severity: warning}
+      KflareConnectorUnavailable: {enabled: true, for: 1m, severity: critical}
       KflareDriftCorrected: {enabled: true, for: 0s, severity: info}
       KflareDriftBehind: {enabled: true, for: 30m, severity: warning}
   grafanaDashboard:
@@ -303,9 +304,9 @@ serviceMonitor:
 
 cloudflared:
   image:
-    # -- Image repository. Defaults to that of `--cloudflared-image`. A release of STRRL's chart keeps its running image.
+    # -- Image repository. By default, an existing cloudflared keeps its image and a new one runs `cloudflare/cloudflared`.
     repository: ""
-    # -- Image tag, with the same default.
+    # -- Image tag. By default, that of the running image, or the version that kflare pins.
     # @schema {"type": ["string", "number"]}
     tag: ""
     # -- Image pull policy.
@@ -318,8 +319,8 @@ cloudflared:
   protocol: auto
   # -- Further arguments, inserted between `tunnel` and `run`.
   extraArgs: []
-  # -- Give the settings below, where they are empty, production defaults: `restricted` security contexts, probes and
-  # requests. `auto` is true, except for a release of STRRL's chart, whose Pods this would restart.
+  # -- Give the settings below, where they are empty, production defaults: requests, a read-only root file system, and the
+  # security contexts and probes that kflare otherwise adds with the next rollout. `auto` is true, except for a release of STRRL's chart, whose Pods this would restart.
   # @schema {"enum": ["auto", true, false]}
   productionDefaults: auto
   # -- Requests and limits.
@@ -338,8 +339,10 @@ cloudflared:
   tolerations: []
   # -- Affinity.
   affinity: {}
-  # -- Without `affinity`, require a different node for each Pod of the default tunnel. A rollout then needs a spare node.
+  # -- Without `affinity`, require a different node for each Pod of the default tunnel.
   podAntiAffinity: false
+  # -- Strategy of the Deployment. By default `maxSurge` is 25% and `maxUnavailable` is 0, or 1 under required anti-affinity.
+  strategy: {}
   # -- Topology spread constraints.
   topologySpreadConstraints: []
   # -- Priority class.
@@ -351,7 +354,7 @@ cloudflared:
     readiness: {}
     # -- Startup probe.
     startup: {}
-  # -- Volumes.
+  # -- Volumes, such as a ConfigMap with the CA for `kflare.dev/ca-pool`. They apply to the cloudflared of every tunnel.
   volumes: []
   # -- Volume mounts.
   volumeMounts: []

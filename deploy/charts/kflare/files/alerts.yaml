@@ -53,6 +53,11 @@
   summary: Resources are not Ready
   description: '{{ $value }} of kind {{ $labels.kind }}: {{ or $labels.reason "no status yet" }}.'
 
+- alert: KflareConnectorUnavailable
+  expr: max by (connector) (kflare_connector_unavailable{RELEASE}) > 0
+  summary: A tunnel has no cloudflared Pod
+  description: "Deployment {{ $labels.connector }} has no available Pod, so its Ingresses get no traffic."
+
 - alert: KflareDriftCorrected
   expr: sum by (kind) (increase(kflare_drift_corrections_total{RELEASE}[1h])) > 0
   summary: kflare reverted a change made outside Kubernetes

@@ -123,6 +123,7 @@ metrics:
       KflareRateLimited: {enabled: true, for: 0s, severity: warning}
       KflareBudgetLow: {enabled: true, for: 15m, severity: warning}
       KflareResourcesNotReady: {enabled: true, for: 30m, severity: warning}
+      KflareConnectorUnavailable: {enabled: true, for: 1m, severity: critical}
       KflareDriftCorrected: {enabled: true, for: 0s, severity: info}
       KflareDriftBehind: {enabled: true, for: 30m, severity: warning}
   grafanaDashboard:
@@ -158,6 +159,7 @@ cloudflared:
   tolerations: []
   affinity: {}
   podAntiAffinity: false
+  strategy: {}
   topologySpreadConstraints: []
   priorityClassName: ""
   probes:

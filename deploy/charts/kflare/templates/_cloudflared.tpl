@@ -1,15 +1,22 @@
 {{/*
-cloudflared's image, or nothing for the default of `kflare run`. The default differs between versions of STRRL's chart,
-so a release of that chart takes what its values leave out from the running Deployment.
+cloudflared's image, or nothing if the values name none, so that an existing Deployment keeps its image. If they give only
+a repository or only a tag, the rest comes from the running Deployment, so that an upgrade does not change the image.
 */}}
 {{- define "kflare.cloudflaredImage" -}}
 {{- $image := .Values.cloudflared.image -}}
-{{- if or .Values.resolved.strrl $image.repository $image.tag -}}
-  {{- $base := "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1" -}}
-  {{- if .Values.resolved.strrl -}}
-    {{- with lookup "apps/v1" "Deployment" .Release.Namespace "controlled-cloudflared-connector" -}}
-      {{- $base = (first .spec.template.spec.containers).image -}}
-    {{- end -}}
+{{- if or $image.repository $image.tag -}}
+  {{- $official := "cloudflare/cloudflared:2026.11.2" -}}
+  {{- $fork := "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1" -}}
+  {{- $base := ternary $fork $official (not (empty .Values.resolved.strrl)) -}}
+  {{- with lookup "apps/v1" "Deployment" .Release.Namespace "controlled-cloudflared-connector" -}}
+    {{- $base = dig "metadata" "annotations" "kflare.dev/image" (first .spec.template.spec.containers).image . -}}
+  {{- end -}}
+  {{- /* STRRL's build and Cloudflare's have different tags, so never complete one from the other. */ -}}
+  {{- $given := printf "%s:%v" $image.repository $image.tag -}}
+  {{- if regexMatch "strrl/cloudflared:|host-metrics" $given -}}
+    {{- if not (regexMatch "strrl/cloudflared:|host-metrics" $base) }}{{ $base = $fork }}{{ end -}}
+  {{- else if and (contains "host-metrics" $base) (or $image.tag (hasSuffix "cloudflare/cloudflared" $image.repository)) -}}
+    {{- $base = $official -}}
   {{- end -}}
   {{- $version := regexFind "(:[^:/@]+)?(@[^/]+)?$" $base -}}
   {{- $image.repository | default (trimSuffix $version $base) -}}
@@ -30,7 +37,7 @@ has the same bytes as in STRRL's chart: compact JSON with sorted keys, without t
   {{- $_ := set $defaults "affinity" (dict "podAntiAffinity" (dict "requiredDuringSchedulingIgnoredDuringExecution" (list $term))) -}}
 {{- end -}}
 {{- $config := dict -}}
-{{- range $key := list "affinity" "nodeSelector" "podAnnotations" "podLabels" "podSecurityContext" "priorityClassName" "resources" "securityContext" "tolerations" "topologySpreadConstraints" "volumeMounts" "volumes" -}}
+{{- range $key := list "affinity" "nodeSelector" "podAnnotations" "podLabels" "podSecurityContext" "priorityClassName" "resources" "securityContext" "strategy" "tolerations" "topologySpreadConstraints" "volumeMounts" "volumes" -}}
   {{- with or (index $given $key) (index $defaults $key) }}{{ $_ := set $config $key . }}{{ end -}}
 {{- end -}}
 {{- $probes := dict -}}
