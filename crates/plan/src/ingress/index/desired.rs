@@ -19,9 +19,11 @@ use super::{Index, Wakes};
 impl Index {
     /// Changes the ownership of a tunnel's rules, and queues the reconciles that depend on it.
     pub(crate) fn set_ownership(&mut self, source: &TunnelSource, now: TunnelOwnership, wakes: &mut Wakes) {
-        let Some(served) = self.served.get_mut(source).filter(|served| served.taken != now) else { return };
+        // The cache can show a new annotation before the reconcile that wrote it gets here, so `Yes` always counts.
+        let is_owned = matches!(now, TunnelOwnership::Yes(_));
+        let Some(served) = self.served.get_mut(source).filter(|served| is_owned || served.taken != now) else { return };
         let before = std::mem::replace(&mut served.taken, now.clone());
-        if matches!(now, TunnelOwnership::Yes(_)) {
+        if is_owned {
             self.changes += 1;
             served.since = self.changes;
         }

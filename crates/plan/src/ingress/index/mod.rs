@@ -22,7 +22,7 @@ use kinds::names::ingress::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 
 pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
-use self::last_sync::{AccountZones, LastRecordsSync, Reported};
+use self::last_sync::{AccountZones, LastRecordsSync, Reported, TunnelOwnership};
 pub use self::resources::{Resources, account_kind, names_tunnels, zone_kind};
 pub use self::store::Watched;
 use self::store::{Store, StoreChange};
@@ -228,6 +228,9 @@ impl Index {
             StoreChange::Nothing => {}
             StoreChange::Aside if of == Watched::Ingress && !matches!(source, Source::Own(_)) => {
                 wakes.push(Projection::IngressObject.member(key));
+                // Any edit retries a tunnel that could not be taken, since its rules may have been removed by hand.
+                let refused = self.served.iter().filter(|(_, one)| matches!(one.taken, TunnelOwnership::No(_)));
+                refused.for_each(|(source, _)| self.wake_rules_of(source, wakes));
             }
             StoreChange::Aside => {}
             StoreChange::Content => self.changed(of, &key, wakes),
