@@ -70,6 +70,7 @@ mod tests;
 pub use decide::stage::decide;
 pub use model::act::{Act, CredId, Decision, FieldDiff, Outcome, Patch, Proof, Reply, Request, Write};
 pub use model::hold::Hold;
+pub use model::owner::OwnerKey;
 pub use model::read::{Read, ReadResponse};
 pub use model::request::can_be_id;
 pub use model::snapshot::{Listing, Lookup, Member, Memory, Observed, Snapshot};

@@ -41,6 +41,11 @@ ingressClass:
 dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
 # -- DNS domain of the cluster's Services.
 clusterDomain: cluster.local
+# -- `namespace` gives each Ingress host to the namespace of its oldest Ingress. `shared` lets any namespace add paths.
+# @schema {"enum": ["shared", "namespace"]}
+hostOwnership: shared
+# -- Serve only Ingress hosts in these domains. Empty means all.
+domainFilters: []
 
 ## Operator
 

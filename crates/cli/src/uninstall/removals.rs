@@ -116,6 +116,6 @@ fn keeps_rules(tunnel: &TunnelRoutes) -> bool {
 pub(super) fn stays(routes: &Routes) -> Vec<Key> {
     let exposed = routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
     let held = exposed.filter(|one| one.standing != IngressState::Going).map(|one| &one.owner.key);
-    let all: BTreeSet<&Key> = held.chain(&routes.foreign).collect();
-    all.into_iter().cloned().collect()
+    let all: BTreeSet<&plan::OwnerKey> = held.chain(&routes.foreign).collect();
+    all.into_iter().map(plan::OwnerKey::key).collect()
 }

@@ -9,6 +9,7 @@ use harness::world::{ACCOUNT_ID, DefaultTunnelFlags, Options, SECRET_NAME, SECRE
 use kinds::names::{connector, ingress as names};
 use operator::Operator;
 use operator::cloudflare::transport::TransportError;
+use sandbox::fault::{Fault, Target};
 use serde_json::{Value, json};
 use tower::ServiceExt;
 use tower::util::BoxCloneSyncService;
@@ -419,6 +420,24 @@ fn objects_of_one_kind_that_cannot_be_listed_are_not_taken_for_none() {
         world.kubernetes.delete("CustomResourceDefinition", None, hidden).unwrap();
         let refused = uninstall(&world).look().await.err().unwrap().to_string();
         assert!(refused.contains(hidden), "{refused}");
+    })
+    .unwrap();
+}
+
+#[test]
+fn a_zone_that_cannot_be_read_blocks_only_if_it_has_a_host() {
+    harness::scenario::simulate(async {
+        let world = served("").await;
+        let forbid = |zone: &str, times| {
+            let records = Target { path: Some(format!("{zone}/dns_records")), ..Target::default() };
+            world.cloudflare.faults().arm(Fault::Forbidden, records, 0, times);
+        };
+        forbid(&world.cloudflare.records_anywhere()[0].0, 1);
+        let refused = uninstall(&world).look().await.err().unwrap().to_string();
+        assert!(refused.contains("zone example.com"), "{refused}");
+        forbid(&world.cloudflare.add_zone(ACCOUNT_ID, "example.org", Default::default()), u32::MAX);
+        assert_eq!(uninstall(&world).carry_out().await.unwrap(), []);
+        is_gone(&world);
     })
     .unwrap();
 }

@@ -5,11 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Key;
 use serde_json::{Value, json};
 
 use super::fields::bounded;
 use super::{Action, Cause, ChangeRecord, Fields, confirmation, created_id, ingress};
+use crate::OwnerKey;
 use crate::ingress::desired::{DesiredHost, DesiredHosts};
 use crate::ingress::dns::{HostOutcome, HostPlan};
 use crate::ingress::record::{LiveRecord, RecordWrite};
@@ -21,7 +21,7 @@ const FIELDS: [&str; 6] = ["name", "type", "content", "ttl", "proxied", "comment
 
 /// The hosts of one zone whose records have been in sync, each with its tunnel's ID and its oldest Ingress.
 #[derive(Clone, Debug, Default)]
-pub struct SyncedHosts(BTreeMap<String, (String, Option<Key>)>);
+pub struct SyncedHosts(BTreeMap<String, (String, Option<OwnerKey>)>);
 
 impl SyncedHosts {
     /// Whether any host has been in sync and is not released yet.
@@ -60,7 +60,7 @@ pub struct ZoneState<'a> {
     /// The hosts that have been in sync.
     pub synced: &'a SyncedHosts,
     /// Returns whether an Ingress is deleted or being deleted.
-    pub is_deleted: &'a dyn Fn(&Key) -> bool,
+    pub is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
 }
 
 /// Returns the changes made by the request that wrote the records of `hosts`.
@@ -76,7 +76,7 @@ pub fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outcome) -> 
     }
     writes.sort_by_key(|(write, ..)| write.batch_order());
     let old = |id: &str| live.get(id).map(|record| to_json(record)).unwrap_or_default();
-    let record = |(position, (write, owner, cause)): (usize, (&RecordWrite, Option<&Key>, Cause))| {
+    let record = |(position, (write, owner, cause)): (usize, (&RecordWrite, Option<&OwnerKey>, Cause))| {
         let (action, id, kind, name, before, after) = match write {
             RecordWrite::Create(wanted) => {
                 let id = created_id(outcome, position, "/id");
@@ -109,7 +109,7 @@ pub fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outcome) -> 
 
 impl<'a> ZoneState<'a> {
     /// Returns the Ingress that is responsible for a host's writes, and their cause.
-    fn cause(&self, plan: &'a HostPlan, live: &BTreeMap<&str, &LiveRecord>) -> (Option<&'a Key>, Cause) {
+    fn cause(&self, plan: &'a HostPlan, live: &BTreeMap<&str, &LiveRecord>) -> (Option<&'a OwnerKey>, Cause) {
         if let Some(adopter) = plan.writes.iter().find_map(adopter) {
             return (Some(adopter), Cause::Adoption);
         }
@@ -141,7 +141,7 @@ fn undoes_an_external_edit(write: &RecordWrite, live: &BTreeMap<&str, &LiveRecor
     }
 }
 
-fn adopter(write: &RecordWrite) -> Option<&Key> {
+fn adopter(write: &RecordWrite) -> Option<&OwnerKey> {
     match write {
         RecordWrite::Update { proof: Proof::Adoption(key), .. }
         | RecordWrite::Delete { proof: Proof::Adoption(key), .. } => Some(key),
@@ -156,7 +156,7 @@ fn tunnel_of<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d str> {
     }
 }
 
-fn oldest_ingress<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d Key> {
+fn oldest_ingress<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d OwnerKey> {
     desired.named_by.get(host)?.first()
 }
 

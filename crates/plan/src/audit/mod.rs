@@ -12,8 +12,9 @@ use kinds::{Key, Reason};
 use serde_json::Value;
 
 pub use self::fields::Fields;
+use crate::OwnerKey;
 use crate::limits;
-use crate::model::act::{Outcome, Reply, Target};
+use crate::model::act::{Outcome, Reply};
 use crate::model::unit::MemberId;
 use crate::report::{Event, shortened};
 
@@ -133,6 +134,6 @@ fn created_id(outcome: &Outcome, position: usize, pointer: &str) -> String {
     fields::bounded(id.unwrap_or_default())
 }
 
-fn ingress(key: Option<&Key>) -> MemberId {
-    MemberId { kind: Target::Ingress.name(), key: key.cloned().unwrap_or_default() }
+fn ingress(key: Option<&OwnerKey>) -> MemberId {
+    key.map_or_else(|| OwnerKey::ingress(Key::default()).member(), OwnerKey::member)
 }

@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Key;
 use kinds::names::ingress::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use serde_json::{Value, json};
 
 use super::fields::bounded;
 use super::{Action, Cause, ChangeRecord, Fields, confirmation, created_id, ingress};
+use crate::OwnerKey;
 use crate::ingress::desired::TunnelName;
 use crate::ingress::rules::{NOT_FOUND, Source, compared};
 use crate::ingress::{ExposedIngress, Rule};
@@ -35,11 +35,11 @@ pub struct TunnelState<'a> {
     /// The Ingresses that use the tunnel, including those being deleted.
     pub ingresses: &'a [ExposedIngress],
     /// Returns whether an Ingress is deleted or being deleted.
-    pub is_deleted: &'a dyn Fn(&Key) -> bool,
+    pub is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
 }
 
 /// The normalized rules of one host in match order, each with the Ingress that it belongs to, if known.
-type HostRules<'r> = Vec<(Value, Option<&'r Key>)>;
+type HostRules<'r> = Vec<(Value, Option<&'r OwnerKey>)>;
 
 /// Returns the changes made by the request that replaced the tunnel's rules with `wanted`.
 #[must_use]
@@ -108,7 +108,7 @@ pub fn creation(name: &str, existed: bool, outcome: &Outcome) -> Vec<ChangeRecor
     confirmation(outcome).map(record).into_iter().collect()
 }
 
-type Rules<'s, 'r> = &'s [(Value, Option<&'r Key>)];
+type Rules<'s, 'r> = &'s [(Value, Option<&'r OwnerKey>)];
 
 impl<'a> TunnelState<'a> {
     /// Returns the Ingress that is responsible for the change to a host's rules, and its cause.
@@ -118,7 +118,7 @@ impl<'a> TunnelState<'a> {
         from: Rules<'_, 'a>,
         to: Rules<'_, 'a>,
         synced: Option<Rules<'_, 'a>>,
-    ) -> (Option<&'a Key>, Cause) {
+    ) -> (Option<&'a OwnerKey>, Cause) {
         let lists_host = |one: &&ExposedIngress| one.hosts.as_ref().is_some_and(|hosts| hosts.contains(host));
         let owner = owner_of_extra(to, from)
             .or_else(|| owner_of_extra(synced?, to))
@@ -135,14 +135,14 @@ impl<'a> TunnelState<'a> {
 }
 
 /// Returns the Ingress of the first rule that `other` lacks.
-fn owner_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r Key> {
+fn owner_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r OwnerKey> {
     rules
         .iter()
         .filter(|(rule, _)| other.iter().all(|(other, _)| other != rule))
         .find_map(|(_, owner)| *owner)
 }
 
-fn with_owners(rules: &[Rule]) -> impl Iterator<Item = (Value, Option<&Key>)> {
+fn with_owners(rules: &[Rule]) -> impl Iterator<Item = (Value, Option<&OwnerKey>)> {
     rules.iter().map(|rule| {
         let owner = match &rule.source {
             Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
@@ -152,7 +152,9 @@ fn with_owners(rules: &[Rule]) -> impl Iterator<Item = (Value, Option<&Key>)> {
     })
 }
 
-fn by_host<'r>(rules: impl Iterator<Item = (Value, Option<&'r Key>)>) -> BTreeMap<String, HostRules<'r>> {
+fn by_host<'r>(
+    rules: impl Iterator<Item = (Value, Option<&'r OwnerKey>)>,
+) -> BTreeMap<String, HostRules<'r>> {
     let mut hosts: BTreeMap<String, HostRules<'r>> = BTreeMap::new();
     for (rule, owner) in rules {
         let host = rule["hostname"].as_str().unwrap_or(ANY_HOST).to_owned();

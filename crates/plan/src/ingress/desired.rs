@@ -6,11 +6,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Key;
-
 use super::exposure::{ExposedIngress, IngressState};
 use super::notice::Notice;
 use super::record::RecordAttributes;
+use crate::OwnerKey;
 
 /// The ID and name of a tunnel, as used in DNS records.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,7 +34,7 @@ pub enum DesiredHost {
         /// The tunnel to point at.
         tunnel: TunnelName,
         /// The Ingress that allows adopting records that kflare did not create, if any.
-        adopter: Option<Key>,
+        adopter: Option<OwnerKey>,
         /// The comment and tags, each from the oldest Ingress that sets it.
         attributes: RecordAttributes,
     },
@@ -47,11 +46,11 @@ pub struct DesiredHosts {
     /// The desired state by lowercase hostname. A host that is absent is not in use.
     pub hosts: BTreeMap<String, DesiredHost>,
     /// The Ingresses that list each host, oldest first. They receive the Events about that host.
-    pub named_by: BTreeMap<String, Vec<Key>>,
+    pub named_by: BTreeMap<String, Vec<OwnerKey>>,
     /// The tunnel of each served host. The oldest Ingress determines it, even while that Ingress is held.
     pub through: BTreeMap<String, TunnelName>,
     /// Warnings for Ingresses that lost a hostname to an older Ingress on another tunnel.
-    pub beaten: Vec<(Key, Notice)>,
+    pub beaten: Vec<(OwnerKey, Notice)>,
     /// The hosts whose records are left unchanged until a new route to their Service is reachable.
     pub handed_over: BTreeSet<String>,
     /// Whether every Ingress could be read. If not, unused hosts are not cleaned up.
@@ -64,7 +63,7 @@ pub fn desired_hosts(all: &[(&ExposedIngress, &TunnelName)], kept_hosts: &BTreeS
     let mut oldest_first = all.to_vec();
     oldest_first.sort_by(|one, other| one.0.owner.cmp(&other.0.owner));
     let mut desired_hosts = DesiredHosts { is_complete: true, ..DesiredHosts::default() };
-    let mut winners: BTreeMap<&String, (&Key, &TunnelName)> = BTreeMap::new();
+    let mut winners: BTreeMap<&String, (&OwnerKey, &TunnelName)> = BTreeMap::new();
     for (exposed, tunnel) in oldest_first {
         let Some(hosts) = &exposed.hosts else {
             desired_hosts.is_complete = false;

@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use kinds::Key;
 use kinds::names::ingress as names;
 use serde_json::{Map, Value};
 
@@ -17,6 +16,7 @@ use super::notice::Notice;
 use super::owner_record::{self, OwnerRecord};
 use super::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
 use super::zone::{Zone, is_deeper_than_certificate, zone_of};
+use crate::OwnerKey;
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
 
 /// The inputs for planning one zone, other than its live records.
@@ -112,7 +112,11 @@ pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) ->
 
 /// Returns the DNS warnings for each Ingress, given the plans of all zones.
 #[must_use]
-pub fn host_notices(desired_hosts: &DesiredHosts, zones: &[Zone], plans: &[HostPlan]) -> Vec<(Key, Notice)> {
+pub fn host_notices(
+    desired_hosts: &DesiredHosts,
+    zones: &[Zone],
+    plans: &[HostPlan],
+) -> Vec<(OwnerKey, Notice)> {
     let served = desired_hosts
         .hosts
         .iter()
@@ -284,7 +288,7 @@ impl<'a> HostPlanner<'a> {
     }
 
     /// Returns the proof that kflare may manage the existing CNAME of a served host, or a description of the conflict.
-    fn claim(&self, cname: &LiveRecord, adopter: Option<&Key>) -> Result<Proof, String> {
+    fn claim(&self, cname: &LiveRecord, adopter: Option<&OwnerKey>) -> Result<Proof, String> {
         let aim = self.aim(cname);
         let is_foreign_tunnel = cname.tunnel().is_some() && aim.is_none();
         let proof = match (self.ownership(cname), &aim) {
@@ -301,7 +305,7 @@ impl<'a> HostPlanner<'a> {
         })
     }
 
-    fn serve(&self, tunnel: &TunnelName, adopter: Option<&Key>) -> (HostOutcome, Vec<RecordWrite>) {
+    fn serve(&self, tunnel: &TunnelName, adopter: Option<&OwnerKey>) -> (HostOutcome, Vec<RecordWrite>) {
         let target = tunnel_target(&tunnel.id);
         let wanted = DesiredRecord {
             kind: "CNAME",
@@ -338,7 +342,7 @@ impl<'a> HostPlanner<'a> {
 
     /// Checks whether a CNAME may be created for a host that has none. Returns the proof and the deletions needed
     /// first.
-    fn free(&self, adopter: Option<&Key>) -> Result<(Proof, Vec<RecordWrite>), String> {
+    fn free(&self, adopter: Option<&OwnerKey>) -> Result<(Proof, Vec<RecordWrite>), String> {
         let addresses = self.addresses();
         let foreign_owner_record =
             self.marks().iter().find(|(_, mark)| !self.scope.is_our_name(&mark.tunnel));

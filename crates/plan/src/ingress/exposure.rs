@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use jiff::Timestamp;
-use kinds::{Key, names};
+use kinds::names;
 use serde_json::Value;
 
 use super::annotations::{IngressOptions, OriginSettings};
@@ -18,6 +18,7 @@ use super::notice::Notice;
 use super::objects::{Ingress, Metadata};
 use super::path::{Compiles, Path, PathError};
 use super::record::tunnel_target;
+use crate::OwnerKey;
 
 /// The inputs of [`expose`] other than the Ingress itself.
 #[derive(Clone, Copy)]
@@ -38,8 +39,8 @@ pub struct Owner {
     pub is_canary: bool,
     /// The creation time of the Ingress.
     pub created: Timestamp,
-    /// The namespace and name of the Ingress.
-    pub key: Key,
+    /// The kind, namespace and name.
+    pub key: OwnerKey,
 }
 
 /// Determines whether the rules and DNS records of an Ingress are applied, deleted or left unchanged.
@@ -167,7 +168,7 @@ impl ExposedIngress {
     pub(super) fn unknown(metadata: &Metadata, standing: IngressState) -> Self {
         let is_canary = foreign::is_canary(metadata);
         Self {
-            owner: Owner { is_canary, created: metadata.created(), key: metadata.key() },
+            owner: Owner { is_canary, created: metadata.created(), key: OwnerKey::ingress(metadata.key()) },
             standing,
             hosts: None,
             options: None,

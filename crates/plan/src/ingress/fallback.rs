@@ -5,7 +5,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Key;
 use serde_json::Value;
 
 use super::exposure::{ExposedIngress, IngressState};
@@ -14,6 +13,7 @@ use super::order::Candidate;
 use super::path::matches_all;
 use super::retained::LiveRule;
 use super::rules::NOT_FOUND;
+use crate::OwnerKey;
 
 /// The destination of a guard rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,14 +50,14 @@ impl<'a> Coverage<'a> {
 /// A held or `rejected` Ingress gets no new rules, so its host is not taken away from a live rule that serves it now.
 pub(super) fn guards<'a>(
     rules: &'a [Candidate],
-    last: Option<&Key>,
-    (all, rejected): (&'a [ExposedIngress], &BTreeSet<Key>),
+    last: Option<&OwnerKey>,
+    (all, rejected): (&'a [ExposedIngress], &BTreeSet<OwnerKey>),
     live: &[Value],
 ) -> BTreeMap<&'a str, Guard> {
     let wanted = Coverage::of(rules.iter().map(|rule| rule.host.as_deref()));
     let live = live.iter().map(LiveRule::read).filter(|rule| !rule.is_last() || rule.service != NOT_FOUND);
     let live = Coverage::of(live.map(|rule| rule.host));
-    let mut named: Vec<(&str, &Key)> =
+    let mut named: Vec<(&str, &OwnerKey)> =
         rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, &rule.owner.key))).collect();
     for one in all.iter().filter(|one| one.standing != IngressState::Going) {
         let is_applied = !one.is_held() && !rejected.contains(&one.owner.key);
@@ -65,7 +65,7 @@ pub(super) fn guards<'a>(
             one.named_hosts().filter(|host| is_applied || live.hosts.contains(host) || !live.catches(host));
         named.extend(hosts.map(|host| (host, &one.owner.key)));
     }
-    let shares_namespace = |key: &Key| last.is_some_and(|last| last.namespace == key.namespace);
+    let shares_namespace = |key: &OwnerKey| last.is_some_and(|last| last.namespace == key.namespace);
     let served_by_last: BTreeSet<&str> =
         named.iter().filter(|(_, key)| shares_namespace(key)).map(|(host, _)| *host).collect();
     let whole = whole_hosts(rules);

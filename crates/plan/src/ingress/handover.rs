@@ -6,7 +6,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Key;
 use serde_json::Value;
 
 use super::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -16,6 +15,7 @@ use super::path::{covers, is_incomparable};
 use super::record::{LiveRecord, tunnel_target};
 use super::retained::LiveRule;
 use super::rules::{Rule, Source};
+use crate::OwnerKey;
 
 /// The host and path expression that a rule matches.
 pub type Url = (String, Option<String>);
@@ -28,7 +28,7 @@ pub type Routes = BTreeMap<Url, Route>;
 pub struct Route {
     service: String,
     /// `None` if this process has never seen an Ingress declare the rule.
-    pub(super) owner: Option<Key>,
+    pub(super) owner: Option<OwnerKey>,
 }
 
 /// The managed tunnels of an account by ID. The value is `None` if the tunnel's rules have not been read.

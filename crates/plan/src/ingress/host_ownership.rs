@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
-use kinds::Key;
 
 use super::exposure::IngressState;
 use super::{ExposedIngress, Notice};
+use crate::OwnerKey;
 
 /// Which namespaces may use a host.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -21,11 +21,11 @@ pub enum HostOwnership {
 impl HostOwnership {
     /// Removes from each Ingress the hosts that belong to another namespace, with a warning for each. `grants` has the
     /// value of `kflare.dev/allowed-namespaces` for the Ingresses that set it.
-    pub(super) fn restrict(self, all: &mut [&mut ExposedIngress], grants: &BTreeMap<Key, String>) {
+    pub(super) fn restrict(self, all: &mut [&mut ExposedIngress], grants: &BTreeMap<OwnerKey, String>) {
         if self == Self::Shared {
             return;
         }
-        let mut oldest: BTreeMap<String, (Timestamp, Key)> = BTreeMap::new();
+        let mut oldest: BTreeMap<String, (Timestamp, OwnerKey)> = BTreeMap::new();
         let mut granted: BTreeMap<(String, String), Vec<&str>> = BTreeMap::new();
         for exposed in all.iter().filter(|exposed| exposed.standing != IngressState::Going) {
             let claim = (exposed.owner.created, exposed.owner.key.clone());
@@ -60,7 +60,7 @@ pub(super) fn covering(host: &str) -> impl Iterator<Item = String> {
 }
 
 /// The warnings about hosts of other namespaces, each with its Ingress.
-pub(super) fn notices(all: &[ExposedIngress]) -> impl Iterator<Item = (Key, Notice)> {
+pub(super) fn notices(all: &[ExposedIngress]) -> impl Iterator<Item = (OwnerKey, Notice)> {
     all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| {
         let denied = one.notices.iter().filter(|notice| matches!(notice, Notice::HostNotAllowed { .. }));
         denied.map(|notice| (one.owner.key.clone(), notice.clone()))

@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Key;
 use kinds::names::ingress::PATH_MATCH;
 use serde_json::Value;
 
@@ -11,6 +10,7 @@ use super::exposure::{ExposedIngress, Exposure};
 use super::path::{PathKind, matches_all};
 use super::retained::LiveRule;
 use super::rules::{NOT_FOUND, Rule, Source};
+use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
 
 /// A change in routing that needs no change to a manifest, with the way to keep the old behaviour.
@@ -70,7 +70,11 @@ pub enum RoutingChange {
 
 /// Returns the changes from the `live` to the `wanted` rules of a tunnel, each with the Ingress that it concerns.
 #[must_use]
-pub fn routing_changes(all: &[ExposedIngress], live: &[Value], wanted: &[Rule]) -> Vec<(Key, RoutingChange)> {
+pub fn routing_changes(
+    all: &[ExposedIngress],
+    live: &[Value],
+    wanted: &[Rule],
+) -> Vec<(OwnerKey, RoutingChange)> {
     let live: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let services: BTreeMap<_, _> = live.iter().map(|rule| ((rule.host, rule.path), rule.service)).collect();
     let places: BTreeSet<_> =
@@ -112,7 +116,7 @@ fn of_last_rule(
     all: &[ExposedIngress],
     live: &[LiveRule<'_>],
     wanted: &[Rule],
-) -> Option<(Key, RoutingChange)> {
+) -> Option<(OwnerKey, RoutingChange)> {
     let (before, after) = (live.last().filter(|rule| rule.is_last())?.service, wanted.last()?);
     if before != after.service {
         let owners = all.iter().filter(|one| one.host_default.as_deref() == Some(before));

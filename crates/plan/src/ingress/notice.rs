@@ -3,13 +3,14 @@
 //! The Event reasons include those of STRRL's ingress controller. Notices are plain comparable values, so the caller
 //! can skip those that it has already published.
 
+use kinds::Reason;
 use kinds::names::ingress as key;
-use kinds::{Key, Reason};
 
 use super::annotations::AnnotationError;
 use super::backend::Unavailable;
 use super::foreign::Unenforced;
 use super::path::{PathError, PathNote};
+use crate::OwnerKey;
 use crate::model::unit::MemberId;
 use crate::unknown_annotation::UnknownAnnotation;
 
@@ -84,14 +85,14 @@ pub enum Notice {
         note: PathNote,
     },
     /// An older Ingress has the same host and path.
-    #[error("path {path:?} of host {host:?} is ignored because the older Ingress {winner} already uses it")]
+    #[error("path {path:?} of host {host:?} is ignored because the older {} {winner} already uses it", .winner.kind)]
     PathConflict {
         /// The host of the rule.
         host: String,
         /// The path of the rule.
         path: String,
         /// The Ingress whose rule is applied.
-        winner: Key,
+        winner: OwnerKey,
     },
     /// The Ingress declares the same host and path more than once.
     #[error("path {path:?} of host {host:?} appears more than once in this Ingress; only one entry is used")]
@@ -104,30 +105,28 @@ pub enum Notice {
         differs: bool,
     },
     /// The Ingress is a canary for a host that another Ingress serves.
-    #[error(
-        "this canary Ingress gets no requests for host {host:?} because a tunnel cannot split traffic; Ingress {stable} serves that host"
+    #[error("this canary Ingress gets no requests for host {host:?} because a tunnel cannot split traffic; {} {stable} serves that host", .stable.kind
     )]
     CanaryIgnored {
         /// The host of the rule.
         host: String,
         /// The oldest Ingress for the host that is not a canary.
-        stable: Key,
+        stable: OwnerKey,
     },
     /// An older Ingress has a different default backend for the same host.
-    #[error(
-        "the default backend is ignored for host {host:?} because the older Ingress {winner} already has one"
+    #[error("the default backend is ignored for host {host:?} because the older {} {winner} already has one", .winner.kind
     )]
     HostDefaultConflict {
         /// The host that both Ingresses name.
         host: String,
         /// The Ingress whose default backend is applied.
-        winner: Key,
+        winner: OwnerKey,
     },
     /// An older Ingress without hosts also has a default backend.
-    #[error("the default backend is ignored because the older Ingress {winner} already has one")]
+    #[error("the default backend is ignored because the older {} {winner} already has one", .winner.kind)]
     DefaultConflict {
         /// The Ingress whose default backend is applied.
-        winner: Key,
+        winner: OwnerKey,
     },
     /// Plain HTTP is sent to a port that usually expects TLS.
     #[error(
@@ -176,14 +175,13 @@ pub enum Notice {
         host: String,
     },
     /// An older Ingress routes the host through another tunnel.
-    #[error(
-        "the DNS record for host {host:?} points at tunnel {tunnel:?} because the older Ingress {winner} uses that host; traffic will not reach this Ingress"
+    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; traffic will not reach this Ingress", .winner.kind
     )]
     HostElsewhere {
         /// The host of the rule.
         host: String,
         /// The Ingress that determines the DNS record.
-        winner: Key,
+        winner: OwnerKey,
         /// The name of that Ingress's tunnel.
         tunnel: String,
     },
@@ -226,15 +224,14 @@ pub enum Notice {
         address: String,
     },
     /// The host belongs to another namespace.
-    #[error(
-        "host {host:?} is not served because it belongs to the namespace of the older Ingress {owner}; use another host, or ask for this namespace to be added to that Ingress's annotation {}",
+    #[error("host {host:?} is not served because it belongs to the namespace of the older {} {owner}; use another host, or ask for this namespace to be added to that Ingress's annotation {}", .owner.kind,
         key::ALLOWED_NAMESPACES
     )]
     HostNotAllowed {
         /// The host of the rule.
         host: String,
         /// The oldest Ingress that names or covers the host.
-        owner: Key,
+        owner: OwnerKey,
     },
     /// The host is outside the domains that kflare serves.
     #[error(

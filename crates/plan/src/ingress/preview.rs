@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::OwnerKey;
 use crate::ingress::desired::{DesiredHost, TunnelName, desired_hosts};
 use crate::ingress::dns::{HostOutcome, HostPlan};
 use crate::ingress::handover::RetainedRules;
@@ -36,7 +37,7 @@ pub(crate) struct Predicted {
     /// The DNS plan for each host, by zone name and hostname.
     hosts: BTreeMap<String, BTreeMap<String, HostPlan>>,
     /// The notices for each Ingress.
-    pub(crate) told: BTreeMap<Key, Vec<Notice>>,
+    pub(crate) told: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The errors that stopped a reconcile.
     pub(crate) errors: BTreeMap<MemberId, String>,
 }
@@ -102,9 +103,9 @@ pub struct Routes {
     /// The DNS plan for each host, by zone name.
     pub zones: BTreeMap<String, Vec<HostPlan>>,
     /// The Events that each Ingress would get.
-    pub notices: BTreeMap<Key, Vec<Notice>>,
+    pub notices: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The Ingresses whose class kflare does not serve.
-    pub foreign: BTreeSet<Key>,
+    pub foreign: BTreeSet<OwnerKey>,
     /// Errors from the dry-run reconciles, such as failed Cloudflare reads. Nothing would be written where they occur.
     pub unread: Vec<String>,
     /// Errors from reading Kubernetes objects, which the preview then assumed to be absent.
@@ -116,7 +117,7 @@ pub struct Routes {
     /// The ID of the tunnel that each host's record would point to.
     leads: BTreeMap<String, String>,
     /// The Ingresses that would use the default tunnel, if none was configured.
-    unsaid: BTreeSet<Key>,
+    unsaid: BTreeSet<OwnerKey>,
 }
 
 /// The tunnel and rule that would serve a URL.
@@ -157,11 +158,18 @@ impl Routes {
             let default_tunnel = view.exposed.iter().filter(|one| one.source == Some(TunnelSource::Default));
             routes.unsaid = default_tunnel.map(|one| one.exposed.owner.key.clone()).collect();
         }
-        let is_there = |key: &Key| index.ingresses.rows.contains_key(key);
+        let is_there = |key: &OwnerKey| index.ingresses.rows.contains_key(&key.key());
         routes.notices = predicted.told.into_iter().filter(|(key, _)| is_there(key)).collect();
         let served = view.exposed.iter().map(|one| &one.exposed.owner.key);
-        let ours: BTreeSet<&Key> = served.chain(view.apart.iter().map(|(key, _)| key)).collect();
-        routes.foreign = index.ingresses.rows.keys().filter(|key| !ours.contains(key)).cloned().collect();
+        let ours: BTreeSet<&OwnerKey> = served.chain(view.apart.iter().map(|(key, _)| key)).collect();
+        routes.foreign = index
+            .ingresses
+            .rows
+            .keys()
+            .cloned()
+            .map(OwnerKey::ingress)
+            .filter(|key| !ours.contains(key))
+            .collect();
         routes.rival = index.rival.clone();
         let restless = restless.iter().filter(|member| kinds::kind(member.kind).is_none());
         let restless =
@@ -176,7 +184,8 @@ impl Routes {
     #[must_use]
     pub fn is_unsaid(&self, act: &Act) -> bool {
         let is_its = |member: &MemberId| {
-            member.kind == Projection::IngressObject.name() && self.unsaid.contains(&member.key)
+            member.kind == Projection::IngressObject.name()
+                && self.unsaid.contains(&OwnerKey::ingress(member.key.clone()))
         };
         act.parts.iter().any(|part| is_its(&part.member))
     }
@@ -292,7 +301,7 @@ impl TunnelRoutes {
         view: &RoutingView,
         predicted: &mut Predicted,
         index: &Index,
-    ) -> (Self, Vec<(Key, Notice)>) {
+    ) -> (Self, Vec<(OwnerKey, Notice)>) {
         let (object, place) = match (source, &index.config.flags) {
             (TunnelSource::Tunnel(key), _) => (Some(key.clone()), key.clone()),
             (TunnelSource::Default, flags) => {

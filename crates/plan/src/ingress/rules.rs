@@ -5,7 +5,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use kinds::Key;
 use serde_json::{Map, Value, json};
 
 use super::annotations::OriginSettings;
@@ -16,6 +15,7 @@ use super::notice::Notice;
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::path::Path;
 use super::retained::{LastRule, LiveRule, Retained, kept, kept_for_rejected};
+use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
 use crate::model::snapshot::Lookup;
 
@@ -42,13 +42,13 @@ pub struct Rule {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
     /// This Ingress declares it.
-    Ingress(Key),
+    Ingress(OwnerKey),
     /// It is a live rule that is kept because this Ingress is held or its replacement is not reachable yet.
-    Kept(Key),
+    Kept(OwnerKey),
     /// It stops unmatched paths of a host from falling through to a wildcard, a hostless rule or the last rule.
     Guard,
     /// It is the catch-all rule, with the Ingress whose default backend it serves, if any.
-    Last(Option<Key>),
+    Last(Option<OwnerKey>),
 }
 
 /// The desired rules of a tunnel, and the notices that resulted from assembling them.
@@ -57,11 +57,11 @@ pub struct Assembled {
     /// The rules in match order. The last one is the catch-all rule.
     pub rules: Vec<Rule>,
     /// The notices, each with the Ingress that it concerns.
-    pub notices: Vec<(Key, Notice)>,
+    pub notices: Vec<(OwnerKey, Notice)>,
     /// The hosts of rules that are kept for a held Ingress or a handover.
     pub kept_hosts: BTreeSet<String>,
     /// The Ingresses that have nothing to serve.
-    empty: BTreeSet<Key>,
+    empty: BTreeSet<OwnerKey>,
 }
 
 /// The planned change to the configuration of a tunnel.
@@ -84,12 +84,12 @@ impl Assembled {
     /// Returns the Ingresses that got no rule at all, because all their rules are skipped, older Ingresses hold all
     /// their hosts and paths, or the tunnel has no room.
     #[must_use]
-    pub fn outdone(&self) -> BTreeSet<Key> {
+    pub fn outdone(&self) -> BTreeSet<OwnerKey> {
         let standing = self.rules.iter().filter_map(|rule| match &rule.source {
             Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
             Source::Guard | Source::Last(None) => None,
         });
-        let standing: BTreeSet<&Key> = standing.collect();
+        let standing: BTreeSet<&OwnerKey> = standing.collect();
         let told = self.notices.iter().map(|(key, _)| key).chain(&self.empty);
         told.filter(|key| !standing.contains(key)).cloned().collect()
     }
@@ -108,7 +108,7 @@ pub fn assemble(
 
 fn assemble_with(
     all: &[ExposedIngress],
-    rejected: &BTreeSet<Key>,
+    rejected: &BTreeSet<OwnerKey>,
     live: &[Value],
     Retained { rules: kept_rules, last: kept_last }: Retained,
 ) -> Assembled {
@@ -133,7 +133,7 @@ fn assemble_with(
 
 /// Removes the rules of canaries for hosts that another Ingress serves. Even with a different path, such a rule would
 /// take all of its requests from the stable Ingress.
-fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(Key, Notice)> {
+fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
     let canaries: Vec<Candidate> =
         candidates.extract_if(.., |rule| rule.owner.is_canary && rule.kept.is_none()).collect();
     let mut stable: BTreeMap<Option<&str>, &Owner> = BTreeMap::new();
@@ -227,7 +227,7 @@ fn of_exposure(exposed: &ExposedIngress, exposure: &Exposure) -> Candidate {
 }
 
 /// The notice for a shadowed rule. A default backend is not missed on the `whole` hosts, whose paths match everything.
-fn told(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(Key, Notice)> {
+fn told(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(OwnerKey, Notice)> {
     if candidate.kept.is_some() {
         return None;
     }
@@ -247,8 +247,8 @@ fn told(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<
 fn last_rule(
     all: &[ExposedIngress],
     kept: Option<(Owner, LastRule)>,
-    notices: &mut Vec<(Key, Notice)>,
-) -> (LastRule, Option<Key>) {
+    notices: &mut Vec<(OwnerKey, Notice)>,
+) -> (LastRule, Option<OwnerKey>) {
     let mut wanting: Vec<(Owner, LastRule, bool)> = all
         .iter()
         .filter_map(|one| one.served_catch_all().map(|last| (one.owner.clone(), LastRule::from(last), true)))
@@ -271,7 +271,7 @@ fn list(
     winners: &[Candidate],
     guards: &BTreeMap<&str, Guard>,
     last: &LastRule,
-    last_owner: Option<Key>,
+    last_owner: Option<OwnerKey>,
 ) -> Vec<Rule> {
     let not_found = LastRule { service: NOT_FOUND.to_owned(), origin: None };
     let end = |host: Option<&str>, to: &LastRule, source| {

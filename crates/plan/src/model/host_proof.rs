@@ -1,6 +1,6 @@
 //! Defines the evidence that allows kflare to change or delete a DNS record of an Ingress host.
 
-use kinds::Key;
+use crate::OwnerKey;
 
 /// The evidence that kflare manages a CNAME record.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,5 +33,5 @@ pub enum Proof {
     /// The record already points to a managed tunnel.
     PointsAtManagedTunnel,
     /// This Ingress requests adoption of the record.
-    Adoption(Key),
+    Adoption(OwnerKey),
 }

@@ -7,6 +7,7 @@ pub mod create_intent;
 pub mod hold;
 pub mod host_proof;
 pub(crate) mod inputs;
+pub mod owner;
 pub mod policy;
 pub mod read;
 pub mod request;

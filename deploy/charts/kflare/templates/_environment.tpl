@@ -12,6 +12,8 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "CONTROLLER_CLASS" $v.ingressClass.controllerValue
     "INGRESS_CLASS" $v.ingressClass.name
     "CLUSTER_DOMAIN" $v.clusterDomain
+    "HOST_OWNERSHIP" $v.hostOwnership
+    "DOMAIN_FILTER" (join "," $v.domainFilters)
     "DNS_COMMENT_TEMPLATE" $v.dnsCommentTemplate
     "CLOUDFLARE_ACCOUNT" $v.cloudflare.accountRef
     "CLOUDFLARE_API_URL" $v.cloudflare.apiUrl

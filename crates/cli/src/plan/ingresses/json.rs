@@ -95,7 +95,7 @@ fn reached(reached: &UrlMatch) -> Value {
 
 fn told(served: &IngressPlan) -> Vec<Value> {
     let one = |notice: &plan::ingress::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
-    let ingress = |(key, notices): (&kinds::Key, &Vec<plan::ingress::Notice>)| {
+    let ingress = |(key, notices): (&plan::OwnerKey, &Vec<plan::ingress::Notice>)| {
         let told: Vec<Value> = notices.iter().map(one).collect();
         json!({ "namespace": key.namespace, "name": key.name, "notices": told })
     };

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
 use operator::ingress::{LiveState, Routes, TunnelRoutes};
+use plan::OwnerKey;
 use plan::ingress::exposure::PathOutcome;
 use plan::ingress::migration::{RoutingChange, routing_changes};
 use plan::ingress::{ExposedIngress, Notice, Rule};
@@ -80,8 +81,8 @@ impl IngressPlan {
             && self.urls.is_empty()
     }
 
-    pub(super) fn is_shown(&self, key: &Key) -> bool {
-        self.all || self.named.contains_key(key)
+    pub(super) fn is_shown(&self, key: &OwnerKey) -> bool {
+        self.all || self.named.contains_key(&key.key())
     }
 
     /// The tunnels to show: those that serve a selected Ingress or URL, and those whose rules change. With `all`, this
@@ -105,13 +106,13 @@ impl IngressPlan {
     }
 
     /// The Events that each selected Ingress would get.
-    pub(super) fn told(&self) -> impl Iterator<Item = (&Key, &Vec<Notice>)> {
+    pub(super) fn told(&self) -> impl Iterator<Item = (&OwnerKey, &Vec<Notice>)> {
         self.routes.notices.iter().filter(|(key, told)| self.is_shown(key) && !told.is_empty())
     }
 
     /// Notes for the selected Ingresses whose class kflare does not serve.
     pub(super) fn skipped_notes(&self) -> impl Iterator<Item = String> {
-        let named = self.routes.foreign.iter().filter(|key| self.named.contains_key(key));
+        let named = self.routes.foreign.iter().filter(|key| self.named.contains_key(&key.key()));
         named.map(|key| format!("kflare does not serve the class of Ingress {key}: it gets no rules, and any that kflare created are removed"))
     }
 
@@ -230,7 +231,7 @@ pub(super) fn is_reordered(tunnel: &TunnelRoutes) -> bool {
 }
 
 /// The changes in routing that the tunnel's Ingresses get without an edit, each with the Ingress that it concerns.
-pub(super) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(Key, RoutingChange)> {
+pub(super) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(OwnerKey, RoutingChange)> {
     match &tunnel.live {
         LiveState::Known(live) if !tunnel.is_others => routing_changes(&tunnel.exposed, live, &tunnel.rules),
         _ => Vec::new(),

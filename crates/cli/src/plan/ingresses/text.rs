@@ -199,7 +199,8 @@ fn urls(out: &mut String, served: &IngressPlan, style: Style) {
 
 fn told(out: &mut String, served: &IngressPlan, style: Style) {
     for (key, told) in served.told() {
-        let location = served.named.get(key).map(|location| format!("  {}:{}", location.file, location.line));
+        let location =
+            served.named.get(&key.key()).map(|location| format!("  {}:{}", location.file, location.line));
         title(out, &format!("Ingress {key}{}", location.unwrap_or_default()), style);
         for notice in told {
             let (sign, tone) = if notice.blocks_sync() { ('!', Tone::Unsure) } else { (' ', Tone::Plain) };

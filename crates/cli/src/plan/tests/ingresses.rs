@@ -103,6 +103,18 @@ fn whoever_may_not_list_ingresses_is_not_told_that_there_is_nothing_to_do() {
 }
 
 #[test]
+fn an_unreadable_zone_without_hosts_does_not_block_a_plan_of_everything() {
+    in_world(options(), async |world| {
+        furnish(world);
+        let other = world.cloudflare.add_zone(harness::world::ACCOUNT_ID, "example.org", Default::default());
+        let records = Target { path: Some(format!("{other}/dns_records")), ..Target::default() };
+        world.cloudflare.faults().arm(Fault::Forbidden, records, 0, u32::MAX);
+        let findings = ask(world, Ask { all: true, ..Ask::apply(SHOP) }).await.unwrap();
+        assert_eq!(code(&findings), CHANGES, "{}", text::render(&findings, Style::default()));
+    });
+}
+
+#[test]
 fn a_new_ingress_and_then_what_a_run_makes_of_it() {
     in_world(options(), async |world| {
         furnish(world);

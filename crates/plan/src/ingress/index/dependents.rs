@@ -47,7 +47,7 @@ impl Index {
         // A released Ingress may still have rules or records there.
         let released = view.released.keys().filter(|_| !served.was_never_ours());
         let all = exposed.map(|one| &one.exposed.owner.key).chain(released);
-        let all: Vec<String> = all.map(|key| format!("Ingress {key}")).collect();
+        let all: Vec<String> = all.map(|key| key.member().to_string()).collect();
         let has_more = || self.is_handing_over(&view, served) || self.may_have_records(served, &view);
         if all.is_empty() && source != TunnelSource::Default && has_more() {
             return vec!["the rules and DNS records of hosts that used this tunnel".to_owned()];
@@ -152,7 +152,7 @@ impl Index {
         exposed
             .map(|one| &one.exposed.owner.key)
             .chain(released)
-            .map(|key| format!("Ingress {key}"))
+            .map(|key| key.member().to_string())
             .collect()
     }
 }

@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use crate::OwnerKey;
 use crate::ingress::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
 use crate::ingress::zone::{Zone, zone_of};
 use crate::ingress::{ExposedIngress, Notice};
@@ -21,7 +22,10 @@ impl Index {
     pub(crate) fn set_ownership(&mut self, source: &TunnelSource, now: TunnelOwnership, wakes: &mut Wakes) {
         // The cache can show a new annotation before the reconcile that wrote it gets here, so `Yes` always counts.
         let is_owned = matches!(now, TunnelOwnership::Yes(_));
-        let Some(served) = self.served.get_mut(source).filter(|served| is_owned || served.taken != now) else { return };
+        let Some(served) = self.served.get_mut(source).filter(|served| is_owned || served.taken != now)
+        else {
+            return;
+        };
         let before = std::mem::replace(&mut served.taken, now.clone());
         if is_owned {
             self.changes += 1;
@@ -186,7 +190,7 @@ impl Index {
     ) -> Option<TunnelSource> {
         let zones = self.zone_names(account);
         let is_here = |host: &&String| zone_of(host, &zones).is_some_and(|one| one.id == zone.id);
-        let here: BTreeSet<&Key> = desired_hosts
+        let here: BTreeSet<&OwnerKey> = desired_hosts
             .hosts
             .keys()
             .filter(is_here)

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::Moment;
 use crate::MemberId;
+use crate::OwnerKey;
 use crate::audit::hosts::SyncedHosts;
 use crate::ingress::acts::OwnedTunnel;
 use crate::ingress::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -15,7 +16,6 @@ use crate::ingress::handover::{LeavingHost, PendingHost, Routes, Url};
 use crate::ingress::record::RecordWrite;
 use crate::ingress::zone::Zone;
 use crate::ingress::{Notice, Rule};
-use kinds::Key;
 
 /// A Cloudflare zone and its plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,9 +75,9 @@ pub(crate) struct LastRulesSync {
     /// For each retained rule that no Ingress declares, when its retention began.
     pub(crate) unwanted_since: BTreeMap<Url, Moment>,
     /// Warnings for each Ingress, such as conflicts with other Ingresses.
-    pub(crate) notices: BTreeMap<Key, Vec<Notice>>,
+    pub(crate) notices: BTreeMap<OwnerKey, Vec<Notice>>,
     /// Ingresses that have no rule, because older Ingresses hold all their paths or the tunnel is full.
-    pub(crate) outdone: BTreeSet<Key>,
+    pub(crate) outdone: BTreeSet<OwnerKey>,
     /// The error of the last reconcile, if it failed.
     pub(crate) failure: Option<Notice>,
     /// Whether that error was a missing or rejected API token.
@@ -124,7 +124,7 @@ pub(crate) struct LastRecordsSync {
     /// The time and content of the last write for each host, kept for as long as a list may not show it.
     pub(crate) written: BTreeMap<String, (Moment, Vec<RecordWrite>)>,
     /// Warnings for Ingresses that lost a hostname to an older Ingress on another tunnel.
-    pub(crate) beaten: BTreeMap<Key, Vec<Notice>>,
+    pub(crate) beaten: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The hosts that have been in sync, used to tell drift from an edit.
     pub(crate) synced: SyncedHosts,
     /// The error of the last reconcile, if it failed.

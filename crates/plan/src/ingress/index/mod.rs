@@ -32,6 +32,7 @@ use super::mass_removal::PendingRemovals;
 use super::preview::Predicted;
 use super::{IngressConfig, Notice};
 use crate::MemberId;
+use crate::OwnerKey;
 use crate::model::unit::Projection;
 use crate::model::version::Source;
 
@@ -76,7 +77,7 @@ pub struct Index {
     /// The error for each account whose zones could not be listed.
     pub(crate) unlisted: BTreeMap<String, Notice>,
     pub(crate) records: BTreeMap<String, LastRecordsSync>,
-    pub(crate) told: BTreeMap<Key, Reported>,
+    pub(crate) told: BTreeMap<OwnerKey, Reported>,
     pub(crate) pending_removals: PendingRemovals,
     /// When each member last sent a write whose outcome is unknown.
     pub(crate) unanswered: BTreeMap<MemberId, Moment>,
@@ -187,8 +188,8 @@ impl Index {
     }
 
     /// Whether an Ingress is deleted or being deleted.
-    pub(crate) fn is_deleted(&self, key: &Key) -> bool {
-        self.ingress(key).is_none_or(|ingress| ingress.is_deleting())
+    pub(crate) fn is_deleted(&self, key: &OwnerKey) -> bool {
+        self.ingress(&key.key()).is_none_or(|ingress| ingress.is_deleting())
     }
 
     /// The `resourceVersion` of every cached object of a kind.
@@ -229,7 +230,8 @@ impl Index {
             StoreChange::Aside if of == Watched::Ingress && !matches!(source, Source::Own(_)) => {
                 wakes.push(Projection::IngressObject.member(key));
                 // Any edit retries a tunnel that could not be taken, since its rules may have been removed by hand.
-                let refused = self.served.iter().filter(|(_, one)| matches!(one.taken, TunnelOwnership::No(_)));
+                let refused =
+                    self.served.iter().filter(|(_, one)| matches!(one.taken, TunnelOwnership::No(_)));
                 refused.for_each(|(source, _)| self.wake_rules_of(source, wakes));
             }
             StoreChange::Aside => {}
@@ -326,12 +328,19 @@ impl Index {
     }
 
     /// Queues every Ingress that is not known to be in sync, plus those in `others`.
-    pub(crate) fn wake_ingresses(&self, others: impl IntoIterator<Item = Key>, wakes: &mut Wakes) {
+    pub(crate) fn wake_ingresses(&self, others: impl IntoIterator<Item = OwnerKey>, wakes: &mut Wakes) {
         let open = |key: &&Key| {
-            let settled = self.told.get(*key).and_then(|told| told.settled);
+            let settled = self.told.get(&OwnerKey::ingress((*key).clone())).and_then(|told| told.settled);
             settled.is_none_or(|settled| settled < self.since(key))
         };
-        let open: BTreeSet<Key> = self.ingresses.rows.keys().filter(open).cloned().chain(others).collect();
+        let open: BTreeSet<Key> = self
+            .ingresses
+            .rows
+            .keys()
+            .filter(open)
+            .cloned()
+            .chain(others.into_iter().map(|owner| owner.key()))
+            .collect();
         wakes.extend(open.into_iter().map(|key| Projection::IngressObject.member(key)));
     }
 

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::OwnerKey;
 use crate::ingress::backend::Services;
 use crate::ingress::class::{ClassNames, Classes};
 use crate::ingress::exposure::{HoldReason, IngressState};
@@ -43,11 +44,11 @@ pub(crate) struct RoutingView {
     /// The Ingresses that are served or held.
     pub(crate) exposed: Vec<Routed>,
     /// The Tunnel that each Ingress's class references, if any.
-    pub(crate) class_tunnels: BTreeMap<Key, Key>,
+    pub(crate) class_tunnels: BTreeMap<OwnerKey, Key>,
     /// Warnings for Ingresses whose class does not resolve to a usable tunnel.
-    pub(crate) apart: Vec<(Key, Notice)>,
+    pub(crate) apart: Vec<(OwnerKey, Notice)>,
     /// Ingresses that have kflare's finalizer but should no longer be served, with their hosts.
-    pub(crate) released: BTreeMap<Key, BTreeSet<String>>,
+    pub(crate) released: BTreeMap<OwnerKey, BTreeSet<String>>,
     /// The released Ingresses that are being deleted. Their rules are not retained on behalf of another, held Ingress.
     deleted: Vec<ExposedIngress>,
     /// The hosts of released Ingresses that are being deleted but retain their CNAMEs.
@@ -88,7 +89,7 @@ impl Index {
             (RoutingView { at: self.changes, ..RoutingView::default() }, Classes::new());
         let mut grants = BTreeMap::new();
         for (key, row) in rows {
-            let object = row.object();
+            let (key, object) = (&OwnerKey::ingress(key.clone()), row.object());
             if let Some(name) = object.spec_str("/ingressClassName") {
                 let read = || look_up(&self.classes.rows, &Key::new("", name), IngressClass::read);
                 classes.entry(name.to_owned()).or_insert_with(read);
@@ -122,7 +123,7 @@ pub(crate) fn json(object: &Resource) -> Value {
 impl RoutingView {
     fn add(
         &mut self,
-        (key, object, is_prepared): (&Key, &Resource, bool),
+        (key, object, is_prepared): (&OwnerKey, &Resource, bool),
         classes: &Classes,
         index: &Index,
         around: &ExposureContext<'_>,
@@ -227,7 +228,7 @@ impl RoutingView {
 
     /// Schedules the removal of an Ingress's rules and records, unless it is held. An invalid annotation blocks this
     /// only for an Ingress that is being deleted, because the annotation may be its deletion policy.
-    fn release(&mut self, key: &Key, json: &Value, around: &ExposureContext<'_>, is_prepared: bool) {
+    fn release(&mut self, key: &OwnerKey, json: &Value, around: &ExposureContext<'_>, is_prepared: bool) {
         if !is_prepared {
             return;
         }

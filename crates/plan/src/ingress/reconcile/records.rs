@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use cf_api::items::Items;
-use kinds::Key;
 use kinds::hooks::domain_name::canonical;
 use kinds::limits::{dns_batch, dns_comment};
 use kinds::names::ingress::RECORD_KIND;
@@ -16,6 +15,7 @@ use kinds::names::ingress::RECORD_KIND;
 use super::batches::{Batches, deletes};
 use super::progress::changed;
 use super::{Context, Endpoint, Flow, Observed, ReconcileError, Step, Unit, end, send};
+use crate::OwnerKey;
 use crate::audit::hosts::{self, ZoneState};
 use crate::ingress::Notice;
 use crate::ingress::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -386,7 +386,7 @@ impl Records {
         &self,
         last: &mut LastRecordsSync,
         plans: impl Iterator<Item = (&'p HostPlan, Option<String>)>,
-    ) -> Vec<Key> {
+    ) -> Vec<OwnerKey> {
         let conflicts = plans.filter_map(|(plan, rejection)| match (&plan.outcome, rejection) {
             (_, Some(why)) => Some((plan.host.clone(), HostOutcome::Rejected(why))),
             (HostOutcome::Conflict(_) | HostOutcome::Claimed { is_elsewhere: true }, None) => {
@@ -394,7 +394,7 @@ impl Records {
             }
             _ => None,
         });
-        let mut beaten: BTreeMap<Key, Vec<Notice>> = BTreeMap::new();
+        let mut beaten: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();
         for (key, notice) in &self.desired.beaten {
             if matches!(notice, Notice::HostElsewhere { host, .. } if self.is_here(host)) {
                 beaten.entry(key.clone()).or_default().push(notice.clone());

@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
-use kinds::Key;
 use kinds::cloudflared::Configuration;
 use kinds::names::TUNNEL_TAKEN;
 use serde_json::{Value, json};
 
 use super::{Context, Endpoint, Flow, Observed, ReconcileError, Unit, end, may_land, send, takeover};
+use crate::OwnerKey;
 use crate::audit::tunnel::{TunnelState, rule_changes};
 use crate::ingress::acts::OwnedTunnel;
 use crate::ingress::desired::TunnelName;
@@ -342,7 +342,7 @@ impl Rules {
         let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
         let warned = self.exposed.iter().filter(|one| is_overwritten && one.standing == IngressState::Served);
         let warned = warned.map(|one| (one.owner.key.clone(), Notice::RulesOverwritten));
-        let mut notices: BTreeMap<Key, Vec<Notice>> = BTreeMap::new();
+        let mut notices: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();
         for (key, notice) in
             assembled.notices.into_iter().chain(host_ownership::notices(&self.exposed)).chain(warned)
         {

@@ -7,10 +7,11 @@ use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
 use cf_api::sanitize::one_line;
-use kinds::{Key, Resource};
+use kinds::Resource;
 use serde_json::Value;
 
 use super::{ClusterQuery, Context, Flow, Observed, Unit, end, send};
+use crate::OwnerKey;
 use crate::ingress::acts::{address, finalizer};
 use crate::ingress::exposure::IngressState;
 use crate::ingress::index::last_sync::{AddressWrites, Reported};
@@ -37,8 +38,8 @@ pub(super) struct Status {
 
 impl Unit for Status {
     fn decide(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
-        let (member, key) = (&seen.member, &seen.member.key);
-        let Some(object) = cx.index.ingress(key) else {
+        let (member, key) = (&seen.member, &OwnerKey::ingress(seen.member.key.clone()));
+        let Some(object) = cx.index.ingress(&member.key) else {
             cx.index.told.remove(key);
             return Ok(NextCheck::Forget);
         };
@@ -47,7 +48,7 @@ impl Unit for Status {
                 .told
                 .insert(key.clone(), Reported { uid: object.metadata.uid.clone(), ..Reported::default() });
         }
-        let Some(view) = cx.index.view_of_one(key) else { return Ok(NextCheck::Wait) };
+        let Some(view) = cx.index.view_of_one(&member.key) else { return Ok(NextCheck::Wait) };
         *self = Self::of(cx.index, &view, key, &object);
         let told = cx.index.told.entry(key.clone()).or_default();
         told.is_ours = if view.exposed.is_empty() { told.is_ours } else { Some(true) };
@@ -89,7 +90,7 @@ impl Unit for Status {
             Outcome::Stale => return end(NextCheck::After(CATCH_UP_DELAY, Class::Retry)),
             outcome => return Err(seen.failed(&outcome, "write the Ingress").into()),
         };
-        let told = cx.index.told.entry(seen.member.key.clone()).or_default();
+        let told = cx.index.told.entry(OwnerKey::ingress(seen.member.key.clone())).or_default();
         if let Some((tunnel, leads)) = self.address.take() {
             let before = told.address.take().filter(|writes| writes.tunnel == tunnel);
             let (count, notice) =
@@ -107,8 +108,8 @@ impl Unit for Status {
 }
 
 impl Status {
-    fn of(index: &Index, view: &RoutingView, key: &Key, object: &Resource) -> Self {
-        let (mut status, since) = (Self::default(), index.since(key));
+    fn of(index: &Index, view: &RoutingView, key: &OwnerKey, object: &Resource) -> Self {
+        let (mut status, since) = (Self::default(), index.since(&object.key()));
         if let Some(rival) = &index.rival {
             status.notices.extend(view.exposed.iter().map(|_| Notice::Rival(rival.clone())));
             return status;
@@ -160,12 +161,12 @@ impl Status {
 
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
     fn publish(&mut self, object: &Resource, cx: &mut Context<'_>) {
-        let (key, notices) = (object.key(), std::mem::take(&mut self.notices));
+        let (key, notices) = (OwnerKey::ingress(object.key()), std::mem::take(&mut self.notices));
         if let Some(predicted) = &mut cx.index.predicted {
             predicted.told.insert(key, notices);
             return;
         }
-        let is_unchanged = cx.index.is_unchanged_since_start(&key);
+        let is_unchanged = cx.index.is_unchanged_since_start(&object.key());
         let told = cx.index.told.entry(key).or_default();
         let is_done = self.settled.is_some()
             && told.settled != self.settled

@@ -171,5 +171,8 @@ fn an_ingress_that_is_left_without_hosts_gets_neither_the_last_rule_nor_an_addre
         *  -> http_status:404 (last)
     "#]]
     .assert_eq(&told(&[], &assembled));
-    assert_eq!(assembled.outdone(), ["apps/denied", "apps/invalid", "apps/skipped"].map(key).into());
+    assert_eq!(
+        assembled.outdone(),
+        ["apps/denied", "apps/invalid", "apps/skipped"].map(key).map(crate::OwnerKey::ingress).into()
+    );
 }

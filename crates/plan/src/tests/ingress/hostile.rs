@@ -57,7 +57,7 @@ fn an_object_of_wrong_types_is_held_with_its_name() {
     });
     let exposed = exposed(&object);
     assert_eq!(exposed.standing, IngressState::Held(HoldReason::Unreadable));
-    assert_eq!(exposed.owner.key, super::harness::key("apps/web"));
+    assert_eq!(exposed.owner.key.key(), super::harness::key("apps/web"));
     let live = [
         json!({"hostname": "a.example.com", "service": "http://web.apps.svc.cluster.local:80"}),
         json!({"hostname": "b.example.com", "service": "http://db.example.net:80"}),

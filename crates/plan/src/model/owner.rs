@@ -1,0 +1,46 @@
+//! Identifies the object that a tunnel rule or a host's DNS records exist for.
+
+use std::fmt;
+
+use kinds::Key;
+
+use super::act::Target;
+use super::unit::MemberId;
+
+/// The kind, namespace and name of an object that declares hosts. Objects of different kinds can share a name.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct OwnerKey {
+    /// The object's namespace.
+    pub namespace: String,
+    /// The object's name.
+    pub name: String,
+    /// The object's kind.
+    pub kind: &'static str,
+}
+
+impl OwnerKey {
+    /// Identifies an Ingress.
+    #[must_use]
+    pub fn ingress(Key { namespace, name }: Key) -> Self {
+        Self { namespace, name, kind: Target::Ingress.name() }
+    }
+
+    /// The namespace and name.
+    #[must_use]
+    pub fn key(&self) -> Key {
+        Key::new(&self.namespace, &self.name)
+    }
+
+    /// The object as the subject of a log line or an Event.
+    #[must_use]
+    pub fn member(&self) -> MemberId {
+        MemberId { kind: self.kind, key: self.key() }
+    }
+}
+
+/// Shows the namespace and name.
+impl fmt::Display for OwnerKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.key().fmt(f)
+    }
+}
