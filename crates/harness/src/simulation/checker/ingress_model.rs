@@ -12,6 +12,9 @@ use super::super::object::{annotation, is_going, key as key_of, text};
 use crate::simulation::history::History;
 use crate::world::World;
 
+/// The answer to a request that no backend serves.
+pub(super) const NOT_FOUND: &str = "http_status:404";
+
 /// What becomes of an Ingress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum IngressState {
@@ -185,7 +188,7 @@ impl Traffic {
         let may_serve =
             |namespace| self.namespaces.get(host).is_none_or(|named_by| named_by.contains(namespace));
         let last = self.last.as_ref().filter(|(namespace, _)| may_serve(namespace)).map(|(_, last)| last);
-        self.defaults.get(host).or(last).map_or("http_status:404", String::as_str).to_owned()
+        self.defaults.get(host).or(last).map_or(NOT_FOUND, String::as_str).to_owned()
     }
 
     /// Where requests for a host and a path may lead: the precise host is chosen before paths are looked at, and of its paths

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::super::object::{annotation, is_going, is_ready, key as key_of, text};
 use super::ingress_model::{
-    IngressState, Traffic, adopts, hosts, is_controlled, is_prepared, manages_records,
+    IngressState, NOT_FOUND, Traffic, adopts, hosts, is_controlled, is_prepared, manages_records,
 };
 use crate::simulation::history::{History, before, named_ids};
 use crate::world::{ACCOUNT, DefaultTunnelFlags, SECRET_NAMESPACE, TUNNEL, World};
@@ -106,7 +106,10 @@ impl TrafficContext<'_> {
     fn misrouted(&self) -> Vec<String> {
         let live = self.world.cloudflare.tunnel_configuration(self.tunnel).unwrap_or_default();
         let (samples, rules) = (self.traffic.samples(), self.rules());
-        if samples.is_empty() {
+        let is_unused =
+            |(host, path): &(String, String)| self.traffic.expected(host, path).contains(NOT_FOUND);
+        // A tunnel that has nothing to serve needs no configuration.
+        if samples.is_empty() || rules.is_empty() && samples.iter().all(is_unused) {
             return Vec::new();
         }
         let config = match Configuration::read(&live["config"]) {
