@@ -15,10 +15,6 @@ pub const APP_LABEL: &str = "app";
 pub const TOKEN_VERSION: &str = "strrl.dev/cloudflare-tunnel-token-secret-version";
 /// Deployment annotation with the hash of the customization file.
 pub const CUSTOMIZATION_HASH: &str = "strrl.dev/cloudflared-config-hash";
-/// Deployment annotation with the image that kflare applied. Without `--cloudflared-image`, the connector keeps it.
-pub const IMAGE: &str = "kflare.dev/image";
-/// Pod annotation with the revision of kflare's defaults that the Pod template has.
-pub const TEMPLATE_REVISION: &str = "kflare.dev/template-revision";
 /// The image of a new connector: Cloudflare's own build. The chart's `_cloudflared.tpl` repeats it.
 pub const DEFAULT_IMAGE: &str = "cloudflare/cloudflared:2026.11.2";
 /// Name of STRRL's ingress controller, as it appears in images, commands and managed fields.

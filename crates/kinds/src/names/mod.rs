@@ -59,6 +59,10 @@ pub const TOKEN_HASH: &str = "kflare.dev/token-hash";
 /// Annotation with the hash of the applied manifest, on every object kflare applies. It lets kflare detect fields that
 /// were removed from the desired state.
 pub const APPLIED_HASH: &str = "kflare.dev/applied-hash";
+/// Annotation with the image that kflare applied to a cloudflared Deployment, which keeps it unless a flag names another.
+pub const CONNECTOR_IMAGE: &str = "kflare.dev/image";
+/// Annotation on cloudflared's Pods with the revision of kflare's defaults that their template has.
+pub const TEMPLATE_REVISION: &str = "kflare.dev/template-revision";
 
 /// The placeholder for the API token in the sample manifests.
 pub const TOKEN_PLACEHOLDER: &str = "replace-with-an-API-token-of-your-account";

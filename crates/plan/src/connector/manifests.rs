@@ -89,7 +89,7 @@ fn deployment_of(
         object["spec"]["replicas"] = json!(count);
     }
     add_applied_hash(&mut object);
-    object["metadata"]["annotations"][key::IMAGE] = json!(image);
+    object["metadata"]["annotations"][names::CONNECTOR_IMAGE] = json!(image);
     object["metadata"]["annotations"][names::TOKEN_HASH] = json!(carried.token.to_string());
     object["spec"]["template"]["metadata"]["annotations"][key::TOKEN_VERSION] = json!(carried.version);
     if let Some(replicas) = carried.replicas {

@@ -3,7 +3,7 @@
 //! Any change to a template restarts the Pods. A connector that STRRL's ingress controller or an earlier kflare created
 //! therefore keeps its [`Revision`] until its Pods must be replaced for another reason.
 
-use kinds::names::connector as key;
+use kinds::names::{self, connector as key};
 use serde_json::{Value, json};
 
 use super::customization::{add_missing, container_fields, pod_fields};
@@ -28,7 +28,8 @@ pub(super) enum Revision {
 /// The annotation is preferred to the container, whose image a user may have edited or an admission policy rewritten.
 pub(super) fn image<'a>(settings: &'a Settings, layout: &Layout, live: Option<&'a Value>) -> &'a str {
     let kept = live.and_then(|live| {
-        let recorded = live["metadata"]["annotations"][key::IMAGE].as_str().filter(|_| !was_migrated(live));
+        let recorded =
+            live["metadata"]["annotations"][names::CONNECTOR_IMAGE].as_str().filter(|_| !was_migrated(live));
         recorded.or_else(|| container_of(live, layout)["image"].as_str())
     });
     settings.image.as_deref().or(kept).unwrap_or(key::DEFAULT_IMAGE)
@@ -47,7 +48,7 @@ pub(super) fn keeps_pods(original: &Value, live: &Value, layout: &Layout) -> boo
     let mut conditions = live["status"]["conditions"].as_array().into_iter().flatten();
     let is_rejected = is_empty(&live["status"]["replicas"])
         && conditions.any(|condition| condition["type"] == "ReplicaFailure" && condition["status"] == "True");
-    live["spec"]["template"]["metadata"]["annotations"][key::TEMPLATE_REVISION].is_null()
+    live["spec"]["template"]["metadata"]["annotations"][names::TEMPLATE_REVISION].is_null()
         && !is_rejected
         && !drift(original, live).iter().any(|difference| difference.path.starts_with("spec.template"))
         && !pod_fields().any(|field| is_removed(&POD, field, pod, live_pod))
@@ -84,7 +85,7 @@ pub(super) fn template(settings: &Settings, layout: &Layout, image: &str, revisi
         customization.write(&mut template);
     }
     if revision == Revision::Restricted {
-        template["metadata"]["annotations"][key::TEMPLATE_REVISION] = json!("2");
+        template["metadata"]["annotations"][names::TEMPLATE_REVISION] = json!("2");
         restrict(&mut template["spec"]);
     }
     template
