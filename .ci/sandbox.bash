@@ -49,7 +49,8 @@ within() {
             cat "$scratch/within.out" >&2
             fail "timed out after $limit s waiting until: $what"
         }
-        sleep 0.2
+        # Each try may start kubectl, which takes CPU time from the process that is awaited.
+        if [ $((SECONDS - began)) -lt 3 ]; then sleep 0.2; else sleep 1; fi
     done
 }
 

@@ -6,6 +6,8 @@ export PATH="${CARGO_HOME:-$HOME/.cargo}/bin:$PATH"
 
 summary=()
 failures=0
+# The process ID and the folder of the stages that run in the background.
+background='' background_files=''
 
 fail() {
     printf '%s: %s\n' "$0" "$1" >&2
@@ -32,6 +34,53 @@ run_stage() {
     fi
     summary+=("$(printf '%-6s %s  %s' "$verdict" "$(duration $((SECONDS - began)))" "$1")")
     printf '==== %s\n' "${summary[-1]}"
+}
+
+# run_stages NAME...: runs the stages in turn, unless one has failed.
+run_stages() {
+    local name
+    for name in "$@"; do
+        [ "$failures" -gt 0 ] || run_stage "$name"
+    done
+}
+
+# start_stages NAME...: like run_stages, but in the background until join_stages, which prints their output.
+start_stages() {
+    [ "$failures" -eq 0 ] || return 0
+    background_files=$(mktemp -d)
+    trap stop_stages EXIT
+    # Job control gives them their own process group, so that stop_stages also reaches their children.
+    set -m
+    (
+        set +m
+        earlier=${#summary[@]}
+        run_stages "$@"
+        printf '%s (in the background)\n' "${summary[@]:earlier}" >"$background_files/summary"
+        [ "$failures" -eq 0 ]
+    ) </dev/null >"$background_files/output" 2>&1 &
+    background=$!
+    set +m
+    printf '\n==== started in the background: %s\n' "$*"
+}
+
+# Waits for the stages of start_stages, or stops them if another stage has failed.
+join_stages() {
+    if [ -n "$background" ] && [ "$failures" -eq 0 ]; then
+        wait "$background" || failures=$((failures + 1))
+        background=
+        cat "$background_files/output"
+        mapfile -t -O "${#summary[@]}" summary <"$background_files/summary"
+    fi
+    stop_stages
+}
+
+stop_stages() {
+    if [ -n "$background" ]; then
+        kill -TERM -- "-$background" 2>/dev/null || true
+        wait "$background" 2>/dev/null || true
+    fi
+    [ -z "$background_files" ] || rm -rf "$background_files"
+    background='' background_files=''
 }
 
 # Prints the time of each stage, and fails if one of them did.

@@ -12,6 +12,11 @@ pub(crate) fn sample<T>(items: &[T], budget: usize) -> Vec<&T> {
     spread(items, if is_lifted() { usize::MAX } else { budget })
 }
 
+/// The number of runs: `full` if the caps are lifted, and otherwise `budget`.
+pub(crate) fn runs<N>(budget: N, full: N) -> N {
+    if is_lifted() { full } else { budget }
+}
+
 fn spread<T>(items: &[T], most: usize) -> Vec<&T> {
     let count = items.len().min(most);
     (0..count).map(|nth| &items[nth * items.len() / count]).collect()

@@ -22,8 +22,9 @@ use tower::ServiceExt as _;
 
 use self::random::{Random, Sample, TYPES, ZONE};
 
-/// Records of each type and world.
+/// Records of each type and world, and their budget of about 10 core-seconds for all tests.
 const ROUNDS: usize = 25;
+const ROUNDS_BUDGET: usize = 8;
 /// Cloudflare's codes for a record that exists.
 const EXISTS: [u64; 3] = [81_053, 81_057, 81_058];
 
@@ -127,7 +128,7 @@ fn for_every_sample(mut check: impl FnMut(&Witness, &Sample)) {
     for switches in worlds() {
         let witness = Witness::new(switches);
         let mut random = Random(3);
-        for round in 0..ROUNDS {
+        for round in 0..crate::budget::runs(ROUNDS_BUDGET, ROUNDS) {
             for record_type in TYPES {
                 let sample = random.sample(record_type, &format!("r{round}"));
                 let ns = witness.delegate(&sample);

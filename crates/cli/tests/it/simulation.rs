@@ -8,14 +8,15 @@ use harness::simulation::{in_order, request_log, run_seed, sweep};
 
 use crate::budget;
 
-/// Seeds that are run here, in about 15 core-seconds; `.ci/full seeds` runs 10,000 new ones.
+/// Seeds that are run here, and their budget of about 20 core-seconds; `.ci/full seeds` runs 10,000 new ones.
 const SEEDS: u64 = 40;
+const SEEDS_BUDGET: u64 = 16;
 /// Seeds that are run twice to compare their requests, and the budget for them: about 10 core-seconds.
 const REPLAYED: u64 = 50;
-const REPLAYED_BUDGET: usize = 15;
+const REPLAYED_BUDGET: usize = 4;
 /// Crash points per scenario, and the budget of scenarios: about 40 core-seconds. `.ci/full crashes` visits every point.
 const CRASHES: usize = 2;
-const CRASHED_BUDGET: usize = 150;
+const CRASHED_BUDGET: usize = 50;
 /// Narrows the sweep to scenarios with this in their path, while one is being written.
 const ONLY: &str = "ONLY";
 
@@ -51,7 +52,7 @@ fn a_crash_at_a_write_changes_nothing_in_the_end() {
 
 #[test]
 fn seeds_converge_and_keep_every_promise() {
-    let seeds: Vec<u64> = (1..=SEEDS).chain(kept_seeds()).collect();
+    let seeds: Vec<u64> = (1..=budget::runs(SEEDS_BUDGET, SEEDS)).chain(kept_seeds()).collect();
     let failures =
         all(&seeds, |seed| run_seed(*seed).err().map(|failure| failure.to_string()).into_iter().collect());
     assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));

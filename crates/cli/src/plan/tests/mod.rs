@@ -121,3 +121,8 @@ async fn run(world: &mut World) {
     world.settle().await;
     world.crash();
 }
+
+/// Whether the slow tests run at their full size, as in `.ci/full tests`.
+fn is_full() -> bool {
+    std::env::var("FULL").is_ok_and(|value| value == "1")
+}

@@ -21,8 +21,9 @@ use tower::util::BoxCloneSyncService;
 
 use super::*;
 
-/// Worlds that are compared. Each takes up to 0.2 s.
+/// Worlds that are compared by `.ci/full tests`, and otherwise. Each takes about half a second.
 const SEEDS: u64 = 60;
+const SEEDS_BUDGET: u64 = 24;
 
 /// Virtual time allowed for the operator, enough for back-offs and requeues to finish.
 const RUN: Duration = Duration::from_secs(400);
@@ -38,7 +39,8 @@ type Sent = Arc<Mutex<Vec<String>>>;
 #[test]
 fn what_a_plan_says_is_what_a_run_then_does() {
     let (mut writes, mut refused, mut problems) = (0, 0, Vec::new());
-    for seed in 0..SEEDS {
+    let seeds = if is_full() { SEEDS } else { SEEDS_BUDGET };
+    for seed in 0..seeds {
         match simulate(compare(seed)).unwrap() {
             Ok(Compared::Same(count)) => writes += count,
             Ok(Compared::Refused) => refused += 1,
@@ -46,9 +48,10 @@ fn what_a_plan_says_is_what_a_run_then_does() {
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
-    assert!(writes > SEEDS, "the worlds are too quiet: {writes} writes");
-    // Many worlds have a rule that Cloudflare rejects.
-    assert!(refused * 3 < SEEDS, "too many worlds are not compared: {refused}");
+    assert!(writes > seeds, "the worlds are too quiet: {writes} writes");
+    // Many worlds have a rule that Cloudflare rejects, and their share varies more in a small sample.
+    let most = if is_full() { seeds / 3 } else { seeds / 2 };
+    assert!(refused < most, "too many worlds are not compared: {refused}");
 }
 
 #[test]

@@ -262,16 +262,20 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
 #[test]
 fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
     in_world(Options::default(), async |world| {
+        // The longest list takes over a minute. Long comments make a shorter one too large as well.
+        let (count, more) = if is_full() { (10_000, "9,950") } else { (1_000, "950") };
+        let comment = |n: u32| "blocked".repeat(if (100..900).contains(&n) { 50 } else { 1 });
         let list = |first: u32| {
-            let item = |n: u32| json!({ "ip": format!("10.0.{}.{}", n >> 8, n & 255), "comment": "blocked" });
-            let items: Value = (first..first + 10_000).map(item).collect();
+            let item =
+                |n: u32| json!({ "ip": format!("10.0.{}.{}", n >> 8, n & 255), "comment": comment(n) });
+            let items: Value = (first..count).chain(10_000..10_000 + first).map(item).collect();
             json!({
                 "apiVersion": kinds::names::API_VERSION, "kind": "IPList", "metadata": { "name": "long" },
                 "spec": { "accountRef": { "name": "main" }, "name": "long", "items": items },
             })
         };
         let text = changes(world, Ask::apply(&list(0).to_string())).await;
-        assert!(text.contains("+ and 9,950 more\n") && text.lines().count() < 70, "{text}");
+        assert!(text.contains(&format!("+ and {more} more\n")) && text.lines().count() < 70, "{text}");
         manifest::apply::of_any_size(&world.kubernetes, list(0), sandbox::kubernetes::ApiServer::apply)
             .unwrap();
         deploy(world, "").await;

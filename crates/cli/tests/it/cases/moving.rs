@@ -10,11 +10,13 @@ use kinds::names::ingress::TUNNEL_DOMAIN;
 use sandbox::cloudflare::{Change, ObjectKind};
 use serde_json::{Value, json};
 
+use crate::budget;
 use crate::repository::root;
 use crate::simulation::all;
 
-/// Worlds that a development build runs in some seconds; the variable `MOVES` asks for another number.
+/// Worlds to run, and their budget of about 5 core-seconds; the variable `MOVES` asks for another number.
 const WORLDS: u64 = 150;
+const WORLDS_BUDGET: u64 = 30;
 /// Seeds beyond those that have failed: rules could not be read after a restart, and counted as none.
 const KEPT: [u64; 3] = [227, 480, 980];
 /// The same, with other paths: a write that failed had made a host's only rule forgotten; a neighbour that was held for a moment
@@ -187,7 +189,8 @@ fn judge(world: &World, places: &[Place]) -> Result<(), String> {
 
 #[test]
 fn a_service_is_reached_after_each_write_while_its_host_is_renamed_and_moves() {
-    let worlds = std::env::var("MOVES").map_or(WORLDS, |number| number.parse().unwrap());
+    let worlds =
+        std::env::var("MOVES").map_or(budget::runs(WORLDS_BUDGET, WORLDS), |number| number.parse().unwrap());
     let seeds: Vec<u64> = (1..=worlds).chain(KEPT).chain(KEPT_WITH_PATHS).collect();
     let failures = all(&seeds, |&seed| {
         let (text, places) = draw(seed);

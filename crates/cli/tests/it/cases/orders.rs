@@ -3,6 +3,7 @@
 
 use harness::scenario::{Mode, Runner, Script, simulate};
 
+use crate::budget;
 use crate::repository::root;
 use crate::simulation::all;
 
@@ -44,6 +45,9 @@ fn orders([one, two, three]: [&str; 3]) -> [[&str; 3]; 6] {
     ]
 }
 
+/// Every third script, which still has each order and each pause: about 7 core-seconds.
+const SCRIPTS_BUDGET: usize = 20;
+
 #[test]
 fn namespace_class_and_tunnel_go_in_any_order_and_leave_no_record_no_finalizer_and_no_connector() {
     let mut scripts = Vec::new();
@@ -55,7 +59,7 @@ fn namespace_class_and_tunnel_go_in_any_order_and_leave_no_record_no_finalizer_a
             }
         }
     }
-    let failures = all(&scripts, |text| {
+    let failures = all(&budget::sample(&scripts, SCRIPTS_BUDGET), |text| {
         let script = Script::parse("orders", &root().join("scenarios/ingress"), text).unwrap();
         let ran = simulate(async { Runner::new(script, Mode::default()).unwrap().run().await });
         ran.unwrap().err().map(|failure| format!("{failure}\n{text}\n")).into_iter().collect()
