@@ -98,6 +98,26 @@ fn known() -> String {
 }
 
 impl Customization {
+    /// Whether a volume may provide this file in the cloudflared container. A volume that lists its `items` provides
+    /// only those.
+    pub(super) fn may_mount(&self, file: &str) -> bool {
+        let list = |path| {
+            let field = self.fields.iter().find(|(one, _)| *one == path);
+            field.and_then(|(_, list)| list.as_array()).into_iter().flatten()
+        };
+        list(FieldPath::Container("volumeMounts")).any(|mount| {
+            let folder = mount["mountPath"].as_str().unwrap_or_default().trim_end_matches('/');
+            let Some(name) = file.strip_prefix(folder).and_then(|rest| rest.strip_prefix('/')) else {
+                return file == folder && mount["subPath"].is_string();
+            };
+            let volume = list(FieldPath::Pod("volumes")).find(|volume| volume["name"] == mount["name"]);
+            let items = volume.and_then(|volume| {
+                volume["configMap"]["items"].as_array().or(volume["secret"]["items"].as_array())
+            });
+            items.is_none_or(|items| items.iter().any(|item| item["path"] == name))
+        })
+    }
+
     /// Parses the contents of a customization file.
     ///
     /// # Errors

@@ -144,6 +144,9 @@ pub enum AnnotationError {
         key::BACKEND_PROTOCOL
     )]
     UnusedCaPool,
+    /// The CA file is in none of cloudflared's volumes. One missing file makes it reject all rules of the tunnel.
+    #[error("annotation {key} names {0:?}, which is not mounted in cloudflared; correct the path, or add the file to cloudflared's volumes and volumeMounts", key = key::CA_POOL)]
+    UnmountedCaPool(String),
     /// Both annotations for TLS verification are set.
     #[error(
         "annotations {} and {} are mutually exclusive, remove one",

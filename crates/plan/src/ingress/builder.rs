@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kinds::names;
 
-use super::annotations::{self, IngressOptions, OriginSettings, path_syntax, retains};
+use super::annotations::{self, AnnotationError, IngressOptions, OriginSettings, path_syntax, retains};
 use super::backend::{Resolved, UNAVAILABLE, resolve};
 use super::exposure::{
     DefaultBackend, ExposedIngress, Exposure, ExposureContext, ExternalTargets, HoldReason, IngressState,
@@ -28,7 +28,14 @@ pub(super) struct ExposureBuilder<'a> {
 impl<'a> ExposureBuilder<'a> {
     pub(super) fn new(ingress: &'a Ingress, around: &'a ExposureContext<'a>) -> Self {
         let metadata = &ingress.metadata;
-        let options = IngressOptions::of(metadata);
+        let options = IngressOptions::of(metadata).and_then(|options| {
+            match (&options.origin.ca_pool, around.connector) {
+                (Some(file), Some(connector)) if !connector.may_have_file(file) => {
+                    Err(AnnotationError::UnmountedCaPool(file.clone()))
+                }
+                _ => Ok(options),
+            }
+        });
         let retains = retains(metadata);
         let standing = match &options {
             _ if metadata.annotation(names::PAUSED) == Some("true") => IngressState::Held(HoldReason::Paused),

@@ -11,7 +11,6 @@ use serde_json::{Map, Value};
 
 use super::comment::{Template, Variables, truncated};
 use super::desired::{DesiredHost, DesiredHosts, TunnelName};
-use super::mass_removal;
 use super::notice::Notice;
 use super::owner_record::{self, OwnerRecord};
 use super::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
@@ -87,13 +86,6 @@ impl HostPlan {
     }
 }
 
-/// Whether the plans contain so many inferred deletions that the Ingresses must be listed again first.
-#[must_use]
-pub fn needs_relist(plans: &[HostPlan]) -> bool {
-    let owned = plans.iter().filter(|plan| plan.is_owned).count();
-    mass_removal::needs_relist(owned, plans.iter().filter(|plan| plan.is_derived()).count())
-}
-
 /// Whether the records prove that this tunnel has served Ingresses before: a host has both a CNAME to the tunnel and an
 /// ownership TXT record that names it.
 #[must_use]
@@ -110,12 +102,12 @@ pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) ->
     })
 }
 
-/// Returns the DNS warnings for each Ingress, given the plans of all zones.
+/// Returns the DNS warnings for each Ingress, given the planned outcome of each host.
 #[must_use]
-pub fn host_notices(
+pub fn host_notices<'p>(
     desired_hosts: &DesiredHosts,
     zones: &[Zone],
-    plans: &[HostPlan],
+    outcome: impl Fn(&Zone, &str) -> Option<&'p HostOutcome>,
 ) -> Vec<(OwnerKey, Notice)> {
     let served = desired_hosts
         .hosts
@@ -124,7 +116,7 @@ pub fn host_notices(
     let mut notices = Vec::new();
     for (host, _) in served {
         let zone = zone_of(host, zones);
-        let conflict = plans.iter().filter(|plan| plan.host == *host).find_map(|plan| match &plan.outcome {
+        let conflict = zone.and_then(|zone| outcome(zone, host)).and_then(|outcome| match outcome {
             HostOutcome::Conflict(why) => Some(Notice::DnsConflict { host: host.clone(), why: why.clone() }),
             HostOutcome::Rejected(why) => Some(Notice::DnsRejected { host: host.clone(), why: why.clone() }),
             HostOutcome::Claimed { is_elsewhere: true } => Some(Notice::HostClaimed { host: host.clone() }),

@@ -19,6 +19,7 @@ use super::objects::{Ingress, Metadata};
 use super::path::{Compiles, Path, PathError};
 use super::record::tunnel_target;
 use crate::OwnerKey;
+use crate::connector::ConnectorConfig;
 
 /// The inputs of [`expose`] other than the Ingress itself.
 #[derive(Clone, Copy)]
@@ -29,6 +30,8 @@ pub struct ExposureContext<'a> {
     pub cluster_domain: &'a str,
     /// Checks whether cloudflared accepts a regular expression.
     pub compiles: Compiles<'a>,
+    /// The settings of cloudflared, if kflare runs it.
+    pub connector: Option<&'a ConnectorConfig>,
 }
 
 /// The Ingress that owns a rule or host. Sorts in the order in which Ingresses win a conflict: oldest first, with
@@ -154,6 +157,8 @@ pub struct ExposedIngress {
     pub(super) exposures: Vec<Exposure>,
     /// The hosts that it names without paths or a default backend.
     pub(super) skipped_hosts: BTreeSet<String>,
+    /// The hosts that it names but may not use.
+    pub(super) denied_hosts: BTreeSet<String>,
     /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
     /// no host.
     pub(super) catch_all: Option<DefaultBackend>,
@@ -179,6 +184,7 @@ impl ExposedIngress {
             is_elsewhere: false,
             exposures: Vec::new(),
             skipped_hosts: BTreeSet::new(),
+            denied_hosts: BTreeSet::new(),
             catch_all: None,
             host_default: None,
             address: None,
@@ -232,6 +238,11 @@ impl ExposedIngress {
         self.catch_all.is_some() || self.host_default.is_some()
     }
 
+    /// Whether its default backend is this origin.
+    pub(super) fn has_default_backend(&self, service: &str) -> bool {
+        self.catch_all.iter().map(|last| &last.service).chain(&self.host_default).any(|one| one == service)
+    }
+
     /// Whether its existing rules and records are left unchanged.
     pub const fn is_held(&self) -> bool {
         matches!(self.standing, IngressState::Held(_))
@@ -257,6 +268,7 @@ impl ExposedIngress {
             self.named_hosts().filter_map(|host| Some((host.to_owned(), deny(host)?))).collect();
         self.without_hosts(|host| denied.contains_key(host));
         self.paths.retain(|path| !denied.contains_key(&path.host));
+        self.denied_hosts.extend(denied.keys().cloned());
         self.notices.extend(denied.into_values().filter(|_| self.standing == IngressState::Served));
     }
 

@@ -30,7 +30,6 @@ const OTHERS: [&str; 11] = [
 ];
 
 const USE_REGEX: &str = "use-regex";
-const REWRITE_TARGET: &str = "rewrite-target";
 const CANARY: &str = "canary";
 
 /// The values that switch a feature off.
@@ -127,9 +126,9 @@ pub(super) fn is_relevant(key: &str) -> bool {
     name_of(key) == Some(USE_REGEX) || feature_of(key).is_some()
 }
 
-/// Whether ingress-nginx would read the paths as regular expressions, which a rewrite implies.
+/// Whether the Ingress asks ingress-nginx to read its paths as regular expressions.
 pub(super) fn uses_regex(metadata: &Metadata) -> bool {
-    is_true(metadata, USE_REGEX) || nginx(metadata, REWRITE_TARGET).is_some_and(|target| !target.is_empty())
+    is_true(metadata, USE_REGEX)
 }
 
 /// Whether the Ingress is meant to get only a share of another Ingress's requests.

@@ -11,8 +11,7 @@ use crate::MemberId;
 use crate::limits::{DERIVED_DELETES_MIN, DERIVED_DELETES_SHARE, MASS_REMOVAL_CONFIRM_DELAY};
 
 /// Whether deleting `derived` of the `standing` existing items must first be confirmed by a second full list.
-#[must_use]
-pub const fn needs_relist(standing: usize, derived: usize) -> bool {
+const fn needs_relist(standing: usize, derived: usize) -> bool {
     derived >= DERIVED_DELETES_MIN && derived.saturating_mul(DERIVED_DELETES_SHARE) > standing
 }
 

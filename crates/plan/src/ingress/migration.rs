@@ -38,7 +38,7 @@ pub enum RoutingChange {
     },
     /// A prefix is now a regular expression.
     #[error(
-        "path {path:?} of host {host:?} is now a case-insensitive regular expression, as in ingress-nginx; to keep it a literal prefix, remove the use-regex and rewrite-target annotations"
+        "path {path:?} of host {host:?} is now a case-insensitive regular expression, as in ingress-nginx; to keep it a literal prefix, remove the use-regex annotation"
     )]
     Expression {
         /// The host of the rule.

@@ -224,14 +224,22 @@ pub enum Notice {
         address: String,
     },
     /// The host belongs to another namespace.
-    #[error("host {host:?} is not served because it belongs to the namespace of the older {} {owner}; use another host, or ask for this namespace to be added to that Ingress's annotation {}", .owner.kind,
+    #[error("host {host:?} is not served because it belongs to the namespace of {} {owner}; use another host, or ask for this namespace to be added to that Ingress's annotation {}", .owner.kind,
         key::ALLOWED_NAMESPACES
     )]
     HostNotAllowed {
         /// The host of the rule.
         host: String,
-        /// The oldest Ingress that names or covers the host.
+        /// The Ingress that the host belongs to.
         owner: OwnerKey,
+    },
+    /// A host was added to an Ingress that is older than the one that already serves it, or a host below it.
+    #[error("host {host:?} is not served because this older Ingress would take over from {} {other}; put the host into a new Ingress", .other.kind)]
+    HostAddedTooLate {
+        /// The host of the rule.
+        host: String,
+        /// An Ingress of another namespace that would lose a host.
+        other: OwnerKey,
     },
     /// The host is outside the domains that kflare serves.
     #[error(
@@ -307,7 +315,7 @@ impl Notice {
                 Reason::TunnelConfigurationConflict
             }
             Self::AddressContested { .. } => Reason::FieldConflict,
-            Self::HostNotAllowed { .. } => Reason::HostNotAllowed,
+            Self::HostNotAllowed { .. } | Self::HostAddedTooLate { .. } => Reason::HostNotAllowed,
             Self::HostFiltered { .. } => Reason::HostFiltered,
             Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
             Self::Released => Reason::Released,

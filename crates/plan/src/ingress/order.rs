@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::exposure::Owner;
 use super::host::is_wildcard;
-use super::path::{Path, PathKind};
+use super::path::{Path, PathKind, matches_all};
 
 /// The position of a rule. Exact hosts come first, then wildcards (most dots first), then rules without a host. Ties
 /// are broken by hostname, path length (longest first), path and path type.
@@ -73,7 +73,7 @@ pub(super) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
     let mut best: BTreeMap<(Option<String>, Option<String>), Candidate> = BTreeMap::new();
     let mut beaten = Vec::new();
     for candidate in candidates {
-        let key = (candidate.host.clone(), candidate.expression.clone());
+        let key = requests(&candidate);
         match best.remove(&key) {
             None => {
                 best.insert(key, candidate);
@@ -88,7 +88,7 @@ pub(super) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
     }
     // An intermediate winner may have lost later, so point each loser at the final winner.
     for Shadowed { candidate, by } in &mut beaten {
-        if let Some(winner) = best.get(&(candidate.host.clone(), candidate.expression.clone())) {
+        if let Some(winner) = best.get(&requests(candidate)) {
             by.clone_from(winner);
         }
     }
@@ -98,6 +98,11 @@ pub(super) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
     });
     beaten.sort_by(|one, other| rank(&one.candidate).cmp(&rank(&other.candidate)));
     (winners, beaten)
+}
+
+/// The host and expression of a candidate, with one spelling for all expressions that match every path.
+fn requests(Candidate { host, expression, .. }: &Candidate) -> (Option<String>, Option<String>) {
+    (host.clone(), expression.as_deref().map(|one| if matches_all(Some(one)) { "/" } else { one }.to_owned()))
 }
 
 fn rank(candidate: &Candidate) -> (bool, &Owner, &SortKey, &str, String) {

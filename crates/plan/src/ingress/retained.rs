@@ -57,7 +57,7 @@ impl<'a> LiveRule<'a> {
     }
 
     /// Whether the rule has exactly the host and path expression that kflare writes for the exposure.
-    fn is_by(&self, exposure: &Exposure) -> bool {
+    pub(super) fn is_by(&self, exposure: &Exposure) -> bool {
         self.host == exposure.host.as_deref() && self.path == exposure.expression.as_deref()
     }
 }
@@ -96,6 +96,27 @@ fn may_be_of(rule: &LiveRule<'_>, exposed: &ExposedIngress, cluster_domain: &str
         Target::Nowhere503 => exposed.named().iter().any(|exposure| rule.is_of(exposure)),
         Target::Other => false,
     }
+}
+
+/// Returns whether a rule leads to an Ingress that may not use its host. Such a rule is never kept.
+fn denied<'a>(
+    all: impl Iterator<Item = &'a ExposedIngress>,
+    cluster_domain: &'a str,
+) -> impl Fn(&LiveRule<'_>) -> bool {
+    let all: Vec<&ExposedIngress> = all.filter(|one| !one.denied_hosts.is_empty()).collect();
+    move |rule| {
+        let is_its = |one: &&ExposedIngress| {
+            rule.host.is_some_and(|host| one.denied_hosts.contains(host))
+                && may_be_of(rule, one, cluster_domain)
+        };
+        all.iter().any(is_its)
+    }
+}
+
+/// The namespace of the Service that a rule leads to, if it is in the cluster.
+pub(super) fn namespace_of<'a>(service: &'a str, cluster_domain: &str) -> Option<&'a str> {
+    let Target::Namespace(namespace) = target(service, cluster_domain) else { return None };
+    Some(namespace)
 }
 
 fn may_name(exposed: &ExposedIngress, host: Option<&str>) -> bool {
@@ -140,8 +161,8 @@ pub(super) fn kept(
 ) -> Retained {
     let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let held: Vec<&ExposedIngress> = all.iter().filter(|one| one.is_held()).collect();
-    let mut kept = Retained::default();
-    for rule in &rules {
+    let (mut kept, is_denied) = (Retained::default(), denied(all.iter(), cluster_domain));
+    for rule in rules.iter().filter(|rule| !is_denied(rule)) {
         let holders = held.iter().copied().filter(|one| may_be_of(rule, one, cluster_domain));
         let may_stay =
             holders.clone().next().is_some() || rule.url().is_some_and(|url| staying.contains_key(&url));
@@ -238,7 +259,8 @@ pub(super) fn kept_for_rejected(
         let is_anothers = owner.catch_all.is_none() && others.iter().any(|one| one.catch_all.is_some());
         (!is_anothers).then(|| (owner.owner.clone(), rule.into()))
     });
-    Retained { rules: rules.iter().filter_map(kept).collect(), last }
+    let is_denied = denied(refused.iter(), cluster_domain);
+    Retained { rules: rules.iter().filter(|rule| !is_denied(rule)).filter_map(kept).collect(), last }
 }
 
 /// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an Ingress of this tunnel

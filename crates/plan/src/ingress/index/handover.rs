@@ -10,6 +10,7 @@ use std::time::Duration;
 use crate::ingress::ExposedIngress;
 use crate::ingress::desired::DesiredHosts;
 use crate::ingress::handover::{Handover, PendingHost, RetainedRules, Tunnels, has_route};
+use crate::ingress::rules::Source;
 use crate::ingress::zone::zone_of;
 use crate::limits::HANDOVER_MAX;
 use crate::model::unit::Projection;
@@ -51,14 +52,16 @@ impl Index {
         }
     }
 
-    /// The hosts whose records must not change until a handover completes.
+    /// The hosts whose records must not change until a handover completes, or until their first rule is written.
     pub(crate) fn frozen(
         &self,
         view: &RoutingView,
         account: &str,
         declared: &DesiredHosts,
     ) -> BTreeSet<String> {
-        self.handover(view, account, declared).frozen(&self.routes(account), declared)
+        let mut frozen = self.handover(view, account, declared).frozen(&self.routes(account), declared);
+        frozen.extend(self.within(account).flat_map(|(_, served)| unguarded(served, declared)));
+        frozen
     }
 
     /// The rules that a tunnel must keep until a handover completes.
@@ -168,4 +171,27 @@ impl Index {
             }
         }
     }
+}
+
+/// The hosts that have no rule in a tunnel yet, while a rule without a host would send their requests to another namespace.
+fn unguarded(served: &ManagedTunnel, declared: &DesiredHosts) -> Vec<String> {
+    let rules = served.rules.synced.as_deref().unwrap_or_default();
+    let catchers = rules.iter().filter(|rule| rule.host.is_none()).filter_map(|rule| match &rule.source {
+        Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(&key.namespace),
+        Source::Guard | Source::Last(None) => None,
+    });
+    let catchers: BTreeSet<&String> = catchers.collect();
+    if catchers.is_empty() {
+        return Vec::new();
+    }
+    let written: BTreeSet<&String> = rules.iter().filter_map(|rule| rule.host.as_ref()).collect();
+    let new = declared
+        .through
+        .iter()
+        .filter(|(host, tunnel)| served.ours() == Some(tunnel) && !written.contains(host));
+    let is_caught = |host: &&String| {
+        let named_by = declared.named_by.get(*host).map_or(&[][..], Vec::as_slice);
+        catchers.iter().any(|catcher| named_by.iter().all(|key| key.namespace != **catcher))
+    };
+    new.map(|(host, _)| host).filter(is_caught).cloned().collect()
 }

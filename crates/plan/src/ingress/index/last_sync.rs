@@ -13,6 +13,7 @@ use crate::ingress::acts::OwnedTunnel;
 use crate::ingress::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::ingress::dns::{HostOutcome, HostPlan};
 use crate::ingress::handover::{LeavingHost, PendingHost, Routes, Url};
+use crate::ingress::host_ownership::Served;
 use crate::ingress::record::RecordWrite;
 use crate::ingress::zone::Zone;
 use crate::ingress::{Notice, Rule};
@@ -68,6 +69,8 @@ pub(crate) struct LastRulesSync {
     pub(crate) kept_hosts: BTreeSet<String>,
     /// The live routes, except those about to be removed. `None` until the rules have been read.
     pub(crate) routes: Option<Routes>,
+    /// The hosts that the tunnel serves, with `--host-ownership=namespace`. `None` until the rules have been read.
+    pub(crate) served_hosts: Option<Served>,
     /// The routes about to be removed, kept so that their owners are still known if the write fails.
     pub(crate) going: Routes,
     /// The hosts whose handovers the retained rules are waiting for.

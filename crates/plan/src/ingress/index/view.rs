@@ -9,6 +9,7 @@ use crate::OwnerKey;
 use crate::ingress::backend::Services;
 use crate::ingress::class::{ClassNames, Classes};
 use crate::ingress::exposure::{HoldReason, IngressState};
+use crate::ingress::host_ownership::{self, HostOwnership};
 use crate::ingress::objects::{Ingress, IngressClass, Service};
 use crate::ingress::{ExposedIngress, ExposureContext, Notice, Selection, expose, select};
 use crate::model::snapshot::Lookup;
@@ -53,6 +54,8 @@ pub(crate) struct RoutingView {
     deleted: Vec<ExposedIngress>,
     /// The hosts of released Ingresses that are being deleted but retain their CNAMEs.
     pub(crate) retained: BTreeSet<String>,
+    /// The value of `kflare.dev/allowed-namespaces` for the Ingresses that set it.
+    grants: BTreeMap<OwnerKey, String>,
     /// Whether a released Ingress references an IngressClass that does not exist.
     pub(crate) is_class_gone: bool,
     /// Tunnels last used by released Ingresses that have moved to another controller. They must stay managed, because
@@ -63,6 +66,18 @@ pub(crate) struct RoutingView {
 impl Index {
     /// Assigns every Ingress to a tunnel. Returns `None` until the caches are synced.
     pub(crate) fn view(&self) -> Option<RoutingView> {
+        let mut view = self.view_without_host_ownership()?;
+        if self.config.host_ownership == HostOwnership::Namespace {
+            let served: Vec<_> =
+                self.served.values().filter_map(|one| one.rules.served_hosts.as_ref()).collect();
+            let mut all: Vec<_> = view.exposed.iter_mut().map(|one| &mut one.exposed).collect();
+            host_ownership::restrict(&mut all, &view.grants, &served);
+        }
+        Some(view)
+    }
+
+    /// Like [`Self::view`], but every Ingress keeps the hosts of other namespaces.
+    pub(crate) fn view_without_host_ownership(&self) -> Option<RoutingView> {
         self.view_of(self.ingresses.rows.iter())
     }
 
@@ -80,6 +95,7 @@ impl Index {
             named.map(|key| (key.clone(), look_up(&self.services.rows, key, Service::read))).collect();
         let around = ExposureContext {
             services: &services,
+            connector: self.config.connector.as_ref(),
             cluster_domain: &self.config.cluster_domain,
             compiles: &|expression| {
                 PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
@@ -87,7 +103,6 @@ impl Index {
         };
         let (mut view, mut classes) =
             (RoutingView { at: self.changes, ..RoutingView::default() }, Classes::new());
-        let mut grants = BTreeMap::new();
         for (key, row) in rows {
             let (key, object) = (&OwnerKey::ingress(key.clone()), row.object());
             if let Some(name) = object.spec_str("/ingressClassName") {
@@ -95,11 +110,10 @@ impl Index {
                 classes.entry(name.to_owned()).or_insert_with(read);
             }
             view.add((key, &object, row.is_prepared), &classes, self, &around);
-            grants.extend(object.annotation(ALLOWED_NAMESPACES).map(|list| (key.clone(), list.to_owned())));
+            view.grants
+                .extend(object.annotation(ALLOWED_NAMESPACES).map(|list| (key.clone(), list.to_owned())));
         }
-        let mut all: Vec<&mut ExposedIngress> = view.exposed.iter_mut().map(|one| &mut one.exposed).collect();
-        all.iter_mut().for_each(|exposed| self.config.domains.restrict(exposed));
-        self.config.host_ownership.restrict(&mut all, &grants);
+        view.exposed.iter_mut().for_each(|one| self.config.domains.restrict(&mut one.exposed));
         Some(view)
     }
 }
@@ -140,11 +154,19 @@ impl RoutingView {
         if let Selection::Tunnel(tunnel) = &selection {
             self.class_tunnels.insert(key.clone(), tunnel.clone());
         }
+        let is_class_gone = object
+            .spec_str("/ingressClassName")
+            .is_some_and(|class| classes.get(class) == Some(&Lookup::Missing));
         // Pausing takes precedence: the Ingress keeps its rules and records whatever happens to its class.
         if is_prepared && object.annotation(names::PAUSED) == Some("true") {
             // The exception is an Ingress that another controller serves.
             let exposed = expose(&json, around);
-            if selection != Selection::Flags || config.flags.is_some() || index.before(&exposed).is_some() {
+            let is_others = match selection {
+                Selection::Flags => config.flags.is_none() && index.before(&exposed).is_none(),
+                Selection::Foreign => !is_class_gone && index.is_of_another_installation(object, &exposed),
+                _ => false,
+            };
+            if !is_others {
                 self.exposed.push(Routed { source: None, exposed });
             }
             return;
@@ -183,11 +205,9 @@ impl RoutingView {
                 }
             }
             Destination::Away => {
-                let class = object.spec.get("ingressClassName").and_then(Value::as_str);
-                let is_gone = class.is_some_and(|class| classes.get(class) == Some(&Lookup::Missing));
-                self.is_class_gone |= is_prepared && is_gone;
+                self.is_class_gone |= is_prepared && is_class_gone;
                 if is_prepared
-                    && (is_gone || !index.is_of_another_installation(object, &expose(&json, around)))
+                    && (is_class_gone || !index.is_of_another_installation(object, &expose(&json, around)))
                 {
                     self.release(key, &json, around, is_prepared);
                 }
@@ -292,7 +312,7 @@ impl Index {
             .served
             .values()
             .flat_map(|served| served.tunnel.iter().map(|tunnel| &tunnel.id).chain(&served.deleted_tunnels));
-        let is_unclaimed = exposed.address.is_none() && !object.is_deleting();
+        let is_unclaimed = object.status["loadBalancer"]["ingress"][0].is_null() && !object.is_deleting();
         is_unclaimed
             || exposed.was_served_elsewhere(None) && !tunnels.any(|id| exposed.was_served_through(id))
     }

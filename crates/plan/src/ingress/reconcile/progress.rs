@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::ingress::dns::{HostOutcome, HostPlan, host_notices};
+use crate::ingress::dns::host_notices;
 use crate::ingress::exposure::IngressState;
 use crate::ingress::index::last_sync::AccountZones;
 use crate::ingress::index::tunnels::ManagedTunnel;
 use crate::ingress::index::view::RoutingView;
 use crate::ingress::index::{Index, TunnelSource};
-use crate::ingress::zone::is_below;
+use crate::ingress::zone::{Zone, is_below};
 use crate::ingress::{ExposedIngress, Notice};
 
 /// The keys whose values differ between two maps.
@@ -135,18 +135,8 @@ impl Index {
         }
         if let Some(desired_hosts) = self.declared(view, account).filter(|_| self.zones.contains_key(account))
         {
-            let zones = self.zones_of(account).iter();
-            let seen = zones.filter_map(|facts| self.records.get(&facts.zone.id));
-            let conflicts =
-                seen.flat_map(|seen| hosts.iter().filter_map(|host| seen.conflicts.get_key_value(host)));
-            let plan = |(host, outcome): (&String, &HostOutcome)| HostPlan {
-                host: host.clone(),
-                outcome: outcome.clone(),
-                writes: Vec::new(),
-                is_owned: false,
-            };
-            let plans: Vec<HostPlan> = conflicts.map(plan).collect();
-            let told = host_notices(&desired_hosts, &self.zone_names(account), &plans);
+            let conflict = |zone: &Zone, host: &str| self.records.get(&zone.id)?.conflicts.get(host);
+            let told = host_notices(&desired_hosts, &self.zone_names(account), conflict);
             notices.extend(told.into_iter().map(|(_, notice)| notice));
         }
         notices

@@ -23,7 +23,7 @@ use crate::ingress::dns::{HostOutcome, HostPlan, ZoneScope, plan_zone, proves_ow
 use crate::ingress::handover::{LeavingHost, departures};
 use crate::ingress::index::last_sync::{LastRecordsSync, TunnelOwnership, ZoneInfo};
 use crate::ingress::index::tunnels::ManagedTunnel;
-use crate::ingress::index::view::RoutingView;
+use crate::ingress::index::view::{Routed, RoutingView};
 use crate::ingress::index::{Index, Moment, TunnelSource};
 use crate::ingress::mass_removal::Removal;
 use crate::ingress::record::{LiveRecord, reflected_in};
@@ -243,7 +243,12 @@ impl Records {
     fn is_needed(&self, index: &Index) -> bool {
         let routes = index.routes(&self.account).into_values().flatten().flat_map(BTreeMap::keys);
         let named = self.desired.hosts.keys().chain(self.view.released.values().flatten());
-        named.chain(routes.map(|(host, _)| host)).any(|host| self.is_here(host))
+        // A token may lack DNS permissions on purpose if the Ingresses manage their own records.
+        let manages_dns =
+            |one: &&Routed| one.exposed.options.as_ref().is_none_or(|options| options.manages_dns);
+        let (managing, others): (Vec<_>, Vec<_>) = self.view.exposed.iter().partition(manages_dns);
+        let unmanaged = &hosts_of(&others) - &hosts_of(&managing);
+        named.chain(routes.map(|(host, _)| host)).any(|host| self.is_here(host) && !unmanaged.contains(host))
             || index.records.get(&self.facts.zone.id).is_some_and(|last| last.synced.has_hosts())
             || index
                 .predicted
@@ -407,6 +412,10 @@ impl Records {
         (last.conflicts, last.beaten) = (conflicts, beaten);
         news
     }
+}
+
+fn hosts_of<'r>(all: &[&'r Routed]) -> BTreeSet<&'r String> {
+    all.iter().flat_map(|one| one.exposed.hosts.iter().flatten()).collect()
 }
 
 /// Parses the listed records, and flags those that a DNSRecord manages.

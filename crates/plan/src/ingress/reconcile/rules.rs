@@ -17,7 +17,9 @@ use crate::ingress::acts::OwnedTunnel;
 use crate::ingress::desired::TunnelName;
 use crate::ingress::exposure::IngressState;
 use crate::ingress::handover::{RetainedRules, Routes, live_routes, routes};
+use crate::ingress::host_ownership::HostOwnership;
 use crate::ingress::index::last_sync::{LastRulesSync, TunnelOwnership};
+use crate::ingress::index::tunnels::ManagedTunnel;
 use crate::ingress::index::view::{Routed, RoutingView};
 use crate::ingress::index::{Index, TunnelSource};
 use crate::ingress::mass_removal::Removal;
@@ -72,6 +74,7 @@ impl Unit for Rules {
         takeover::yield_to_resource(&self.source, &self.tunnel.id, seen, cx)?;
         if self.write.is_none() {
             self.read(seen, cx)?;
+            self.learn_served_hosts(cx)?;
         }
         let owned =
             takeover::owned((&self.source, &self.tunnel.id), self.live_rules(), &self.view, seen, cx)?;
@@ -201,6 +204,32 @@ impl Rules {
             return end(NextCheck::After(READS_MAY_LAG, Class::Retry));
         }
         Ok(())
+    }
+
+    /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.
+    fn learn_served_hosts(&mut self, Context { index, wakes, .. }: &mut Context<'_>) -> Flow<()> {
+        if index.config.host_ownership != HostOwnership::Namespace {
+            return Ok(());
+        }
+        if self.last(index).is_some_and(|last| last.served_hosts.is_none()) {
+            let view = index.view_without_host_ownership().unwrap_or_default();
+            let all = view.exposed.iter().map(|one| &one.exposed);
+            let served =
+                host_ownership::served_by_rules(self.live_rules(), all, &index.config.cluster_domain);
+            if let Some(last) = self.last(index) {
+                last.served_hosts = Some(served);
+            }
+            index.wake_rules(wakes);
+            return end(NextCheck::Wait);
+        }
+        // A tunnel that cannot be read is not waited for, so that it does not block the others.
+        let is_unread = |one: &ManagedTunnel| {
+            one.rules.served_hosts.is_none()
+                && one.failure.is_none()
+                && one.rules.failure.is_none()
+                && !one.was_never_ours()
+        };
+        if index.served.values().any(is_unread) { end(NextCheck::Wait) } else { Ok(()) }
     }
 
     fn stop_if_deleted(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
@@ -337,6 +366,7 @@ impl Rules {
     /// this one.
     fn in_sync(&self, assembled: Assembled, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
         let routes = (!cx.index.is_preview()).then(|| routes(&assembled.rules));
+        let is_by_namespace = cx.index.config.host_ownership == HostOwnership::Namespace;
         let Some(last) = self.last(cx.index) else { return end(self.next) };
         let (outdone, is_first) = (assembled.outdone(), last.at.is_none());
         let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
@@ -357,6 +387,7 @@ impl Rules {
             outdone,
             failure: None,
             is_locked_out: false,
+            served_hosts: is_by_namespace.then(|| host_ownership::served_by(&self.exposed)),
             version: self.live.1,
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)

@@ -65,7 +65,13 @@ pub(super) fn owned(
     let is_specific = |rule: &&Value| text(rule, "hostname").or(text(rule, "path")).is_some();
     let foreign: Vec<&Value> = rules.iter().filter(is_specific).collect();
     let is_strrl = |tunnel: &Value| tunnel.as_str().is_some_and(|tunnel| tunnel.eq_ignore_ascii_case(id));
-    if foreign.is_empty()
+    // A catch-all rule can be all that another cluster has, such as its own ingress controller behind a default backend.
+    let is_declared = |service: &str| view.exposed.iter().any(|one| one.exposed.has_default_backend(service));
+    let is_in_use = |rule: &&Value| {
+        text(rule, "service").is_some_and(|one| !one.starts_with("http_status:") && !is_declared(one))
+    };
+    let last = rules.last().filter(|_| foreign.is_empty()).filter(is_in_use);
+    if foreign.is_empty() && last.is_none()
         || cx.index.config.adopts_configuration
         || *source == TunnelSource::Default && is_strrl(seen.cluster(ClusterQuery::StrrlTunnel)?)
     {
@@ -75,13 +81,14 @@ pub(super) fn owned(
     let exposed = view.exposed.iter().filter_map(|one| one.exposed.hosts.as_ref());
     let named: BTreeSet<&str> = exposed.chain(view.released.values()).flatten().map(String::as_str).collect();
     let is_unnamed = |rule: &&Value| text(rule, "hostname").is_some_and(|host| !named.contains(host));
-    let unnamed: Vec<&Value> = foreign.iter().copied().filter(is_unnamed).collect();
+    let unnamed: Vec<&Value> = foreign.iter().copied().filter(is_unnamed).chain(last).collect();
     let refusal = Notice::ForeignRules(summary(&foreign));
     let zones = served.account.as_ref().and_then(|account| cx.index.zones.get(account));
     let now = match (&served.taken, zones) {
         _ if !unnamed.is_empty() && is_connected(source, id, seen)? => {
             TunnelOwnership::No(Notice::TunnelInUse(summary(&unnamed)))
         }
+        _ if foreign.is_empty() => return send(record(source, Some(id), seen, cx)?),
         (TunnelOwnership::Proven, _) => return send(record(source, Some(id), seen, cx)?),
         (TunnelOwnership::Asked { .. }, _) | (_, None) => return end(NextCheck::Wait),
         (TunnelOwnership::No(before), _) if *before == refusal && seen.class != Class::Drift => {

@@ -1,5 +1,7 @@
 //! Lists the zones of a Cloudflare account, so that each Ingress host can be matched to its zone.
 
+use std::collections::BTreeSet;
+
 use cf_api::budget::Class;
 use kinds::hooks::domain_name::canonical;
 use serde_json::Value;
@@ -36,7 +38,12 @@ impl Unit for Zones {
     fn decide(&mut self, seen: &Observed, Context { index, wakes, .. }: &mut Context<'_>) -> Flow<NextCheck> {
         let account = &self.account;
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
-        let mut zones: Vec<ZoneInfo> = listed.iter().filter_map(|item| zone_info(&item)).collect();
+        // A zone that has moved away can stay listed beside its successor. Use the one that serves the domain, or will.
+        let mut listed: Vec<Value> = listed.iter().collect();
+        listed.sort_by_key(|item| (item["status"] != "active", item["status"] == "moved"));
+        let (mut zones, mut names): (Vec<ZoneInfo>, _) =
+            (listed.iter().filter_map(zone_info).collect(), BTreeSet::new());
+        zones.retain(|one| names.insert(one.zone.name.clone()));
         zones.retain(|one| index.config.domains.overlaps(&one.zone.name));
         zones.sort_by(|one, other| one.zone.id.cmp(&other.zone.id));
         let before = index.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });

@@ -72,8 +72,12 @@ impl World {
 
     pub(super) fn exposed(&self) -> Vec<ExposedIngress> {
         let services = self.services();
-        let around =
-            ExposureContext { services: &services, cluster_domain: "cluster.local", compiles: &compiles };
+        let around = ExposureContext {
+            services: &services,
+            cluster_domain: "cluster.local",
+            connector: None,
+            compiles: &compiles,
+        };
         self.objects().iter().map(|object| expose(object, &around)).collect()
     }
 }

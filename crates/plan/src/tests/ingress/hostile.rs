@@ -14,7 +14,12 @@ fn exposed(object: &Value) -> ExposedIngress {
     let services = Services::new();
     expose(
         object,
-        &ExposureContext { services: &services, cluster_domain: "cluster.local", compiles: &compiles },
+        &ExposureContext {
+            services: &services,
+            cluster_domain: "cluster.local",
+            connector: None,
+            compiles: &compiles,
+        },
     )
 }
 

@@ -38,7 +38,7 @@ ingresses:
             apps/a: path "/api" of host "a.example.com" now matches only at the start of the request path; to match anywhere as before, set annotation kflare.dev/path-match to "anywhere"
             apps/a: path "/app/" of host "a.example.com" now matches only as its pathType says; to match anywhere as before, use pathType ImplementationSpecific and set annotation kflare.dev/path-match to "anywhere"
             apps/a: path "/files/*" of host "a.example.com" now matches everything below /files; to match a literal "*" as before, use pathType ImplementationSpecific and escape it
-            apps/b: path "/api" of host "b.example.com" is now a case-insensitive regular expression, as in ingress-nginx; to keep it a literal prefix, remove the use-regex and rewrite-target annotations
+            apps/b: path "/api" of host "b.example.com" is now a case-insensitive regular expression, as in ingress-nginx; to keep it a literal prefix, remove the use-regex annotation
         "#]],
     );
 }

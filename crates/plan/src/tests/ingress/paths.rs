@@ -211,7 +211,7 @@ fn prefixes_are_expressions_with_the_annotations_of_ingress_nginx() {
         "ingresses:
 - {name: apps/regex, annotations: {nginx/use-regex: 'true'}, rules: [{host: a.example.com, paths: [
     'Prefix /?(.*) web-a:80', 'Prefix /api/?(.*) web-b:80', Exact /a.b web-c:80]}]}
-- {name: apps/rewrite, annotations: {nginx/rewrite-target: /$2}, rules: [{host: b.example.com, paths: [
+- {name: apps/rewrite, annotations: {nginx/use-regex: 'true', nginx/rewrite-target: /$2}, rules: [{host: b.example.com, paths: [
     'Prefix /api(/|$)(.*) web-b:80']}]}
 - {name: apps/literal, annotations: {nginx/use-regex: 'false'}, rules: [{host: c.example.com, paths: [
     'Prefix /?(.*) web-a:80', 'Exact /v[12] web-a:80', Prefix /$metadata web-a:80]}]}",
@@ -247,5 +247,15 @@ ingresses: [{name: apps/web, rules: [{host: a.example.com, paths: [
             *  -> http_status:404 (last)
             apps/web Warning BackendUnavailable: path "/d" of host "a.example.com" returns 503: Service apps/db is headless, so cloudflared connects to its Pods directly and cannot resolve the named targetPort "http"; set targetPort to a number, or use a Service with a cluster IP
         "#]],
+    );
+}
+
+#[test]
+fn expressions_that_match_every_path_conflict_with_each_other() {
+    check(
+        "ingresses:
+- {name: apps/older, rules: [{host: a.example.com, paths: [Prefix / web-a:80]}]}
+- {name: apps/younger, age: 1, rules: [{host: a.example.com, paths: [ImplementationSpecific /* web-b:80]}]}",
+        &expect![[r#""#]],
     );
 }

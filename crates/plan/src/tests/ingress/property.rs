@@ -128,8 +128,12 @@ fn exposed(all: &[Made], unknown: &[(&str, &str)]) -> Vec<ExposedIngress> {
             services.insert(Key::new(namespace, *name), found);
         }
     }
-    let around =
-        ExposureContext { services: &services, cluster_domain: "cluster.local", compiles: &compiles };
+    let around = ExposureContext {
+        services: &services,
+        cluster_domain: "cluster.local",
+        connector: None,
+        compiles: &compiles,
+    };
     all.iter().map(|one| expose(&one.json(), &around)).collect()
 }
 

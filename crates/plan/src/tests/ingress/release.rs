@@ -220,50 +220,6 @@ ingresses: [{name: apps/web, rules: [{host: app.example.com, paths: [Prefix / sl
 }
 
 #[test]
-fn ten_hosts_that_nobody_names_are_read_again_before_they_go() {
-    use super::zone::{apply, tunnel};
-    use crate::ingress::desired::DesiredHosts;
-    use crate::ingress::dns::{ZoneScope, needs_relist, plan_zone};
-    use crate::ingress::zone::Zone;
-
-    let zones = [Zone { id: "z".to_owned(), name: "example.com".to_owned() }];
-    let host = |n: usize| format!("h{n:02}.example.com");
-    let wishing = |served: std::ops::Range<usize>| DesiredHosts {
-        hosts: served
-            .map(|n| {
-                (
-                    host(n),
-                    crate::ingress::desired::DesiredHost::Serve {
-                        tunnel: tunnel("edge"),
-                        adopter: None,
-                        attributes: crate::ingress::record::RecordAttributes::default(),
-                    },
-                )
-            })
-            .collect(),
-        is_complete: true,
-        ..DesiredHosts::default()
-    };
-    let deleted = std::collections::BTreeSet::new();
-    let planned = |desired_hosts: &DesiredHosts, live: &[_]| {
-        let scope = ZoneScope {
-            zone: &zones[0],
-            zones: &zones,
-            desired_hosts,
-            tunnels: &[tunnel("edge")],
-            deleted_tunnels: &deleted,
-            comments: None,
-            comment_characters_max: 100,
-            hashes_wildcards: false,
-        };
-        plan_zone(&scope, live)
-    };
-    let standing = apply(&[], &planned(&wishing(0..20), &[]));
-    let verdicts = [0, 9, 10, 11].map(|served| needs_relist(&planned(&wishing(0..served), &standing)));
-    assert_eq!(verdicts, [true, true, false, false]);
-}
-
-#[test]
 fn while_an_ingress_cannot_be_read_nothing_of_anyone_goes() {
     use super::property::plan;
     use super::zone::apply;
@@ -272,8 +228,12 @@ fn while_an_ingress_cannot_be_read_nothing_of_anyone_goes() {
     use crate::ingress::{ExposureContext, expose};
 
     let services = Services::new();
-    let around =
-        ExposureContext { services: &services, cluster_domain: "cluster.local", compiles: &|_| Ok(()) };
+    let around = ExposureContext {
+        services: &services,
+        cluster_domain: "cluster.local",
+        connector: None,
+        compiles: &|_| Ok(()),
+    };
     let world = super::harness::World::read(WEB);
     let standing = apply(&[], &plan(&world.exposed(), &[]));
     let unreadable =

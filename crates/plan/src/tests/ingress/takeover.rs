@@ -89,8 +89,12 @@ impl Situation {
         }
         let flags =
             ClassNames { ingress_class: "cloudflare-tunnel", controller_class: names::ingress::CONTROLLER };
-        let around =
-            ExposureContext { services: &services, cluster_domain: "cluster.local", compiles: &compiles };
+        let around = ExposureContext {
+            services: &services,
+            cluster_domain: "cluster.local",
+            connector: None,
+            compiles: &compiles,
+        };
         let ours = self
             .ingresses
             .iter()

@@ -204,6 +204,8 @@ fn check_zone(scope: &ZoneScope<'_>, all: &[LiveRecord]) -> Vec<HostPlan> {
 }
 
 fn said(desired_hosts: &DesiredHosts, zones: &[Zone], plans: &[HostPlan]) -> Vec<String> {
-    let notices = host_notices(desired_hosts, zones, plans);
+    let notices = host_notices(desired_hosts, zones, |_, host| {
+        Some(&plans.iter().find(|plan| plan.host == host)?.outcome)
+    });
     notices.iter().map(|(key, notice)| format!("{key} {}: {notice}\n", notice.reason().name())).collect()
 }
