@@ -6874,6 +6874,8 @@ spec:
             value: 1h
           - name: HEALTH_PROBE_BIND_ADDRESS
             value: :8081
+          - name: HOST_OWNERSHIP
+            value: shared
           - name: INGRESS_CLASS
             value: cloudflare-tunnel
           - name: LOG_FORMAT

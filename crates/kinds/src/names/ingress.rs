@@ -1,6 +1,8 @@
 //! Names and annotation keys used for Ingresses. Most exactly match those of STRRL's ingress controller, which kflare
 //! replaces. Existing manifests and DNS records contain them, so they must never change.
 
+pub use super::{ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH};
+
 /// The value of `controller` in an IngressClass and in an ownership TXT record.
 pub const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";
 /// Finalizer that stays on an Ingress until its tunnel rules and DNS records are deleted.
@@ -47,17 +49,6 @@ pub const DISABLE_CHUNKED_ENCODING: &str =
     "cloudflare-tunnel-ingress-controller.strrl.dev/disable-chunked-encoding";
 /// If `true`, uses HTTP/2 to the origin. Requires an https origin.
 pub const HTTP2_ORIGIN: &str = "cloudflare-tunnel-ingress-controller.strrl.dev/http2-origin";
-
-/// The other namespaces that may use an Ingress's hosts under `--host-ownership=namespace`, separated by commas.
-pub const ALLOWED_NAMESPACES: &str = "kflare.dev/allowed-namespaces";
-/// `start` (the default) or `anywhere`: where in the request path a regular expression may match.
-pub const PATH_MATCH: &str = "kflare.dev/path-match";
-/// The path, in the cloudflared container, of the CA certificates that an https origin is verified against.
-pub const CA_POOL: &str = "kflare.dev/ca-pool";
-/// The comment on the DNS records of an Ingress's hosts.
-pub const DNS_COMMENT: &str = "kflare.dev/dns-comment";
-/// The tags on the DNS records of an Ingress's hosts, as `name:value` pairs separated by commas.
-pub const DNS_TAGS: &str = "kflare.dev/dns-tags";
 
 /// The annotations that only Ingresses have.
 pub const ANNOTATIONS: &[&str] = &[

@@ -64,6 +64,17 @@ pub const CONNECTOR_IMAGE: &str = "kflare.dev/image";
 /// Annotation on cloudflared's Pods with the revision of kflare's defaults that their template has.
 pub const TEMPLATE_REVISION: &str = "kflare.dev/template-revision";
 
+/// Ingress annotation with the other namespaces that may use its hosts, separated by commas.
+pub const ALLOWED_NAMESPACES: &str = "kflare.dev/allowed-namespaces";
+/// Ingress annotation, `start` or `anywhere`, for where in the request path a regular expression may match.
+pub const PATH_MATCH: &str = "kflare.dev/path-match";
+/// Ingress annotation with the path, in the cloudflared container, of the CA certificates for an https origin.
+pub const CA_POOL: &str = "kflare.dev/ca-pool";
+/// Ingress annotation with the comment on the DNS records of its hosts.
+pub const DNS_COMMENT: &str = "kflare.dev/dns-comment";
+/// Ingress annotation with the tags on the DNS records of its hosts, as `name:value` pairs separated by commas.
+pub const DNS_TAGS: &str = "kflare.dev/dns-tags";
+
 /// The placeholder for the API token in the sample manifests.
 pub const TOKEN_PLACEHOLDER: &str = "replace-with-an-API-token-of-your-account";
 

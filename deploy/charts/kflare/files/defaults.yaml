@@ -17,6 +17,8 @@ ingressClass:
   isDefaultClass: false
 dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
 clusterDomain: cluster.local
+hostOwnership: shared
+domainFilters: []
 customResources: auto
 driftCheckInterval: 1h
 defaultDeletionPolicy: delete

@@ -256,6 +256,10 @@ fn expressions_that_match_every_path_conflict_with_each_other() {
         "ingresses:
 - {name: apps/older, rules: [{host: a.example.com, paths: [Prefix / web-a:80]}]}
 - {name: apps/younger, age: 1, rules: [{host: a.example.com, paths: [ImplementationSpecific /* web-b:80]}]}",
-        &expect![[r#""#]],
+        &expect![[r#"
+            a.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/older)
+            *  -> http_status:404 (last)
+            apps/younger Warning PathConflict: path "/*" of host "a.example.com" is ignored because the older Ingress apps/older already uses it
+        "#]],
     );
 }
