@@ -221,7 +221,8 @@ reasons! {
     /// so it has no effect. Correct or remove it. The message names the nearest known annotation.
     UnknownAnnotation => None,
     /// Event on an Ingress: it has annotations of another ingress controller that restrict access or change routing.
-    /// kflare serves the Ingress without them. Route the tunnel to that controller, or remove the annotations.
+    /// kflare serves the Ingress without them. Route the tunnel to that controller, or remove the annotations. Also used
+    /// for DNS tags in a zone whose plan allows none.
     AnnotationNotEnforced => None,
     /// Event on an Ingress: a Service or IngressClass that it references could not be read. Its existing tunnel rules
     /// and DNS records stay unchanged until you fix that object.

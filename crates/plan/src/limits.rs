@@ -124,6 +124,9 @@ pub const UNKNOWN_TUNNELS_MAX: usize = 20;
 /// without any visible change, but rarely does.
 pub const REJECTED_HOST_RETRY: Duration = Duration::from_secs(3_600);
 
+/// The delay before a zone with a new conflict is read once more. Another installation lets go of a host within seconds.
+pub const NEW_CONFLICT_RECHECK: Duration = Duration::from_secs(10);
+
 /// How often in a row another writer replaces a tunnel's rules before Ingresses are warned. Once may be an edit by hand.
 pub const OVERWRITES_REPORTED: usize = 2;
 

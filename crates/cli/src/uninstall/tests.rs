@@ -428,14 +428,19 @@ fn objects_of_one_kind_that_cannot_be_listed_are_not_taken_for_none() {
 fn a_zone_that_cannot_be_read_blocks_only_if_it_has_a_host() {
     harness::scenario::simulate(async {
         let world = served("").await;
-        let forbid = |zone: &str, times| {
-            let records = Target { path: Some(format!("{zone}/dns_records")), ..Target::default() };
-            world.cloudflare.faults().arm(Fault::Forbidden, records, 0, times);
+        let forbid = |path: String, times| {
+            world.cloudflare.faults().arm(
+                Fault::Forbidden,
+                Target { path: Some(path), ..Target::default() },
+                0,
+                times,
+            );
         };
-        forbid(&world.cloudflare.records_anywhere()[0].0, 1);
+        forbid("dns_records".to_owned(), 1);
         let refused = uninstall(&world).look().await.err().unwrap().to_string();
         assert!(refused.contains("zone example.com"), "{refused}");
-        forbid(&world.cloudflare.add_zone(ACCOUNT_ID, "example.org", Default::default()), u32::MAX);
+        let other = world.cloudflare.add_zone(ACCOUNT_ID, "example.org", Default::default());
+        forbid(format!("{other}/dns_records"), u32::MAX);
         assert_eq!(uninstall(&world).carry_out().await.unwrap(), []);
         is_gone(&world);
     })

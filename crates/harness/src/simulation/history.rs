@@ -27,6 +27,8 @@ pub(super) struct History {
     pub(super) domains: BTreeMap<String, String>,
     /// Without a policy, objects stay.
     pub(super) keeps_by_default: bool,
+    /// The ID of the tunnel that the Lease records as taken.
+    pub(super) taken_on_lease: String,
 }
 
 /// The versions of one object, oldest first.
@@ -122,7 +124,12 @@ impl History {
         // An operator that leads says so every other second, and nothing is promised of that.
         let versions = world.kubernetes.history_of(|kind| kind != "Lease");
         let facts = Self::new(versions, world.cloudflare.history());
-        Self { keeps_by_default: world.options().retain, ..facts }
+        let lease = world
+            .kubernetes
+            .get("Lease", Some(crate::world::SECRET_NAMESPACE), names::LEASE)
+            .unwrap_or_default();
+        let taken_on_lease = annotation(&lease, names::TUNNEL_TAKEN).to_owned();
+        Self { keeps_by_default: world.options().retain, taken_on_lease, ..facts }
     }
 
     /// Puts in order what happened, oldest first.
@@ -134,6 +141,7 @@ impl History {
             makers: BTreeMap::new(),
             domains: BTreeMap::new(),
             keeps_by_default: false,
+            taken_on_lease: String::new(),
         };
         for version in versions {
             let key = |pointer| text(&version.object, pointer).to_owned();

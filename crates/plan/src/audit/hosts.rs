@@ -17,11 +17,11 @@ use crate::model::act::Outcome;
 use crate::model::host_proof::Proof;
 
 /// The fields that kflare sets in the records of a host.
-const FIELDS: [&str; 6] = ["name", "type", "content", "ttl", "proxied", "comment"];
+const FIELDS: [&str; 7] = ["name", "type", "content", "ttl", "proxied", "comment", "tags"];
 
-/// The hosts of one zone whose records have been in sync, each with its tunnel's ID and its oldest Ingress.
+/// The hosts of one zone whose records have been in sync, each with its desired state at that time and its oldest Ingress.
 #[derive(Clone, Debug, Default)]
-pub struct SyncedHosts(BTreeMap<String, (String, Option<OwnerKey>)>);
+pub struct SyncedHosts(BTreeMap<String, (DesiredHost, Option<OwnerKey>)>);
 
 impl SyncedHosts {
     /// Whether any host has been in sync and is not released yet.
@@ -40,9 +40,9 @@ impl SyncedHosts {
     /// Records that these plans were applied.
     pub fn applied<'p>(&mut self, plans: impl Iterator<Item = &'p HostPlan>, desired: &DesiredHosts) {
         for HostPlan { host, outcome, .. } in plans {
-            match (outcome, tunnel_of(desired, host)) {
-                (HostOutcome::Served, Some(tunnel)) => {
-                    self.0.insert(host.clone(), (tunnel.to_owned(), oldest_ingress(desired, host).cloned()));
+            match (outcome, desired.hosts.get(host)) {
+                (HostOutcome::Served, Some(state)) => {
+                    self.0.insert(host.clone(), (state.clone(), oldest_ingress(desired, host).cloned()));
                 }
                 (HostOutcome::LetGo { .. } | HostOutcome::Claimed { .. }, _) => drop(self.0.remove(host)),
                 _ => {}
@@ -116,7 +116,7 @@ impl<'a> ZoneState<'a> {
         let synced = self.synced.0.get(&plan.host);
         let owner = oldest_ingress(self.desired, &plan.host).or_else(|| synced?.1.as_ref());
         let is_drift = || match synced {
-            Some((tunnel, _)) => tunnel_of(self.desired, &plan.host) == Some(tunnel.as_str()),
+            Some((state, _)) => self.desired.hosts.get(&plan.host) == Some(state),
             None => plan.is_owned && plan.writes.iter().any(|write| undoes_an_external_edit(write, live)),
         };
         let cause = match plan.outcome {
@@ -146,13 +146,6 @@ fn adopter(write: &RecordWrite) -> Option<&OwnerKey> {
         RecordWrite::Update { proof: Proof::Adoption(key), .. }
         | RecordWrite::Delete { proof: Proof::Adoption(key), .. } => Some(key),
         _ => None,
-    }
-}
-
-fn tunnel_of<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d str> {
-    match desired.hosts.get(host)? {
-        DesiredHost::Serve { tunnel, .. } => Some(&tunnel.id),
-        DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
     }
 }
 

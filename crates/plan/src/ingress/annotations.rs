@@ -10,6 +10,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::foreign;
+use super::host::is_dns_name;
 use super::objects::Metadata;
 use super::path::{Matching, Syntax};
 use super::record::RecordAttributes;
@@ -145,7 +146,7 @@ pub enum AnnotationError {
     )]
     UnusedCaPool,
     /// The CA file is in none of cloudflared's volumes. One missing file makes it reject all rules of the tunnel.
-    #[error("annotation {key} names {0:?}, which is not mounted in cloudflared; correct the path, or add the file to cloudflared's volumes and volumeMounts", key = key::CA_POOL)]
+    #[error("annotation {key} names {0:?}, which is not a file that is mounted in cloudflared; correct the path, or add the file to cloudflared's volumes and volumeMounts", key = key::CA_POOL)]
     UnmountedCaPool(String),
     /// Both annotations for TLS verification are set.
     #[error(
@@ -221,6 +222,15 @@ impl IngressOptions {
         let manages_dns = flag(metadata, key::DISABLE_DNS_MANAGEMENT)? != Some(true);
         let adopts = policy(metadata, names::ADOPTION_POLICY, ["adopt", "adopt-or-create"])?.is_some();
         retains(metadata)?;
+        let is_namespace =
+            |name: &str| ["", "*"].contains(&name) || is_dns_name(name) && !name.contains(['.', '_']);
+        let is_list = |list: &str| list.split(',').map(str::trim).all(is_namespace);
+        checked(
+            metadata,
+            key::ALLOWED_NAMESPACES,
+            is_list,
+            "names of namespaces separated by commas, or \"*\"",
+        )?;
         matches_anywhere(metadata)?;
         let attributes = RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)? };
         Ok(Self { scheme, origin, manages_dns, adopts, attributes })

@@ -50,6 +50,14 @@ pub enum Unavailable {
         /// The port number.
         port: i64,
     },
+    /// The port is for UDP or SCTP.
+    #[error("port {port} of Service {service} is not a TCP port")]
+    NotTcp {
+        /// The Service.
+        service: Key,
+        /// The port number.
+        port: i64,
+    },
     /// The Service's hostname or `externalName` is not a valid DNS name.
     #[error("Service {0} does not resolve to a valid DNS name")]
     NoName(Key),
@@ -90,21 +98,31 @@ pub(super) fn resolve(
     match port(&key, service, &reference.port) {
         Err(why) => Resolved::Unavailable(why),
         Ok(_) if !is_dns_name(&host) => Resolved::Unavailable(Unavailable::NoName(key)),
-        Ok((port, name)) => Resolved::Reached { host, port, looks_like_tls: port == 443 || name == "https" },
+        Ok((port, is_https)) => Resolved::Reached { host, port, looks_like_tls: port == 443 || is_https },
     }
 }
 
-/// Resolves the number and name of the port to connect to. An ExternalName Service accepts any port number, even one
+/// Resolves the TCP port to connect to, and whether it is declared as HTTPS. An ExternalName Service accepts any port number, even one
 /// that it does not list.
-fn port<'s>(key: &Key, service: &'s Service, wanted: &BackendPort) -> Result<(i64, &'s str), Unavailable> {
+fn port(key: &Key, service: &Service, wanted: &BackendPort) -> Result<(i64, bool), Unavailable> {
     let is_named = !wanted.name.is_empty();
     let is_wanted =
         |port: &&ServicePort| if is_named { port.name == wanted.name } else { port.port == wanted.number };
-    match service.spec.ports.iter().filter(|port| is_port(port.port)).find(is_wanted) {
-        Some(port) if service.is_headless() => Ok((target_port(key, port)?, &port.name)),
-        Some(port) => Ok((port.port, &port.name)),
+    let is_https = |port: &ServicePort| port.name == "https" || port.app_protocol.as_deref() == Some("https");
+    let is_tcp = |port: &ServicePort| port.protocol.as_deref().is_none_or(|protocol| protocol == "TCP");
+    match service
+        .spec
+        .ports
+        .iter()
+        .filter(|port| is_port(port.port))
+        .filter(is_wanted)
+        .min_by_key(|port| !is_tcp(port))
+    {
+        Some(port) if !is_tcp(port) => Err(Unavailable::NotTcp { service: key.clone(), port: port.port }),
+        Some(port) if service.is_headless() => Ok((target_port(key, port)?, is_https(port))),
+        Some(port) => Ok((port.port, is_https(port))),
         None if is_named => Err(Unavailable::NoPortNamed { service: key.clone(), port: wanted.name.clone() }),
-        None if service.external_name().is_some() && is_port(wanted.number) => Ok((wanted.number, "")),
+        None if service.external_name().is_some() && is_port(wanted.number) => Ok((wanted.number, false)),
         None => Err(Unavailable::NoPort { service: key.clone(), port: wanted.number }),
     }
 }

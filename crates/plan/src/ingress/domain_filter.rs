@@ -54,6 +54,8 @@ impl DomainFilter {
             exposed.deny_hosts(|host| {
                 (!self.includes(host)).then(|| Notice::HostFiltered { host: host.to_owned() })
             });
+            // Its DNS record may remain, so it must not fall through to another namespace's rule without a host.
+            exposed.skipped_hosts.extend(exposed.denied_hosts.iter().cloned());
         }
     }
 

@@ -15,7 +15,10 @@ use super::objects::Metadata;
 const NGINX: [&str; 2] = ["nginx.ingress.kubernetes.io/", "ingress.kubernetes.io/"];
 
 /// The annotation prefixes of other controllers.
-const OTHERS: [&str; 11] = [
+const OTHERS: [&str; 14] = [
+    "k8s.apisix.apache.org/",
+    "ingress.pomerium.io/",
+    "appgw.ingress.kubernetes.io/",
     "traefik.ingress.kubernetes.io/",
     "traefik.frontend.",
     "traefik.backend.",
@@ -63,11 +66,13 @@ enum Feature {
 const FEATURES: [(Feature, &str); 18] = [
     (
         Feature::Authentication,
-        "auth-* auth.* oauth* basic-auth-* jwt-* satisfy client-ca router.tls.options mutual-authentication policies",
+        "auth-* auth.* oauth* basic-auth-* jwt-* satisfy client-ca router.tls.options mutual-authentication policies \
+         policy allowed_*",
     ),
     (
         Feature::SourceAddresses,
-        "whitelist* allowlist* allow-list blacklist* denylist* deny-list ip_whitelist ip_allowlist inbound-cidrs",
+        "whitelist* allowlist* allow-list blacklist* denylist* deny-list ip_whitelist ip_allowlist inbound-cidrs \
+         blocklist* scheme use-private-ip",
     ),
     (Feature::EntryPoints, "router.entrypoints frontend-entry-points entrypoints"),
     (Feature::Firewall, "enable-modsecurity enable-owasp-core-rules modsecurity-snippet waf*"),
@@ -182,6 +187,7 @@ impl Feature {
                 (Self::BackendProtocol, "http" | "auto_http" | "h1") => true,
                 (Self::BackendProtocol, "grpc" | "grpcs" | "h2" | "h2c") => origin.http2_origin == Some(true),
                 (Self::BackendProtocol, _) => is_https,
+                (Self::SourceAddresses, "internet-facing") => true,
                 (Self::BackendCertificate, "on") => origin.no_tls_verify == Some(false),
                 (Self::HostHeader, _) => origin.http_host_header.is_some(),
                 // These are the conventional names of Traefik's public ports. Any other may be a private one.
@@ -219,7 +225,7 @@ impl Feature {
     /// The equivalent in kflare or Cloudflare, if there is a direct one.
     fn replacement(self) -> Option<String> {
         match self {
-            Self::Passthrough => Some(format!("set {} to \"https\"", key::BACKEND_PROTOCOL)),
+            Self::Passthrough => Some(format!("replace it with {}: https", key::BACKEND_PROTOCOL)),
             Self::BackendProtocol => {
                 Some(format!("set {} to \"https\", and http2-origin for gRPC", key::BACKEND_PROTOCOL))
             }

@@ -22,6 +22,9 @@ pub enum Notice {
         "spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate"
     )]
     TlsIgnored,
+    /// The Ingress sets tags, but this zone's plan allows none.
+    #[error("annotation {key} is ignored in zone {0:?} because the Free plan allows no tags; remove it, or upgrade the zone", key = key::DNS_TAGS)]
+    TagsIgnored(String),
     /// A rule has no `http` section, and the Ingress has no default backend.
     #[error("the rule for host {host:?} has no paths and is skipped; add http.paths or spec.defaultBackend")]
     RuleSkipped {
@@ -295,7 +298,7 @@ impl Notice {
             Self::RuleSkipped { .. } | Self::InvalidHost { .. } => Reason::RuleSkipped,
             Self::BadAnnotation(_) | Self::Unreadable(_) => Reason::TransformFailed,
             Self::UnknownAnnotation(_) => Reason::UnknownAnnotation,
-            Self::NotEnforced(_) => Reason::AnnotationNotEnforced,
+            Self::NotEnforced(_) | Self::TagsIgnored(_) => Reason::AnnotationNotEnforced,
             Self::LookupFailed(_) => Reason::LookupFailed,
             Self::PathUnavailable { .. } | Self::DefaultUnavailable(_) => Reason::BackendUnavailable,
             Self::PathRefused { .. } => Reason::PathRefused,
@@ -337,6 +340,7 @@ impl Notice {
             && !matches!(
                 self,
                 Self::TlsIgnored
+                    | Self::TagsIgnored(_)
                     | Self::RulesOverwritten
                     | Self::DuplicatePath { differs: false, .. }
                     | Self::PlainHttp { .. }

@@ -133,6 +133,8 @@ pub(super) struct ServicePort {
     #[serde(deserialize_with = "or_default")]
     pub(super) port: i64,
     pub(super) target_port: Option<TargetPort>,
+    pub(super) protocol: Option<String>,
+    pub(super) app_protocol: Option<String>,
 }
 
 /// The port of a Service's Pods.

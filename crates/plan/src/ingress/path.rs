@@ -179,8 +179,11 @@ impl Path {
     /// The text that the path is sorted by. Charts for ingress-nginx write `/` as `/?(.*)`, which would otherwise hide
     /// every shorter path.
     pub(super) fn sort_text(&self) -> &str {
-        let is_root = self.matching == Matching::StartIgnoringCase && matches_all(Some(&self.text));
-        if is_root && !self.text.is_empty() { "/" } else { &self.text }
+        let is_root = (self.kind == PathKind::ImplementationSpecific
+            || self.matching == Matching::StartIgnoringCase)
+            && !self.text.is_empty()
+            && matches_all(Some(&self.text));
+        if is_root { "/" } else { &self.text }
     }
 
     /// The inverse of [`Self::expression`], used to sort a live rule whose Ingress is not available. An expression that

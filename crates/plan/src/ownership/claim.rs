@@ -72,9 +72,10 @@ pub(crate) fn status_mismatch(member: &Member, live: &Value, external: &str) -> 
 }
 
 /// Returns whether the object must be checked against the spec, because its ID may have been edited to refer to another
-/// object.
+/// object. An ID that this reconcile got from a create is as good as one in the status.
 fn needs_verification(member: &Member, external: &str) -> bool {
-    member.kind.is_seen_first() || member.kind.only_labelled(&member.object, external)
+    member.kind.is_seen_first()
+        || member.kind.only_labelled(&member.object, external) && !member.progress.created
 }
 
 /// Rejects a label value that is not a valid Cloudflare ID. In a request path, such a value could address a different

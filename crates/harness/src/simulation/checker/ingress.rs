@@ -3,6 +3,7 @@
 
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
+use sandbox::kubernetes::Version;
 use serde_json::Value;
 
 use super::super::object::{annotation, text};
@@ -20,9 +21,7 @@ pub(super) fn asked_for(facts: &History, change: &Change, seconds: i64) -> bool 
             })
         }),
         (ObjectKind::TunnelConfiguration, found) => {
-            is_empty(found.as_ref())
-                || was_taken(facts, change)
-                || was_recorded_while_empty(facts, change, seconds)
+            is_empty(found.as_ref()) || was_taken(facts, change) || was_recorded_while_empty(facts, change)
         }
         _ => false,
     }
@@ -62,16 +61,15 @@ fn is_empty(configuration: Option<&Value>) -> bool {
 }
 
 /// A tunnel that has no rules is taken by an annotation alone, without a write to Cloudflare.
-fn was_recorded_while_empty(facts: &History, change: &Change, seconds: i64) -> bool {
-    let versions = facts.others_of("Lease").chain(facts.lives.values()).flat_map(|life| &life.versions);
-    let recorded = versions.filter(|version| annotation(&version.object, names::TUNNEL_TAKEN) == change.id);
-    recorded.map(|version| version.at).min().is_some_and(|at| {
-        let is_earlier = |other: &&Change| other.at < before(at, seconds);
-        let mut earlier =
-            facts.changes.iter().filter(is_earlier).filter(|other| other.object == change.object);
-        at <= change.at
-            && is_empty(earlier.rfind(|other| other.id == change.id).and_then(|last| last.after.as_ref()))
-    })
+fn was_recorded_while_empty(facts: &History, change: &Change) -> bool {
+    let names_it = |version: &Version| annotation(&version.object, names::TUNNEL_TAKEN) == change.id;
+    let is_recorded = facts.taken_on_lease == change.id
+        || facts.of_kind("Tunnel").any(|life| life.versions.iter().any(names_it));
+    let configurations =
+        facts.changes.iter().filter(|other| other.object == change.object && other.id == change.id);
+    let first_rules =
+        configurations.filter(|other| !is_empty(other.after.as_ref())).map(|other| other.at).min();
+    is_recorded && facts.made(&change.id) < first_rules
 }
 
 fn names_host(ingress: &Value, host: &str) -> bool {

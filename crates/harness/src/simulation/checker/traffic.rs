@@ -194,7 +194,9 @@ impl TrafficContext<'_> {
             let rest = host.strip_suffix(text(zone, "/name"));
             rest.is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
         };
-        zones.filter(holds).max_by_key(|zone| text(zone, "/name").len())
+        zones.filter(holds).max_by_key(|zone| {
+            (text(zone, "/name").len(), zone["status"] == "active", text(zone, "/id").to_owned())
+        })
     }
 
     /// Records that kflare made for hosts that nobody stands for.

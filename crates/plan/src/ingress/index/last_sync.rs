@@ -26,6 +26,13 @@ pub(crate) struct ZoneInfo {
     pub(crate) plan: String,
 }
 
+impl ZoneInfo {
+    /// Whether records can have tags. Cloudflare rejects a tagged record in a Free zone.
+    pub(crate) fn allows_tags(&self) -> bool {
+        self.plan != "free"
+    }
+}
+
 /// The zones of an account.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct AccountZones {

@@ -9,7 +9,7 @@ use crate::ingress::index::last_sync::AccountZones;
 use crate::ingress::index::tunnels::ManagedTunnel;
 use crate::ingress::index::view::RoutingView;
 use crate::ingress::index::{Index, TunnelSource};
-use crate::ingress::zone::{Zone, is_below};
+use crate::ingress::zone::{Zone, is_below, zone_of};
 use crate::ingress::{ExposedIngress, Notice};
 
 /// The keys whose values differ between two maps.
@@ -136,7 +136,18 @@ impl Index {
         if let Some(desired_hosts) = self.declared(view, account).filter(|_| self.zones.contains_key(account))
         {
             let conflict = |zone: &Zone, host: &str| self.records.get(&zone.id)?.conflicts.get(host);
-            let told = host_notices(&desired_hosts, &self.zone_names(account), conflict);
+            let names = self.zone_names(account);
+            let told = host_notices(&desired_hosts, &names, conflict);
+            let tags = one
+                .options
+                .as_ref()
+                .filter(|options| options.manages_dns)
+                .and_then(|options| options.attributes.tags.as_ref());
+            let is_its = |zone: &Zone| hosts.iter().any(|host| zone_of(host, &names) == Some(zone));
+            let untagged = self.zones_of(account).iter().filter(|facts| {
+                tags.is_some_and(|tags| !tags.is_empty()) && !facts.allows_tags() && is_its(&facts.zone)
+            });
+            notices.extend(untagged.map(|facts| Notice::TagsIgnored(facts.zone.name.clone())));
             notices.extend(told.into_iter().map(|(_, notice)| notice));
         }
         notices

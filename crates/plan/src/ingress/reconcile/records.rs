@@ -29,7 +29,8 @@ use crate::ingress::mass_removal::Removal;
 use crate::ingress::record::{LiveRecord, reflected_in};
 use crate::ingress::zone::{Zone, is_below, zone_of};
 use crate::limits::{
-    CATCH_UP_DELAY, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX,
+    CATCH_UP_DELAY, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
+    UNKNOWN_TUNNELS_MAX,
 };
 use crate::{NextCheck, Outcome};
 
@@ -176,6 +177,11 @@ impl Records {
             removal_waits: None,
             batches: Batches::default(),
         };
+        for desired in records.desired.hosts.values_mut().filter(|_| !facts.allows_tags()) {
+            if let DesiredHost::Serve { attributes, .. } = desired {
+                attributes.tags = None;
+            }
+        }
         let (is_preview, leads_to) = (index.is_preview(), records.leads_to());
         let may_be_deleting = leads_to.iter().any(|tunnel| cx.may_be_deleting(tunnel));
         let last = records.last(cx.index);
@@ -372,6 +378,7 @@ impl Records {
         (last.refused, last.doubted, last.failure) = (refused, doubted, None);
         last.refused_at = if is_asked { Some(cx.now) } else { last.refused_at };
         last.due_for = last.due_for.filter(|digest| *digest != self.digest);
+        let has_news = !news.is_empty();
         cx.index.wake_handed_over(cx.wakes);
         cx.index.wake_ingresses(news, cx.wakes);
         cx.index.wake_unreferenced_tunnels(cx.wakes);
@@ -380,6 +387,8 @@ impl Records {
             // A rules reconcile that ran in the meantime could not queue this zone, because it was already running.
             _ if cx.index.may_depart(&self.account, &zone.id) => Ok(NextCheck::Now(seen.class)),
             (_, Some(next)) => Ok(next),
+            // A host that moves here from another installation is in conflict until that one has deleted its records.
+            _ if polls && has_news => Ok(NextCheck::After(NEW_CONFLICT_RECHECK, Class::Drift)),
             _ if polls => Ok(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
             _ => Ok(NextCheck::Drift),
         }

@@ -2,6 +2,7 @@
 //!
 //! Cloudflare does not say which rule it rejects, so a rejected list is followed by shorter ones.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::budget::Class;
@@ -14,6 +15,7 @@ use super::{Context, Endpoint, Flow, Observed, ReconcileError, Unit, end, may_la
 use crate::OwnerKey;
 use crate::audit::tunnel::{TunnelState, rule_changes};
 use crate::ingress::acts::OwnedTunnel;
+use crate::ingress::backend::UNAVAILABLE;
 use crate::ingress::desired::TunnelName;
 use crate::ingress::exposure::IngressState;
 use crate::ingress::handover::{RetainedRules, Routes, live_routes, routes};
@@ -179,6 +181,23 @@ impl Rules {
         self.live.0.found().map(live_rules).unwrap_or_default()
     }
 
+    /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,
+    /// so it returns 503 instead.
+    fn keepable_rules(&self, index: &Index) -> Cow<'_, [Value]> {
+        let mut rules = Cow::Borrowed(self.live_rules());
+        for (at, rule) in self.live_rules().iter().enumerate() {
+            if let (Some(connector), Some(file)) =
+                (&index.config.connector, rule["originRequest"]["caPool"].as_str())
+                && !(file.is_empty() || connector.may_have_file(file))
+                && let Some(Value::Object(rule)) = rules.to_mut().get_mut(at)
+            {
+                rule.remove("originRequest");
+                rule.insert("service".to_owned(), json!(UNAVAILABLE));
+            }
+        }
+        rules
+    }
+
     /// Reads the configuration. Ends the reconcile if the tunnel is deleted, or the response predates our last write.
     fn read(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
         let (written, is_deleted) =
@@ -277,8 +296,12 @@ impl Rules {
             (self.staying, self.next) =
                 (staying, left.map_or(self.next, |left| NextCheck::After(left, Class::Drift)));
         }
-        let whole =
-            assemble(&self.exposed, self.live_rules(), &self.staying, &cx.index.config.cluster_domain);
+        let whole = assemble(
+            &self.exposed,
+            &self.keepable_rules(cx.index),
+            &self.staying,
+            &cx.index.config.cluster_domain,
+        );
         self.forget_dropped_routes(&whole, cx);
         self.propose(whole, seen, cx)
     }
@@ -321,11 +344,15 @@ impl Rules {
             self.fallback = Fallback::WithoutSuspects;
             let least = cx.index.required_rules(&self.view, &self.source, &self.staying);
             if let Some(least) = least.filter(|least| *least != self.staying) {
-                return self.propose(assemble(&self.exposed, self.live_rules(), &least, domain), seen, cx);
+                return self.propose(
+                    assemble(&self.exposed, &self.keepable_rules(cx.index), &least, domain),
+                    seen,
+                    cx,
+                );
             }
         }
         if matches!(self.fallback, Fallback::WithoutSuspects) {
-            let live = (self.live_rules(), &self.routes);
+            let live = (&*self.keepable_rules(cx.index), &self.routes);
             let lists =
                 assemble_without_suspects(&self.exposed, live, &self.staying, domain, &error.notice());
             self.fallback = Fallback::Remaining(lists, error.clone());

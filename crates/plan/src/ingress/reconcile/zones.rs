@@ -40,9 +40,11 @@ impl Unit for Zones {
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
         // A zone that has moved away can stay listed beside its successor. Use the one that serves the domain, or will.
         let mut listed: Vec<Value> = listed.iter().collect();
-        listed.sort_by_key(|item| (item["status"] != "active", item["status"] == "moved"));
+        listed.sort_by_key(|item| {
+            (item["status"] == "active", item["status"] != "moved", item["id"].to_string())
+        });
         let (mut zones, mut names): (Vec<ZoneInfo>, _) =
-            (listed.iter().filter_map(zone_info).collect(), BTreeSet::new());
+            (listed.iter().rev().filter_map(zone_info).collect(), BTreeSet::new());
         zones.retain(|one| names.insert(one.zone.name.clone()));
         zones.retain(|one| index.config.domains.overlaps(&one.zone.name));
         zones.sort_by(|one, other| one.zone.id.cmp(&other.zone.id));

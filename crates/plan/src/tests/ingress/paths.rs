@@ -263,3 +263,24 @@ fn expressions_that_match_every_path_conflict_with_each_other() {
         "#]],
     );
 }
+
+#[test]
+fn an_expression_that_matches_every_path_hides_no_other_and_a_udp_port_is_unavailable() {
+    check(
+        "services:
+  apps/dns: {ports: [{port: 53, protocol: UDP}, {port: 54, protocol: UDP}, {port: 54, appProtocol: https}]}
+ingresses:
+- {name: apps/web, rules: [{host: a.example.com, paths: [
+    'ImplementationSpecific /?(.*) web-a:80', Prefix /a dns:53, Exact /b dns:54]}]}
+- {name: apps/typo, annotations: {kflare.dev/allowed-namespaces: 'a;b'}}",
+        &expect![[r#"
+            a.example.com ^/a(/|$) -> http_status:503 (apps/web)
+            a.example.com ^/b$ -> http://dns.apps.svc.cluster.local:54 (apps/web)
+            a.example.com /?(.*) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
+            *  -> http_status:404 (last)
+            apps/web Warning BackendUnavailable: path "/a" of host "a.example.com" returns 503: port 53 of Service apps/dns is not a TCP port
+            apps/web Warning PlainHTTP: port 54 of Service "dns" is accessed over plain HTTP; if it expects TLS, set annotation cloudflare-tunnel-ingress-controller.strrl.dev/backend-protocol to "https"
+            apps/typo Warning TransformFailed: invalid value "a;b" for annotation kflare.dev/allowed-namespaces, expect names of namespaces separated by commas, or "*"; the existing tunnel rules are kept
+        "#]],
+    );
+}
