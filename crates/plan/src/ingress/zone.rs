@@ -9,11 +9,11 @@ pub struct Zone {
     pub name: String,
 }
 
-/// The zone that a host's records belong to.
+/// The zone that a host's records belong to. Of several zones with one name, the last is used.
 #[must_use]
 pub fn zone_of<'z>(host: &str, zones: &'z [Zone]) -> Option<&'z Zone> {
     let holds = |zone: &&Zone| below(host, &zone.name).is_some();
-    zones.iter().filter(holds).max_by_key(|zone| (zone.name.len(), &zone.id))
+    zones.iter().filter(holds).max_by_key(|zone| zone.name.len())
 }
 
 /// Whether a host is the zone's apex or a subdomain of it.

@@ -36,7 +36,7 @@ impl ZoneInfo {
 /// The zones of an account.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct AccountZones {
-    /// Sorted by ID.
+    /// Sorted by status and then by ID, with active zones last.
     pub(crate) zones: Vec<ZoneInfo>,
     /// The change counter when the list was requested.
     pub(crate) at: u64,

@@ -1,7 +1,5 @@
 //! Lists the zones of a Cloudflare account, so that each Ingress host can be matched to its zone.
 
-use std::collections::BTreeSet;
-
 use cf_api::budget::Class;
 use kinds::hooks::domain_name::canonical;
 use serde_json::Value;
@@ -38,16 +36,13 @@ impl Unit for Zones {
     fn decide(&mut self, seen: &Observed, Context { index, wakes, .. }: &mut Context<'_>) -> Flow<NextCheck> {
         let account = &self.account;
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
-        // A zone that has moved away can stay listed beside its successor. Use the one that serves the domain, or will.
+        // An account can list several zones of one name. The last gets the records, and the others are only cleaned up.
         let mut listed: Vec<Value> = listed.iter().collect();
         listed.sort_by_key(|item| {
             (item["status"] == "active", item["status"] != "moved", item["id"].to_string())
         });
-        let (mut zones, mut names): (Vec<ZoneInfo>, _) =
-            (listed.iter().rev().filter_map(zone_info).collect(), BTreeSet::new());
-        zones.retain(|one| names.insert(one.zone.name.clone()));
+        let mut zones: Vec<ZoneInfo> = listed.iter().filter_map(zone_info).collect();
         zones.retain(|one| index.config.domains.overlaps(&one.zone.name));
-        zones.sort_by(|one, other| one.zone.id.cmp(&other.zone.id));
         let before = index.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
         index.unlisted.remove(account);
         let Some(view) = index.view() else { return Ok(NextCheck::Drift) };
