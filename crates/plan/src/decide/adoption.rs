@@ -85,7 +85,7 @@ pub(crate) fn take_over(
     }
     let step = if let Some(external) = adopt_id.filter(|_| member.kind.routes.whole.is_none()) {
         ensure_no_conflict(snapshot, id, external)?;
-        adopt_named(member, context, desired, external, adoption)?
+        adopt_named(member, context, desired, external, adoption, candidates)?
     } else {
         let free: Vec<&Value> = candidates.iter().filter(|object| claimant(object).is_none()).collect();
         if free.is_empty() && member.progress.exists.is_some() {
@@ -198,8 +198,13 @@ fn adopt_named(
     desired: &Desired,
     external: &str,
     adoption: Adoption,
+    candidates: &[Value],
 ) -> Result<Option<Step>, Hold> {
+    let is_it = |object: &Value| object.pointer(member.kind.identity.wire).is_some_and(|id| id == external);
+    let replaces = member.kind.external_id(&member.object).is_some_and(|former| former != external);
     match &member.live {
+        // This read was for the resource's former object, so only the lookup can show the one to adopt.
+        Observed::Absent(_) if replaces && candidates.iter().any(is_it) => Ok(Some(adopt(member, external))),
         Observed::Seen(live, _) if !is_below(member, live, context.parent) => {
             let parent = member.kind.parent().map_or("parent", |parent| parent.kind);
             Err(Hold::new(

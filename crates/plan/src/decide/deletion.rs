@@ -128,7 +128,7 @@ fn named(member: &Member) -> Result<IdSource, Hold> {
     match &member.live {
         _ if claim::ensure_valid_id(member, external).is_err() => by_status(member, recorded, mark),
         Observed::Unread => Ok(IdSource::Unread),
-        Observed::Seen(live, _) if claim::matches_spec(member, live) => Ok(IdSource::By(claimed, mark)),
+        Observed::Seen(live, _) if claim::matches_spec(member, live)? => Ok(IdSource::By(claimed, mark)),
         Observed::Failed(fault) if recorded.is_none() => {
             let what = format!("read the object {external:?} referenced by the ID label");
             Err(hold_from_fault(member, fault, &what))
@@ -161,7 +161,7 @@ fn may_delete(member: &Member, look: &Observed<serde_json::Value>, external: &st
         // An invalid ID refers to no object. The delete step reports the error.
         _ if !is_id_of(member.kind, external) => Ok(true),
         Observed::Unread => Ok(false),
-        Observed::Seen(live, _) if claim::matches_spec(member, live) => Ok(true),
+        Observed::Seen(live, _) if claim::matches_spec(member, live)? => Ok(true),
         Observed::Seen(live, _) => Err(claim::status_mismatch(member, live, external)),
         Observed::Absent(_) => Ok(true),
         // The object was already checked before an earlier delete that got no response. Repeating the delete leads to

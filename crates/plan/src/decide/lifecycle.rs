@@ -342,10 +342,10 @@ fn acquire(
         Observed::Failed(fault) => return Err(hold_from_fault(member, fault, "look up the object")),
     };
     let mark = CreateIntent::of(&member.object);
-    // Cloudflare rejected every create sent under this annotation, so none of them produced the objects found.
-    let only_refused =
-        member.progress.exists.is_some() && member.progress.marked == Some(IntentOrigin::First);
-    if let Some(mark) = mark.as_ref().filter(|_| !only_refused)
+    // If no create under this annotation has been sent, or all were rejected, none produced the objects found.
+    let made_nothing = member.progress.marked == Some(IntentOrigin::First) && !member.progress.created;
+    let only_refused = made_nothing && member.progress.exists.is_some();
+    if let Some(mark) = mark.as_ref().filter(|_| !made_nothing)
         && let Some(own) = duplicates(snapshot, id, member, candidates, mark, context).next()
     {
         return Ok(claim(member, desired, &own));

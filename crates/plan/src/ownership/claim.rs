@@ -91,11 +91,11 @@ pub(crate) fn ensure_valid_id(member: &Member, external: &str) -> Result<(), Hol
 }
 
 /// Returns whether the object's parent and immutable fields match the spec. If the spec is invalid, only the parent is
-/// compared.
-pub(crate) fn matches_spec(member: &Member, live: &Value) -> bool {
-    let Ok(context) = reading_context(member) else { return false };
+/// compared. Fails if the parent or the token is unavailable: a shared list can show the object even then.
+pub(crate) fn matches_spec(member: &Member, live: &Value) -> Result<bool, Hold> {
+    let context = reading_context(member)?;
     let is_same = |desired: &Desired| has_key(member, &context, desired, live);
-    is_below(member, live, context.parent) && context::desired(member, &context).map_or(true, is_same)
+    Ok(is_below(member, live, context.parent) && context::desired(member, &context).map_or(true, is_same))
 }
 
 /// Returns the object ID of a member that is being deleted, if the object must be read and checked first.

@@ -99,10 +99,11 @@ pub(super) fn orphans(facts: &History) -> Vec<String> {
         let deleted = facts.changes.iter().find(is_deletion).map_or(Timestamp::MAX, |change| change.at);
         let owners = owners(facts, made);
         // A create may take effect after its resource is gone.
-        let maker = owners.iter().filter(|life| life.began() <= made.at).max_by_key(|life| life.began());
-        let maker = maker.filter(|_| made.who != OUT_OF_BAND).map(|life| life.began());
+        let span = |life: &Versions| (life.began(), life.ended().unwrap_or(Timestamp::MAX));
+        let maker = owners.iter().filter(|life| life.began() <= made.at).map(|life| span(life)).max();
+        let maker = maker.filter(|_| made.who != OUT_OF_BAND);
         let knew_it = |life: &Versions| {
-            maker == Some(life.began())
+            maker == Some(span(life))
                 || life
                     .versions
                     .iter()

@@ -11,7 +11,7 @@ use kinds::names::{self, ingress as key};
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::{annotation, is_going, is_ready, key as key_of, text};
+use super::super::object::{annotation, is_going, is_ready, key as key_of, ready, text};
 use super::ingress_model::{
     IngressState, NOT_FOUND, Traffic, adopts, hosts, is_controlled, is_prepared, manages_records,
 };
@@ -44,7 +44,10 @@ pub(super) fn broken(world: &World, facts: &History) -> Vec<String> {
     } else if !scene.is_others() && traffic.served().next().is_some() {
         broken.push("the tunnel is nobody's, and not taken".to_owned());
     }
-    broken.extend(scene.leftovers());
+    // Records can only be cleaned up through a tunnel that is taken, which a TunnelConfiguration prevents.
+    if !(scene.is_held() && scene.was_replaced()) {
+        broken.extend(scene.leftovers());
+    }
     broken
 }
 
@@ -58,7 +61,11 @@ fn unreleased(world: &World, traffic: &Traffic) -> Vec<String> {
         return Vec::new();
     }
     let leaving = traffic.ingresses.iter().filter(|(_, standing)| *standing == IngressState::Leaving);
-    let bound = leaving.filter(|(one, _)| is_prepared(one));
+    // The same applies to a served Ingress if the account does not allow its Tunnel's namespace.
+    let is_kept_out = world.options().flags == DefaultTunnelFlags::None
+        && tunnel_of_class(world).is_some_and(|tunnel| ready(&tunnel).1 == "NamespaceNotAllowed");
+    let waits = |one: &Value| is_kept_out && one.pointer("/status/loadBalancer/ingress/0").is_some();
+    let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
     bound.map(|(one, _)| format!("Ingress {} is not let go", key_of(one).1)).collect()
 }
 
@@ -90,6 +97,14 @@ impl TrafficContext<'_> {
     fn is_held(&self) -> bool {
         let all = self.world.kubernetes.list("TunnelConfiguration");
         all.iter().any(|one| named_ids("TunnelConfiguration", one).contains(&self.tunnel))
+    }
+
+    /// Whether an earlier tunnel was deleted in the dashboard.
+    fn was_replaced(&self) -> bool {
+        self.facts.changes.iter().any(|change| {
+            (change.object, change.kind) == (ObjectKind::Tunnel, ChangeKind::Delete)
+                && change.who == OUT_OF_BAND
+        })
     }
 
     /// The tunnel has rules that others made.
@@ -175,7 +190,10 @@ impl TrafficContext<'_> {
         here.iter().any(|record| match text(record, "/type") {
             "A" | "AAAA" => !may_adopt || self.is_claimed(record),
             "CNAME" => {
-                let is_ours = text(record, "/content").ends_with(key::TUNNEL_DOMAIN) || is_marked;
+                let target = text(record, "/content");
+                // Without its TXT record, nothing proves that a CNAME to an earlier tunnel is kflare's.
+                let is_unproven = !target.starts_with(self.tunnel) && self.was_edited(host);
+                let is_ours = target.ends_with(key::TUNNEL_DOMAIN) && !is_unproven || is_marked;
                 !is_ours && !may_adopt || self.is_claimed(record)
             }
             "NS" => true,
@@ -242,12 +260,16 @@ impl TrafficContext<'_> {
             all.into_iter()
                 .any(|one| annotation(one, names::DELETION_POLICY) == "retain" && hosts(one).contains(host))
         });
+        retained || self.was_edited(host)
+    }
+
+    /// Whether one of the host's records was changed or deleted in the dashboard.
+    fn was_edited(&self, host: &str) -> bool {
         let mark = format!("{}{host}", key::MARK_PREFIX);
-        retained
-            || self.facts.changes.iter().any(|change| {
-                let record = change.before.as_ref().unwrap_or(&Value::Null);
-                change.who == OUT_OF_BAND && (text(record, "/name") == mark || text(record, "/name") == host)
-            })
+        self.facts.changes.iter().any(|change| {
+            let record = change.before.as_ref().unwrap_or(&Value::Null);
+            change.who == OUT_OF_BAND && (text(record, "/name") == mark || text(record, "/name") == host)
+        })
     }
 }
 
