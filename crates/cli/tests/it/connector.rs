@@ -9,8 +9,8 @@ use http::{Method, Request};
 use http_body_util::{BodyExt, Full};
 use plan::Lookup;
 use plan::connector::{
-    Apply, Customization, Decision, LiveObjects, LiveSecret, Location, Migration, Owner, Replicas, Settings,
-    Step, Target, TokenHash, decide,
+    Apply, Contention, Customization, Decision, LiveObjects, LiveSecret, Location, Migration, Owner,
+    Replicas, Settings, Step, Target, TokenHash, decide,
 };
 use sandbox::clock::Clock;
 use sandbox::kubernetes::ApiServer;
@@ -112,7 +112,7 @@ impl Cluster {
     async fn take_over(&self, settings: &Settings, token: &str) -> usize {
         for taken in 0..STEPS_MAX {
             let standing = self.standing().await;
-            match decide(settings, &Lookup::Found(TokenHash::of(token)), &standing) {
+            match decide(settings, &Lookup::Found(TokenHash::of(token)), &standing, &Contention::default()) {
                 Decision::Done => return taken,
                 Decision::Hold(hold) => panic!("{hold}"),
                 Decision::Step(step) => self.send(&step, token).await,

@@ -165,19 +165,25 @@ impl ReconcileContext<'_> {
 
     async fn versions(&self, of: Watched) -> Result<BTreeMap<Key, String>, ReconcileError> {
         let api: Api<Object> = Api::all_with(self.context.sender.kubernetes.clone(), &watched_resource(of));
-        let (mut versions, mut params) = (BTreeMap::new(), ListParams::default().limit(KUBERNETES_PAGE));
+        let version = |one| {
+            let one = Resource::from(one);
+            (one.key(), one.metadata.resource_version)
+        };
+        self.list(&api, &format!("list objects of kind {}", of.kind()), version).await
+    }
+
+    /// Lists all pages, and keeps only what `keep` returns for each object.
+    pub(super) async fn list<T, C: Default + Extend<T>>(
+        &self,
+        api: &Api<Object>,
+        doing: &str,
+        keep: impl Fn(Object) -> T,
+    ) -> Result<C, ReconcileError> {
+        let (mut all, mut params) = (C::default(), ListParams::default().limit(KUBERNETES_PAGE));
         loop {
-            let doing = format!("list objects of kind {}", of.kind());
-            let page = with_kubernetes_timeout(self, &doing, api.list(&params)).await?;
-            versions.extend(
-                page.items
-                    .into_iter()
-                    .map(Resource::from)
-                    .map(|one| (one.key(), one.metadata.resource_version)),
-            );
-            let Some(next) = page.metadata.continue_.filter(|next| !next.is_empty()) else {
-                return Ok(versions);
-            };
+            let page = with_kubernetes_timeout(self, doing, api.list(&params)).await?;
+            all.extend(page.items.into_iter().map(&keep));
+            let Some(next) = page.metadata.continue_.filter(|next| !next.is_empty()) else { return Ok(all) };
             params = params.continue_token(&next);
         }
     }

@@ -47,14 +47,10 @@ impl fmt::Display for Decision {
 ///
 /// `token` is the hash of the tunnel token fetched from Cloudflare. While it is unknown, the token in the Secret is
 /// used, so that other changes to the settings still reach the Pods.
+///
+/// An object is skipped while all of its differences are in fields that `contention` backs off from.
 #[must_use]
-pub fn decide(settings: &Settings, token: &Lookup<TokenHash>, standing: &LiveObjects) -> Decision {
-    decide_with(settings, token, standing, &Contention::default())
-}
-
-/// Like [`decide`], but skips an object while all of its differences are in fields that `contention` backs off from.
-#[must_use]
-pub fn decide_with(
+pub fn decide(
     settings: &Settings,
     token: &Lookup<TokenHash>,
     standing: &LiveObjects,

@@ -38,7 +38,7 @@ pub use self::availability::{Availability, Pods};
 pub use self::config::ConnectorConfig;
 pub use self::contention::Contention;
 pub use self::customization::{Customization, CustomizationError};
-pub use self::decide::{Decision, decide, decide_with};
+pub use self::decide::{Decision, decide};
 pub use self::hold::Hold;
 pub use self::live::{LiveObjects, LiveSecret, TokenHash};
 pub use self::predecessor::predecessor;

@@ -14,7 +14,7 @@ use kinds::names::ingress::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::connector::{
-    ConnectorConfig, Decision, Hold, Location, Owner, Settings, Target, TokenHash, decide_with, predecessor,
+    ConnectorConfig, Decision, Hold, Location, Owner, Settings, Target, TokenHash, decide, predecessor,
     remove,
 };
 use plan::ingress::index::{ConnectorNeed, TunnelSource, TunnelToken};
@@ -88,7 +88,7 @@ async fn apply_steps(
         let live = parts.standing(listed).await?;
         let Observed { live, about, .. } =
             observed.insert(Observed { location: settings.location.clone(), live, about });
-        match decide_with(&settings, &hash, live, &health::contention(work, tunnel)) {
+        match decide(&settings, &hash, live, &health::contention(work, tunnel)) {
             Decision::Done => {
                 work.context.shared.lock().connectors.is_news(tunnel, None);
                 return Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift));

@@ -9,7 +9,7 @@ use k8s_openapi::api::core::v1::Secret;
 use kinds::Key;
 use kinds::names::{FIELD_MANAGER, connector as key};
 use kube::Api;
-use kube::api::{DeleteParams, ListParams, Patch, PatchParams, Preconditions};
+use kube::api::{DeleteParams, Patch, PatchParams, Preconditions};
 use kube::core::{ApiResource, PartialObjectMeta};
 use plan::Lookup;
 use plan::connector::{Apply, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
@@ -22,7 +22,6 @@ use super::watch::{ConnectorWatch, WatchScope};
 use crate::cache::object::Object;
 use crate::ingress::context::ReconcileContext;
 use crate::ingress::gather::with_kubernetes_timeout;
-use crate::limits::KUBERNETES_PAGE;
 
 /// A client for one connector's Kubernetes objects.
 pub(crate) struct ConnectorObjects<'w> {
@@ -62,10 +61,7 @@ impl<'w> ConnectorObjects<'w> {
         let Some(name) = &self.name else { return Ok(Lookup::Unread) };
         let (api, doing) = (self.api(target), format!("read the connector's {target}"));
         let found = with_kubernetes_timeout(self.work, &doing, api.get_opt(name)).await?;
-        let Some(found) = found else { return Ok(Lookup::Missing) };
-        serde_json::to_value(found)
-            .map(Lookup::Found)
-            .map_err(|error| ReconcileError::fault(error.to_string()))
+        Ok(found.map_or(Lookup::Missing, |found| Lookup::Found(json!(found))))
     }
 
     /// Reads the Secret, and keeps only its metadata and a hash of the token.
@@ -162,16 +158,7 @@ pub(crate) async fn deployments(work: &ReconcileContext<'_>) -> Result<Vec<Value
     let client = work.context.sender.kubernetes.clone();
     let api: Api<Object> =
         Api::namespaced_with(client, &work.config.namespace, &api_resource(Target::Deployment));
-    let (mut all, mut params) = (Vec::new(), ListParams::default().limit(KUBERNETES_PAGE));
-    loop {
-        let page =
-            with_kubernetes_timeout(work, "list the Deployments in --namespace", api.list(&params)).await?;
-        for object in page.items {
-            all.push(serde_json::to_value(object).map_err(|error| ReconcileError::fault(error.to_string()))?);
-        }
-        let Some(next) = page.metadata.continue_.filter(|next| !next.is_empty()) else { return Ok(all) };
-        params = params.continue_token(&next);
-    }
+    work.list(&api, "list the Deployments in --namespace", |object| json!(object)).await
 }
 
 /// The group, version and plural name of a connector object, for use with a dynamic `kube::Api`.

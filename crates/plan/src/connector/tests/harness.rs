@@ -7,8 +7,8 @@ use kinds::names::connector as key;
 use serde_json::{Map, Value, json};
 
 use super::super::{
-    Apply, Customization, Decision, LiveObjects, LiveSecret, Location, Migration, Owner, Removal, Replicas,
-    Settings, Step, Target, TokenHash, decide, remove,
+    Apply, Contention, Customization, Decision, LiveObjects, LiveSecret, Location, Migration, Owner, Removal,
+    Replicas, Settings, Step, Target, TokenHash, decide, remove,
 };
 use crate::model::snapshot::Lookup;
 
@@ -75,7 +75,7 @@ impl Cluster {
 
     /// Executes steps until none is left, and returns them as text.
     pub(super) fn run(&mut self, settings: &Settings, token: &Lookup<TokenHash>) -> String {
-        self.steps(|standing| decide(settings, token, standing))
+        self.steps(|standing| decide(settings, token, standing, &Contention::default()))
     }
 
     /// Executes removal steps until none is left, and returns them as text.

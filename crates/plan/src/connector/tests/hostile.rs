@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use serde_json::Value;
 
 use super::super::{
-    Customization, Decision, LiveObjects, LiveSecret, Removal, Step, decide, predecessor, remove,
+    Contention, Customization, Decision, LiveObjects, LiveSecret, Removal, Step, decide, predecessor, remove,
 };
 use super::harness::{customized, flags, of_tunnel, token};
 use crate::model::snapshot::Lookup;
@@ -45,7 +45,7 @@ proptest! {
             budget: Lookup::Found(budget),
         };
         for settings in [flags(), customized("{\"podLabels\":{\"a\":\"b\"}}"), of_tunnel("web")] {
-            let decision = decide(&settings, &token("first"), &standing);
+            let decision = decide(&settings, &token("first"), &standing, &Contention::default());
             prop_assert!(!decision.to_string().is_empty());
             let lacks = has_secret && !standing.secret.found().unwrap().object["metadata"]["labels"].is_object();
             let removes_another = matches!(&decision, Decision::Step(step) if matches!(**step, Step::Remove(_)));
@@ -67,7 +67,7 @@ proptest! {
             let settings = super::super::Settings { customization: Some(customization), ..flags() };
             let (secret, deployments, budget) = (Lookup::Missing, Lookup::Missing, Lookup::Unread);
             let standing = LiveObjects { secret, deployments, budget };
-            prop_assert!(matches!(decide(&settings, &token("first"), &standing), Decision::Step(_)));
+            prop_assert!(matches!(decide(&settings, &token("first"), &standing, &Contention::default()), Decision::Step(_)));
         }
     }
 }

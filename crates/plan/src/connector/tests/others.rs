@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::super::{Contention, Decision, Replicas, Settings, Step, decide_with};
+use super::super::{Contention, Decision, Replicas, Settings, Step, decide};
 use super::harness::{Cluster, of_tunnel, token};
 use crate::limits::{CONNECTOR_POLL_INTERVAL, CONTESTED_MEMORY, CONTESTED_PAUSE_MAX};
 
@@ -86,7 +86,7 @@ impl Contested {
         self.contention.advance(now);
         let mut applies = 0;
         while let Decision::Step(step) =
-            decide_with(&of_tunnel("web"), &token(text), &self.cluster.standing, &self.contention)
+            decide(&of_tunnel("web"), &token(text), &self.cluster.standing, &self.contention)
         {
             self.cluster.take(&step);
             let Step::Apply(apply) = *step else { panic!("{step}") };

@@ -4,8 +4,8 @@ use expect_test::{Expect, expect, expect_file};
 use serde_json::{Value, json};
 
 use super::super::{
-    Decision, Hold, LiveObjects, LiveSecret, Location, Owner, Replicas, Settings, Step, Target, TokenHash,
-    decide, predecessor,
+    Contention, Decision, Hold, LiveObjects, LiveSecret, Location, Owner, Replicas, Settings, Step, Target,
+    TokenHash, decide, predecessor,
 };
 use super::harness::{Cluster, IMAGE, customized, flags, of_tunnel, token};
 use crate::model::snapshot::Lookup;
@@ -74,7 +74,8 @@ fn a_new_token_is_in_the_secret_before_the_pods_are_rolled() {
 #[test]
 fn a_crash_between_secret_and_pods_rolls_them_afterwards() {
     let mut cluster = Cluster::is_in_sync(&flags());
-    let Decision::Step(step) = decide(&flags(), &token("second"), &cluster.standing) else {
+    let Decision::Step(step) = decide(&flags(), &token("second"), &cluster.standing, &Contention::default())
+    else {
         panic!("no step")
     };
     assert_eq!(step.target(), Target::Secret);
@@ -266,7 +267,9 @@ fn replicas_are_left_to_an_autoscaler_once_it_has_them() {
     let replicas = json!({ "f:spec": { "f:replicas": {} } });
     let of = |manager: &str, fields: &Value| json!({ "manager": manager, "operation": "Update", "subresource": "scale", "fieldsV1": fields });
     let applied = |cluster: &mut Cluster| {
-        let Decision::Step(step) = decide(&settings, &token("first"), &cluster.standing) else {
+        let Decision::Step(step) =
+            decide(&settings, &token("first"), &cluster.standing, &Contention::default())
+        else {
             panic!("no step")
         };
         let Step::Apply(apply) = *step else { panic!("{step}") };
@@ -291,7 +294,7 @@ fn what_is_not_known_is_not_written() {
         change(&mut cluster);
         // Change the image, so that a write would be needed.
         let settings = Settings { image: Some("example.com/cloudflared:2".to_owned()), ..settings.clone() };
-        let decision = decide(&settings, &token("second"), &cluster.standing);
+        let decision = decide(&settings, &token("second"), &cluster.standing, &Contention::default());
         let Decision::Hold(hold) = &decision else { panic!("{decision}") };
         format!("{hold}{}\n", if hold.needs_user_action() { " (needs somebody)" } else { "" })
     };
@@ -447,7 +450,7 @@ fn no_token_is_ever_printed() {
     let (secret, deployments) = (Lookup::Found(secret), Lookup::Missing);
     let standing = LiveObjects { secret, deployments, budget: Lookup::Unread };
     assert!(!format!("{standing:?}").contains("a-token"));
-    let decision = decide(&flags(), &token("a-token"), &Cluster::empty().standing);
+    let decision = decide(&flags(), &token("a-token"), &Cluster::empty().standing, &Contention::default());
     assert!(!format!("{decision:?}{decision}").contains("a-token"));
     assert!(!matches!(decision, Decision::Hold(Hold::TunnelGone)));
 }

@@ -3,7 +3,7 @@
 use expect_test::expect;
 use serde_json::{Value, json};
 
-use super::super::{Decision, Target, decide, remove};
+use super::super::{Contention, Decision, Target, decide, remove};
 use super::harness::{Cluster, flags, of_tunnel, of_tunnel_with, token};
 use crate::model::snapshot::Lookup;
 
@@ -104,7 +104,7 @@ fn what_is_not_known_is_not_deleted() {
     }
     let mut cluster = Cluster::is_in_sync(&of_tunnel("web"));
     cluster.standing.budget = Lookup::Unknown("timeout".to_owned());
-    let decision = decide(&of_tunnel("web"), &token("first"), &cluster.standing);
+    let decision = decide(&of_tunnel("web"), &token("first"), &cluster.standing, &Contention::default());
     assert!(matches!(decision, Decision::Hold(_)), "{decision}");
 }
 
