@@ -25,6 +25,10 @@ pub const SLICE_FULL: usize = cf_api::limits::BATCH_MAX_PAID;
 /// faster on two cores, and a timeout would leave more requests with an unknown outcome.
 pub const MAX_CONCURRENT_SENDS: usize = 16;
 
+/// The wait for request budget after which a write is dropped if its resource or account has changed. A rate-limit
+/// block lasts five minutes, in which a user may pause or retain the resource, or disallow its namespace.
+pub const SNAPSHOT_WAIT_MAX: Duration = Duration::from_secs(30);
+
 /// Maximum concurrent requests per Cloudflare token, across all units. Keeps requests from piling up when Cloudflare is
 /// slow.
 pub const MAX_CONCURRENT_CALLS: usize = 8;

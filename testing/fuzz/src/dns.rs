@@ -156,7 +156,7 @@ impl Witness {
             loose_key: String::new(),
         };
         let resource = Resource { spec: spec.clone(), ..Resource::default() };
-        let found = differences(self.kind, &resource, &desired, stored, &self.parents());
+        let found = differences(self.kind, &resource, &[], &desired, stored, &self.parents());
         assert!(found.is_empty(), "{spec}, stored as {stored}, would be changed: {found:?}");
     }
 

@@ -169,6 +169,11 @@ impl World {
         self.replicas.iter().position(leads).or((!self.replicas.is_empty()).then_some(0))
     }
 
+    /// Whether an operator was started to replace another.
+    pub(crate) fn has_restarted(&self) -> bool {
+        self.started as usize > usize::from(self.options.replicas.max(1))
+    }
+
     /// True while an operator runs.
     #[must_use]
     pub fn is_running(&self) -> bool {

@@ -29,7 +29,7 @@ use self::transport::{Transport, TransportError};
 use crate::clock::Clock;
 use crate::credentials::entropy::Entropy;
 use crate::leader::Lease;
-use crate::limits::{MAX_CONCURRENT_CALLS, TOKEN_IDLE_EXPIRY};
+use crate::limits::{MAX_CONCURRENT_CALLS, SNAPSHOT_WAIT_MAX, TOKEN_IDLE_EXPIRY};
 use crate::telemetry::error_chain::ErrorChain;
 use crate::telemetry::metrics::{Deferral, Metrics};
 use crate::timings::deadline::ReconcileTimer;
@@ -49,7 +49,7 @@ pub enum CallError {
 }
 
 /// The priority, deadlines and metric labels of a request.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct CallOptions<'p> {
     /// The budget class that the request is charged to.
     pub class: Class,
@@ -58,6 +58,8 @@ pub struct CallOptions<'p> {
     /// The latest time at which to send the request. After it, the creating annotation would not prove that kflare
     /// created the object.
     pub send_by: Option<Timestamp>,
+    /// Whether the request was planned from a state that has changed since. It is then not sent after a long wait.
+    pub is_outdated: &'p (dyn Fn() -> bool + Sync),
     /// The kind or projection that the request is made for.
     pub controller: &'static str,
     /// Where the request's token is stored.
@@ -257,6 +259,7 @@ impl Cloudflare {
         let is_late = || {
             deadline.is_some_and(|deadline| Instant::now() >= deadline)
                 || terms.send_by.is_some_and(|send_by| (self.clock)() >= send_by)
+                || terms.time.waited() > SNAPSHOT_WAIT_MAX && (terms.is_outdated)()
         };
         let mut throttled = false;
         loop {

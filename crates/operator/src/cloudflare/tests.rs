@@ -75,7 +75,8 @@ async fn call_with(
     let secret = Secret::parse(token).unwrap();
     let request = Request::new(method, "/zones", &[]).unwrap();
     let cred = &crate::credentials::flag_token();
-    let options = CallOptions { class: Class::User, time, send_by, controller: "Zone", cred };
+    let options =
+        CallOptions { class: Class::User, time, send_by, is_outdated: &|| false, controller: "Zone", cred };
     cloudflare.call(&secret, &request, options).await
 }
 

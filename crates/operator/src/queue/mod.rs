@@ -270,7 +270,12 @@ impl Queue {
     /// Returns true if a member is due or is being reconciled.
     #[must_use]
     pub fn is_busy(&self, member: &MemberId) -> bool {
-        self.running.contains_key(member) || self.members.get(member).is_some_and(|state| state.due > 0)
+        self.is_running(member) || self.is_due(member)
+    }
+
+    /// Returns true if a member is queued for a reconcile that has not started yet.
+    pub(crate) fn is_due(&self, member: &MemberId) -> bool {
+        self.members.get(member).is_some_and(|state| state.due > 0)
     }
 
     /// Returns true if a member is being reconciled.

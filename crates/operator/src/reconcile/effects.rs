@@ -7,6 +7,7 @@ use cf_api::budget::Class;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::audit::{self, ChangeRecord};
+use plan::ingress::index::account_kind;
 use plan::{Act, Event, MemberId, Outcome, Read, ReadResponse, Snapshot};
 
 use crate::cache::object;
@@ -68,7 +69,8 @@ impl Context {
         time: &ReconcileTimer,
     ) -> Outcome {
         match &self.effects {
-            Effects::Sent(_) => self.sender.act(act, class, tokens, time).await,
+            // Any Ingress queues these units again, so dropping outdated writes could starve them.
+            Effects::Sent(_) => self.sender.act(act, class, tokens, time, &|| false).await,
             Effects::DryRun(overlay) => overlay.act_at(place, act, &self.shared),
         }
     }
@@ -105,7 +107,8 @@ impl Context {
     ) -> Outcome {
         match &self.effects {
             Effects::Sent(status) => {
-                let outcome = self.sender.act(act, class, tokens, time).await;
+                let is_outdated = || act.parts.iter().any(|part| self.has_changed(snapshot, &part.member));
+                let outcome = self.sender.act(act, class, tokens, time, &is_outdated).await;
                 status.record(&audit::resources::changes(snapshot, act, &outcome), |kind, key| {
                     let member = snapshot.members.get(&MemberId { kind, key: key.clone() })?;
                     Some((object::api_resource(member.kind), member.object.clone()))
@@ -115,7 +118,7 @@ impl Context {
             Effects::DryRun(overlay) => {
                 let validation = overlay.validation(snapshot, act, &self.shared.lock().cache);
                 if let Some(validation) = validation {
-                    match self.sender.act(&validation, class, tokens, time).await {
+                    match self.sender.act(&validation, class, tokens, time, &|| false).await {
                         Outcome::Done(_) => {}
                         Outcome::Refused(error) if overlay.explains(snapshot, act, &error) => {}
                         failed => return failed,
@@ -124,6 +127,22 @@ impl Context {
                 overlay.act(snapshot, act, &self.shared)
             }
         }
+    }
+
+    /// Whether a member has been queued again or its account has been edited since the snapshot. The account's own
+    /// reconcile, which would queue the member, may be waiting for the same budget.
+    fn has_changed(&self, snapshot: &Snapshot, member: &MemberId) -> bool {
+        let state = self.shared.lock();
+        let is_edited = |account: &Resource| {
+            let now = state.cache.get(account_kind(), &account.key());
+            now.found().is_none_or(|now| now.spec != account.spec)
+        };
+        state.queue.is_due(member)
+            || snapshot
+                .members
+                .get(member)
+                .and_then(|member| member.account.found())
+                .is_some_and(|one| is_edited(one))
     }
 
     /// Records the changes that a request made for Ingresses. Does nothing in a dry run.

@@ -85,7 +85,14 @@ impl Sender {
         time: &ReconcileTimer,
     ) -> ReadResponse {
         let controller = read.members.first().map_or("", |member| member.kind);
-        let terms = CallOptions { class: read.class, time, send_by: None, controller, cred: &read.cred };
+        let terms = CallOptions {
+            class: read.class,
+            time,
+            send_by: None,
+            is_outdated: &|| false,
+            controller,
+            cred: &read.cred,
+        };
         let no_answer = |cause| ReadResponse::Failed(ReadFault::Cause(cause));
         let Some(secret) = tokens.get(&read.cred) else { return no_answer(TransportFailure::NoCredentials) };
         let answer = match read.paging {
@@ -130,15 +137,22 @@ impl Sender {
         Ok(ReadResponse::Many { items: listed.items, one_page })
     }
 
-    /// Sends an act and returns its outcome.
-    pub async fn act(&self, act: &Act, class: Class, tokens: &Tokens, time: &ReconcileTimer) -> Outcome {
+    /// Sends an act and returns its outcome. See [`CallOptions::is_outdated`] for the last argument.
+    pub async fn act(
+        &self,
+        act: &Act,
+        class: Class,
+        tokens: &Tokens,
+        time: &ReconcileTimer,
+        is_outdated: &(dyn Fn() -> bool + Sync),
+    ) -> Outcome {
         match &act.request {
             Request::Cloudflare { cred, call } => {
                 let Some(secret) = tokens.get(cred) else {
                     return Outcome::NotSent(TransportFailure::NoCredentials);
                 };
                 let controller = act.parts.first().map_or("", |part| part.member.kind);
-                let terms = CallOptions { class, time, send_by: act.send_by, controller, cred };
+                let terms = CallOptions { class, time, send_by: act.send_by, is_outdated, controller, cred };
                 match self.cloudflare.call(secret, call, terms).await {
                     Ok(answer) if act.parts.len() > 1 => batch_reply(call, &answer),
                     Ok(answer) => Outcome::Done(Reply::Cloudflare(answer.result)),

@@ -1,7 +1,7 @@
 //! Stores each unit's [`Memory`] between reconciles: recent writes, quarantined members and the size of the last list.
 //!
 //! Ages are measured on the monotonic clock, so changes to the wall clock do not affect them. Losing a memory costs
-//! extra requests but never affects correctness.
+//! extra requests, and can leave an optional field set that the spec has just dropped.
 
 use std::collections::BTreeMap;
 
@@ -96,6 +96,7 @@ impl Memories {
         if seen != Some(deletions) {
             memory.written.retain(|member, _| exists(member));
             memory.made.retain(|_, maker| exists(maker));
+            memory.applied.retain(|member, _| exists(member));
             memory.quarantine.retain(|member, _| exists(member));
         }
         forget_old(&mut memory, now);
@@ -134,6 +135,7 @@ fn forget_old(memory: &mut Memory, now: Timestamp) {
     if memory.written.values().any(is_old) {
         memory.written.retain(|_, at| !is_old(at));
         memory.made.retain(|_, maker| memory.written.contains_key(maker));
+        memory.applied.retain(|member, _| memory.written.contains_key(member));
     }
     memory.revision.take_if(|_| memory.written.is_empty());
 }

@@ -60,6 +60,12 @@ impl ReconcileTimer {
         self.allowed.saturating_sub(spent)
     }
 
+    /// Returns the total length of the completed waits for request budget.
+    #[must_use]
+    pub fn waited(&self) -> Duration {
+        self.waits.lock().unwrap_or_else(PoisonError::into_inner).total
+    }
+
     /// Returns true if the timer has expired, so that no new work may start.
     #[must_use]
     pub fn is_over(&self) -> bool {

@@ -13,17 +13,20 @@ use serde_json::{Map, Value};
 use crate::model::act::{FieldDiff, GENERATED};
 use crate::model::context::Desired;
 
-/// Returns the fields whose observed value differs from the desired value.
+/// Returns the fields whose observed value differs from the desired value. `just_applied` are optional fields that
+/// kflare has set, in addition to those that the status lists.
 #[must_use]
 pub fn differences(
     kind: &Kind,
     resource: &Resource,
+    just_applied: &[&'static str],
     desired: &Desired,
     live: &Value,
     parents: &Parents<'_>,
 ) -> Vec<FieldDiff> {
     let live = (kind.hooks.canonical)(live, parents);
-    let applied = resource.applied_fields();
+    let mut applied = resource.applied_fields();
+    applied.extend(just_applied);
     let mut diffs = Vec::new();
     for field in kind.fields.iter().filter(|field| !field.write_only) {
         let has = live.pointer(field.wire).cloned().unwrap_or_default();

@@ -211,7 +211,8 @@ fn owned(
     }
     let Some(live) = &sub_resource::merged(member, live)? else { return Ok(Step::Reading) };
     let compared = switches::compared(member.kind, desired, live)?;
-    let diffs = differences(member.kind, &member.object, desired, &compared, &context.parents);
+    let applied = snapshot.memory.applied.get(id).map_or(&[][..], Vec::as_slice);
+    let diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
     if diffs.is_empty() {
         return Ok(issued_secret::step(member)?.unwrap_or(Step::Done));
     }

@@ -341,7 +341,7 @@ pub struct Progress {
     pub deferred: bool,
 }
 
-/// In-memory state that a unit keeps between reconciles. Losing it causes extra API calls but no incorrect behaviour.
+/// In-memory state that a unit keeps between reconciles. No proof of ownership depends on it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Memory {
     /// Members whose write Cloudflare rejected, with their generation at that time. They are excluded from batches
@@ -352,6 +352,9 @@ pub struct Memory {
     /// The keys of recently created or updated objects, which lists may not show yet. An entry is kept for as long as
     /// its member is in `written`.
     pub made: BTreeMap<String, MemberId>,
+    /// The optional fields that each member's last write set. The status lacks them if the resource was edited during
+    /// that write. An entry is kept for as long as its member is in `written`.
+    pub applied: BTreeMap<MemberId, Vec<&'static str>>,
     /// The start time of this process. A previous process may have made writes until then that are not recorded here.
     pub since: Option<Timestamp>,
     /// The number of objects in the last full list.

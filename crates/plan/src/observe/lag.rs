@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 use kinds::Reason;
 
+use crate::decide::difference::set_fields;
 use crate::limits;
 use crate::model::act::{Part, Write};
 use crate::model::context::{self, Desired};
@@ -109,6 +110,21 @@ pub(crate) fn record_written_key(made: &mut BTreeMap<String, MemberId>, member: 
     }
     if let (Write::Create(_) | Write::Update(..), Some(Ok(desired))) = (&part.write, member.desired.get()) {
         made.insert(desired.key.clone(), part.member.clone());
+    }
+}
+
+/// Remembers the optional fields that a successful write set, so that they are cleared if the spec drops them before
+/// the status lists them.
+pub(crate) fn record_applied_fields(
+    applied: &mut BTreeMap<MemberId, Vec<&'static str>>,
+    member: &Member,
+    part: &Part,
+) {
+    if matches!(part.write, Write::Create(_) | Write::Update(..)) {
+        match set_fields(member.kind, &member.object) {
+            fields if fields.is_empty() => applied.remove(&part.member),
+            fields => applied.insert(part.member.clone(), fields),
+        };
     }
 }
 

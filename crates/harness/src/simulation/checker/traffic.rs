@@ -64,7 +64,11 @@ fn unreleased(world: &World, traffic: &Traffic) -> Vec<String> {
     // The same applies to a served Ingress if the account does not allow its Tunnel's namespace.
     let is_kept_out = world.options().flags == DefaultTunnelFlags::None
         && tunnel_of_class(world).is_some_and(|tunnel| ready(&tunnel).1 == "NamespaceNotAllowed");
-    let waits = |one: &Value| is_kept_out && one.pointer("/status/loadBalancer/ingress/0").is_some();
+    // After a restart, the finalizer on an Ingress of another class that has no address may be another installation's.
+    let waits = |one: &Value| match one.pointer("/status/loadBalancer/ingress/0") {
+        Some(_) => is_kept_out,
+        None => world.has_restarted() && !is_going(one),
+    };
     let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
     bound.map(|(one, _)| format!("Ingress {} is not let go", key_of(one).1)).collect()
 }

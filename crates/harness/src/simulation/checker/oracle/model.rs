@@ -241,6 +241,7 @@ impl Model {
                 !annotation(&other, names::CREATING).is_empty() || self.is_named && !ids.is_empty();
             wanted.iter().flatten().any(|live| self.is_claimed_by(live, &other))
                 || ids.contains(&adopt_id)
+                || named_ids(self.kind, subject.object).iter().any(|id| ids.contains(id))
                 || holds_key && self.key(&other["spec"]) == key
         })
     }
