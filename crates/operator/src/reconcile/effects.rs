@@ -131,18 +131,17 @@ impl Context {
 
     /// Whether a member has been queued again or its account has been edited since the snapshot. The account's own
     /// reconcile, which would queue the member, may be waiting for the same budget.
-    fn has_changed(&self, snapshot: &Snapshot, member: &MemberId) -> bool {
+    fn has_changed(&self, snapshot: &Snapshot, id: &MemberId) -> bool {
+        // A create is always completed, so that the status records the new object.
+        let Some(member) = snapshot.members.get(id).filter(|member| !member.progress.created) else {
+            return false;
+        };
         let state = self.shared.lock();
         let is_edited = |account: &Resource| {
             let now = state.cache.get(account_kind(), &account.key());
             now.found().is_none_or(|now| now.spec != account.spec)
         };
-        state.queue.is_due(member)
-            || snapshot
-                .members
-                .get(member)
-                .and_then(|member| member.account.found())
-                .is_some_and(|one| is_edited(one))
+        state.queue.is_due(id) || member.account.found().is_some_and(|account| is_edited(account))
     }
 
     /// Records the changes that a request made for Ingresses. Does nothing in a dry run.
