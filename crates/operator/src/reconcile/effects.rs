@@ -132,7 +132,7 @@ impl Context {
     /// Whether a member has been queued again or its account has been edited since the snapshot. The account's own
     /// reconcile, which would queue the member, may be waiting for the same budget.
     fn has_changed(&self, snapshot: &Snapshot, id: &MemberId) -> bool {
-        // A create is always completed, so that the status records the new object.
+        // Writes that follow a successful create are always sent, so that the status records the new object.
         let Some(member) = snapshot.members.get(id).filter(|member| !member.progress.created) else {
             return false;
         };

@@ -53,17 +53,14 @@ impl ReconcileTimer {
     /// Returns the remaining time.
     #[must_use]
     pub fn left(&self) -> Duration {
-        let now = Instant::now();
-        let waits = self.waits.lock().unwrap_or_else(PoisonError::into_inner);
-        let waiting = waits.since.map_or(Duration::ZERO, |since| now - since);
-        let spent = (now - self.began).saturating_sub(waits.total + waiting);
-        self.allowed.saturating_sub(spent)
+        self.allowed.saturating_sub(self.began.elapsed().saturating_sub(self.waited()))
     }
 
-    /// Returns the total length of the completed waits for request budget.
+    /// Returns how long the reconcile has waited for request budget so far.
     #[must_use]
     pub fn waited(&self) -> Duration {
-        self.waits.lock().unwrap_or_else(PoisonError::into_inner).total
+        let waits = self.waits.lock().unwrap_or_else(PoisonError::into_inner);
+        waits.total + waits.since.map_or(Duration::ZERO, |since| since.elapsed())
     }
 
     /// Returns true if the timer has expired, so that no new work may start.

@@ -85,7 +85,7 @@ pub(crate) fn take_over(
     }
     let step = if let Some(external) = adopt_id.filter(|_| member.kind.routes.whole.is_none()) {
         ensure_no_conflict(snapshot, id, external)?;
-        adopt_named(member, context, desired, external, adoption, candidates)?
+        adopt_named(member, context, desired, external, adoption)?
     } else {
         let free: Vec<&Value> = candidates.iter().filter(|object| claimant(object).is_none()).collect();
         if free.is_empty() && member.progress.exists.is_some() {
@@ -190,6 +190,11 @@ fn wait_for_read_lag(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Res
     ))
 }
 
+/// Returns true if the member records an ID other than the one to adopt, so that the two objects are read separately.
+pub(crate) fn replaces_own(member: &Member, adopt_id: &str) -> bool {
+    member.kind.external_id(&member.object).is_some_and(|own| own != adopt_id)
+}
+
 /// Adopts the object named by the `adopt-id` annotation. Its parent and the immutable part of its key must match the
 /// spec. The rest of the key may differ.
 fn adopt_named(
@@ -198,13 +203,8 @@ fn adopt_named(
     desired: &Desired,
     external: &str,
     adoption: Adoption,
-    candidates: &[Value],
 ) -> Result<Option<Step>, Hold> {
-    let is_it = |object: &Value| object.pointer(member.kind.identity.wire).is_some_and(|id| id == external);
-    let replaces = member.kind.external_id(&member.object).is_some_and(|former| former != external);
-    match &member.live {
-        // This read was for the resource's former object, so only the lookup can show the one to adopt.
-        Observed::Absent(_) if replaces && candidates.iter().any(is_it) => Ok(Some(adopt(member, external))),
+    match if replaces_own(member, external) { &member.to_adopt } else { &member.live } {
         Observed::Seen(live, _) if !is_below(member, live, context.parent) => {
             let parent = member.kind.parent().map_or("parent", |parent| parent.kind);
             Err(Hold::new(

@@ -34,6 +34,8 @@ pub enum ReadTarget {
     Item,
     /// The object whose ID is recorded only in the resource's status. It is read before it is deleted.
     Recorded,
+    /// The object that the `adopt-id` annotation names, if the member records another ID.
+    ToAdopt,
     /// The objects that match the resource's key, such as a DNS record's name and type.
     Lookup,
     /// All objects under the unit's parent, such as all DNS records of a zone.

@@ -205,6 +205,8 @@ pub struct Member {
     pub live: Observed<Value>,
     /// The Cloudflare object with the ID in the status. Read when a deletion relies on the status alone.
     pub recorded: Observed<Value>,
+    /// The Cloudflare object that `adopt-id` names. Read when the resource records another ID, whose object is gone.
+    pub to_adopt: Observed<Value>,
     /// The Cloudflare objects that match the resource's key.
     pub found: Observed<Vec<Value>>,
     /// Data about the object from other endpoints, by path template.
@@ -245,6 +247,7 @@ impl Member {
             is_young: false,
             live: Observed::Unread,
             recorded: Observed::Unread,
+            to_adopt: Observed::Unread,
             found: Observed::Unread,
             details: BTreeMap::new(),
             verified: Observed::Unread,

@@ -210,7 +210,7 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
     member.progress.rejected_batch_size = None;
     switches::identify(member, &mut result);
     lag::record_written_key(&mut snapshot.memory.made, member, part);
-    lag::record_applied_fields(&mut snapshot.memory.applied, member, part);
+    lag::record_applied_fields(&mut snapshot.memory, member, part, true);
     let field = part.why.first().and_then(|diff| member.kind.field(diff.field));
     let own_list = field.filter(|field| field.is_separate_set()).and_then(|field| field.own_call);
     let is_upload = member.kind.routes.upload.is_some() && own_list.is_none();
@@ -318,6 +318,7 @@ pub(crate) fn unanswered(snapshot: &mut Snapshot, part: &Part, outcome: &Outcome
         Outcome::Unknown(cause) => {
             snapshot.memory.written.insert(part.member.clone(), now);
             lag::record_unknown_create(&mut snapshot.unanswered, member, part);
+            lag::record_applied_fields(&mut snapshot.memory, member, part, false);
             Hold::from_cause(cause, &doing)
         }
         _ => Hold::new(Reason::InternalError, "the response does not match the request"),

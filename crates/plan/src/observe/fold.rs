@@ -45,6 +45,9 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, bega
                 member.recorded = item_seen(member, asked, &answer, began);
             });
         }
+        ReadTarget::ToAdopt => each(snapshot, read, |member| {
+            member.to_adopt = item_seen(member, member.object.annotation(names::ADOPT_ID), &answer, began);
+        }),
         ReadTarget::Detail(path) => {
             each(snapshot, read, |member| drop(member.details.insert(path, detail_seen(&answer, began))));
         }

@@ -113,18 +113,16 @@ pub(crate) fn record_written_key(made: &mut BTreeMap<String, MemberId>, member: 
     }
 }
 
-/// Remembers the optional fields that a successful write set, so that they are cleared if the spec drops them before
-/// the status lists them.
-pub(crate) fn record_applied_fields(
-    applied: &mut BTreeMap<MemberId, Vec<&'static str>>,
-    member: &Member,
-    part: &Part,
-) {
+/// Remembers the optional fields that a write set, so that they are cleared if the spec drops them before the status
+/// lists them. A write that is not confirmed may have left earlier fields in place, so those are kept.
+pub(crate) fn record_applied_fields(memory: &mut Memory, member: &Member, part: &Part, is_confirmed: bool) {
     if matches!(part.write, Write::Create(_) | Write::Update(..)) {
-        match set_fields(member.kind, &member.object) {
-            fields if fields.is_empty() => applied.remove(&part.member),
-            fields => applied.insert(part.member.clone(), fields),
-        };
+        let mut fields = memory.applied.remove(&part.member).filter(|_| !is_confirmed).unwrap_or_default();
+        fields.retain(|field| !set_fields(member.kind, &member.object).contains(field));
+        fields.extend(set_fields(member.kind, &member.object));
+        if !fields.is_empty() {
+            memory.applied.insert(part.member.clone(), fields);
+        }
     }
 }
 

@@ -8,7 +8,7 @@ use cf_api::request::{Method, Request};
 use kinds::table::{Lifecycle, Paging};
 use serde_json::Value;
 
-use crate::decide::adoption::is_renaming;
+use crate::decide::adoption::{is_renaming, replaces_own};
 use crate::decide::lifecycle::ensure_no_conflict;
 use crate::decide::{deletion, quota};
 use crate::limits;
@@ -29,6 +29,7 @@ pub(crate) enum Need {
     Nothing,
     Item(String),
     Recorded(String),
+    ToAdopt(String),
     Lookup,
     Verify,
     Issued(String),
@@ -92,6 +93,7 @@ fn single_request(
         Need::Nothing => return None,
         Need::Item(external) => item(ReadTarget::Item, &external)?,
         Need::Recorded(external) => item(ReadTarget::Recorded, &external)?,
+        Need::ToAdopt(external) => item(ReadTarget::ToAdopt, &external)?,
         // A singleton has one object per parent, so it is read directly instead of listed.
         Need::Lookup if routes.whole.is_some() => item(ReadTarget::Lookup, context.parent)?,
         Need::Lookup => match routes.list {
@@ -172,7 +174,7 @@ fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {
 fn is_served_by_list(snapshot: &Snapshot, read: &Read) -> bool {
     let mut members = read.members.iter().filter_map(|id| snapshot.members.get(id));
     match read.what {
-        ReadTarget::Detail(_) => false,
+        ReadTarget::Detail(_) | ReadTarget::ToAdopt => false,
         ReadTarget::Item => !members.any(Member::needs_own_read),
         _ => true,
     }
@@ -245,6 +247,11 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     let adopted = adopted.filter(|_| member.kind.routes.whole.is_none());
     if let (Some(external), Observed::Unread) = (adopted, &member.live) {
         return Need::Item(external.to_owned());
+    }
+    if let (Some(external), Observed::Unread) =
+        (adopted.filter(|id| replaces_own(member, id)), &member.to_adopt)
+    {
+        return Need::ToAdopt(external.to_owned());
     }
     if guarded(member, desired) || is_named(member) { Need::Nothing } else { lookup_if_unread(member) }
 }

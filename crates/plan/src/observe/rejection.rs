@@ -30,6 +30,7 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
     member.progress.delete_rejected = matches!(part.write, Write::Delete(_)) && !error.may_have_happened();
     if error.may_have_happened() {
         lag::record_unknown_create(&mut snapshot.unanswered, member, part);
+        lag::record_applied_fields(&mut snapshot.memory, member, part, false);
     }
     let rule = error_rule(member, call_of(&part.write), error);
     let exists = rule.map_or(class == ErrorClass::AlreadyExists, |rule| rule.reason == Reason::AlreadyExists);

@@ -200,8 +200,9 @@ fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -
     let is_edit =
         |change: &Change| is_same_object(change, made) && change.at >= made.at && change.who == OUT_OF_BAND;
     // After a crash, the status can still say that an object of this name was adopted.
-    let looks_adopted =
-        |life: &&Versions| world.has_restarted() && life.last()["status"]["adoptedID"] == live.id;
+    let looks_adopted = |life: &&Versions| {
+        world.has_restarted() && live.id == live.key && life.last()["status"]["adoptedID"] == live.id
+    };
     is_default_tunnel
         || owners.iter().any(looks_adopted)
         || owners.is_empty() && facts.changes.iter().any(is_edit)

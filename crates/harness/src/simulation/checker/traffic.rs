@@ -196,7 +196,8 @@ impl TrafficContext<'_> {
             "CNAME" => {
                 let target = text(record, "/content");
                 // Without its TXT record, nothing proves that a CNAME to an earlier tunnel is kflare's.
-                let is_unproven = !target.starts_with(self.tunnel) && self.was_edited(host);
+                let is_unproven = !target.starts_with(self.tunnel)
+                    && self.was_edited(&format!("{}{host}", key::MARK_PREFIX));
                 let is_ours = target.ends_with(key::TUNNEL_DOMAIN) && !is_unproven || is_marked;
                 !is_ours && !may_adopt || self.is_claimed(record)
             }
@@ -264,16 +265,13 @@ impl TrafficContext<'_> {
             all.into_iter()
                 .any(|one| annotation(one, names::DELETION_POLICY) == "retain" && hosts(one).contains(host))
         });
-        retained || self.was_edited(host)
+        retained || self.was_edited(host) || self.was_edited(&format!("{}{host}", key::MARK_PREFIX))
     }
 
-    /// Whether one of the host's records was changed or deleted in the dashboard.
-    fn was_edited(&self, host: &str) -> bool {
-        let mark = format!("{}{host}", key::MARK_PREFIX);
-        self.facts.changes.iter().any(|change| {
-            let record = change.before.as_ref().unwrap_or(&Value::Null);
-            change.who == OUT_OF_BAND && (text(record, "/name") == mark || text(record, "/name") == host)
-        })
+    /// Whether a record of this name was changed or deleted in the dashboard.
+    fn was_edited(&self, name: &str) -> bool {
+        let by_others = self.facts.changes.iter().filter(|change| change.who == OUT_OF_BAND);
+        by_others.filter_map(|change| change.before.as_ref()).any(|record| text(record, "/name") == name)
     }
 }
 

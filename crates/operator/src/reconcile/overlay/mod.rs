@@ -110,14 +110,18 @@ impl Overlay {
                 written.or_else(|| is_new().then(|| json!([]))).map(ReadResponse::One)
             }
             // A singleton: each parent has exactly one, stored under the parent's ID.
-            ReadTarget::Item | ReadTarget::Recorded | ReadTarget::Lookup if is_singleton(place.0) => {
+            ReadTarget::Item | ReadTarget::Recorded | ReadTarget::ToAdopt | ReadTarget::Lookup
+                if is_singleton(place.0) =>
+            {
                 match inner.objects.get(place).and_then(|objects| objects.get(&place.1)) {
                     Some(Some(object)) => Some(ReadResponse::One(object.clone())),
                     Some(None) => Some(not_configured()),
                     None => is_new.then(not_configured),
                 }
             }
-            ReadTarget::Item | ReadTarget::Recorded | ReadTarget::Lookup if read.paging.is_none() => {
+            ReadTarget::Item | ReadTarget::Recorded | ReadTarget::ToAdopt | ReadTarget::Lookup
+                if read.paging.is_none() =>
+            {
                 let id = read.request.path.rsplit('/').next().unwrap_or_default();
                 match inner.objects.get(place).and_then(|objects| objects.get(id)) {
                     Some(Some(object)) => Some(ReadResponse::One(object.clone())),
@@ -129,12 +133,14 @@ impl Overlay {
             }
             // The quota usage of a parent that does not exist yet is unknown.
             ReadTarget::Usage => is_new.then(|| ReadResponse::One(json!({}))),
-            ReadTarget::List | ReadTarget::Lookup | ReadTarget::Item | ReadTarget::Recorded => {
-                is_new.then(|| {
-                    let items = inner.made(place).cloned().collect();
-                    ReadResponse::Many { items, one_page: true }
-                })
-            }
+            ReadTarget::List
+            | ReadTarget::Lookup
+            | ReadTarget::Item
+            | ReadTarget::Recorded
+            | ReadTarget::ToAdopt => is_new.then(|| {
+                let items = inner.made(place).cloned().collect();
+                ReadResponse::Many { items, one_page: true }
+            }),
         }
     }
 

@@ -404,7 +404,7 @@ impl World {
                 let items = self.live.iter().filter(|item| item["name"].as_str() == name.map(String::as_str));
                 ReadResponse::Many { items: items.cloned().collect(), one_page: true }
             }
-            ReadTarget::Item | ReadTarget::Recorded => {
+            ReadTarget::Item | ReadTarget::Recorded | ReadTarget::ToAdopt => {
                 let id = read.request.path.rsplit('/').next().unwrap_or_default();
                 match self.live.iter().find(|item| item["id"].as_str() == Some(id)) {
                     Some(item) => ReadResponse::One(item.clone()),
