@@ -59,6 +59,26 @@
   flaw: "null"
   why: Only full zones have name servers.
   source: Cloudflare's Terraform provider, to which they are optional and computed
+- operation: "*/zones*"
+  side: answer
+  at: [/result/plan_pending, /result/*/plan_pending]
+  flaw: unknown
+  why: A pending zone shows its paid plan here until it is activated.
+  source: Cloudflare's Terraform provider v4.52, resource_cloudflare_zone.go
+- operation: "*/zones"
+  side: answer
+  at: [/result/name, /result/*/name]
+  flaw: form
+  facts: document
+  why: An international zone is named in Unicode.
+  source: DNSControl, providers/cloudflare/rest.go
+- operation: "*/zones/{}"
+  side: answer
+  at: [/result/name]
+  flaw: form
+  facts: document
+  why: A single zone has the same name as in the list.
+  source: DNSControl, providers/cloudflare/rest.go
 - operation: "*/hold"
   side: answer
   at: [/result/include_subdomains]

@@ -14,6 +14,8 @@ pub enum Fault {
     Unauthorized,
     /// 403; the request is not carried out.
     Forbidden,
+    /// 403 with an HTML page, as from a firewall in front of the API; the request is not carried out.
+    ForbiddenPage,
     /// 429 with `Retry-After`; the request is not carried out.
     TooManyRequests,
     /// 429 with an error page from the edge and without `Retry-After`; the request is not carried out.
@@ -58,9 +60,10 @@ pub enum Fault {
 
 impl Fault {
     /// Every fault, in the order in which error messages list them.
-    pub const ALL: [Self; 22] = [
+    pub const ALL: [Self; 23] = [
         Self::Unauthorized,
         Self::Forbidden,
+        Self::ForbiddenPage,
         Self::TooManyRequests,
         Self::TooManyRequestsBare,
         Self::InternalError,
@@ -110,6 +113,7 @@ impl Fault {
         match self {
             Self::Unauthorized => "401",
             Self::Forbidden => "403",
+            Self::ForbiddenPage => "403-page",
             Self::TooManyRequests => "429",
             Self::TooManyRequestsBare => "429-bare",
             Self::InternalError => "500",

@@ -15,7 +15,7 @@ use super::gateway::{BadHeader, Gateway, bad_header};
 use super::route::{Endpoint, Row};
 use super::state::{Credential, World, digest_of};
 use super::switches::VerifyInactive;
-use super::token::TokenKind;
+use super::token::{TokenKind, TokenStatus};
 use super::zone::is_younger;
 
 /// The key under which a secret's credential is stored.
@@ -72,7 +72,8 @@ pub(super) fn authenticate(
     let credential = world.credentials.get(&key_of(secret)).ok_or_else(unknown)?;
     let tells = verifies && world.switches.verify_inactive == VerifyInactive::TellStatus;
     if !tells && !credential.token.is_usable_at(now) {
-        return Err(unknown().into());
+        let is_expired = credential.token.status_at(now) == TokenStatus::Expired;
+        return Err(if is_expired && !verifies { Gateway::ExpiredToken } else { unknown() }.into());
     }
     Ok(actor_of(credential))
 }

@@ -19,6 +19,8 @@ pub(super) enum Gateway {
     InvalidToken,
     #[error("Invalid access token")]
     UnknownToken,
+    #[error("Invalid access token")]
+    ExpiredToken,
     #[error("Unauthorized to access requested resource")]
     Unauthorized,
     #[error("Authentication error")]
@@ -51,7 +53,7 @@ impl Coded for Gateway {
             Self::NoCredentials => 9106,
             Self::InvalidToken => 1000,
             Self::NoAccountToken | Self::InvalidZone => 1001,
-            Self::UnknownToken | Self::Unauthorized | Self::ForbiddenZone => 9109,
+            Self::UnknownToken | Self::ExpiredToken | Self::Unauthorized | Self::ForbiddenZone => 9109,
             Self::NoPermission => 10000,
             Self::NoObject { .. } => 7003,
             Self::NoRoute { .. } => 7000,
@@ -71,7 +73,7 @@ impl Coded for Gateway {
             | Self::InvalidZone
             | Self::Paging { .. } => 400,
             Self::NoAccountToken | Self::InvalidToken | Self::UnknownToken => 401,
-            Self::Unauthorized | Self::NoPermission | Self::ForbiddenZone => 403,
+            Self::ExpiredToken | Self::Unauthorized | Self::NoPermission | Self::ForbiddenZone => 403,
             Self::NoObject { status, .. } | Self::NoRoute { status } => *status,
             Self::WrongMethod => 405,
             Self::BodyTooLarge { .. } => 413,

@@ -36,7 +36,9 @@ mod tests;
 
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::time::Duration;
 
+use jiff::Timestamp;
 use serde_json::Value;
 
 pub use self::conformance::{Checked, SchemaViolation, Side, ViolationKind};
@@ -209,6 +211,15 @@ impl Cloudflare {
         credential.map(|credential| credential.token.status = status).is_some()
     }
 
+    /// Makes a token expire this long from now, rounded down to a second as in the API. False: no such token.
+    pub fn expire_token_in(&self, secret: &str, duration: Duration) -> bool {
+        let end = self.shared.clock.now().checked_add(duration);
+        let end = end.and_then(|end| Timestamp::from_second(end.as_second())).unwrap_or(Timestamp::MAX);
+        let mut world = self.world();
+        let credential = world.credentials.get_mut(&access::key_of(secret));
+        credential.map(|credential| credential.token.expires_on = Some(end)).is_some()
+    }
+
     /// Replaces what a token may do and where; its id stays. False: no such token.
     pub fn set_token(&self, secret: &str, token: Token) -> bool {
         let mut world = self.world();
@@ -235,9 +246,9 @@ impl Cloudflare {
         id
     }
 
-    /// Changes a zone's plan. False: no such zone.
+    /// Changes a zone's plan at once, even if the zone is pending. False: no such zone.
     pub fn set_plan(&self, zone_id: &str, plan: Plan) -> bool {
-        self.change_zone(zone_id, |zone| zone.plan = plan)
+        self.change_zone(zone_id, |zone| (zone.plan, zone.pending_plan) = (plan, None))
     }
 
     /// Makes a zone active, as the registrar's delegation does. False: no such zone.
@@ -246,6 +257,7 @@ impl Cloudflare {
         self.change_zone(zone_id, |zone| {
             zone.is_moved = false;
             zone.activated_on.get_or_insert(now);
+            zone.plan = zone.pending_plan.take().unwrap_or(zone.plan);
         })
     }
 
@@ -310,7 +322,7 @@ impl Cloudflare {
         self.world().accounts.values().map(Account::object).collect()
     }
 
-    /// Every zone as the API answers it, by name and id.
+    /// Every zone as the API answers it, by name and id. Names are in Punycode here, like those of records.
     #[must_use]
     pub fn zones(&self) -> Vec<Value> {
         let now = self.shared.clock.now();

@@ -6,6 +6,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::route::Endpoint;
+
 /// Cloudflare API docs: 1,200 requests per five minutes and user, and per account-owned token.
 pub(super) const GLOBAL: Limit = Limit { quota: 1200, window_s: 300, block_s: 300 };
 /// Cloudflare API docs: 200 requests per second and address.
@@ -91,6 +93,21 @@ pub(super) fn header(left: Left) -> String {
 /// `Ratelimit-Policy`.
 pub(super) fn policy_header() -> String {
     format!(r#""default";q={};w={}"#, GLOBAL.quota, GLOBAL.window_s)
+}
+
+/// Rewrites both headers as a live account got them: they never count down, and the zone list has its own policy.
+pub(super) fn make_constant(headers: &mut [(&'static str, String)], endpoint: Endpoint) {
+    let (policy, quota) = match endpoint {
+        Endpoint::ZoneList => ("list_zones", GLOBAL.quota + 1),
+        _ => ("default", GLOBAL.quota),
+    };
+    for (name, value) in headers {
+        match *name {
+            "ratelimit" => *value = format!(r#""{policy}";r={};t=1"#, quota - 1),
+            "ratelimit-policy" => *value = format!(r#""{policy}";q={quota};w={}"#, GLOBAL.window_s),
+            _ => {}
+        }
+    }
 }
 
 /// What the header says while nothing is counted.

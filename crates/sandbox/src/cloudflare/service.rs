@@ -9,6 +9,7 @@ use std::future::Future;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll};
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures::StreamExt;
@@ -26,7 +27,7 @@ use super::rate_limit::{self, Left, Limit};
 use super::route::{self, BodyKind};
 use super::state::{World, digest_of};
 use super::switches::RateLimitCode;
-use super::{Cloudflare, Shared, access, control};
+use super::{Cloudflare, Shared, access, control, dns};
 use crate::fault::{ConnectionReset, Fault};
 use crate::request_log::Line;
 use crate::serve::ResponseBody;
@@ -47,6 +48,9 @@ const EDGE_LIMIT_TEXT: &str = "error code: 1015";
 /// What a proxy in between answers that wants people to sign in first.
 const SIGN_IN_PAGE: &str =
     "<!DOCTYPE html>\n<html><head><title>Sign in</title></head><body>Sign in to go on</body></html>\n";
+/// The page with which the API's own firewall blocks a request.
+const FIREWALL_PAGE: &str = "<!DOCTYPE html>\n<html><head><title>Attention Required! | Cloudflare</title></head>\
+    <body><h1>Sorry, you have been blocked</h1></body></html>\n";
 /// What a proxy in between answers that no longer waits.
 const GATEWAY_TIMEOUT_PAGE: &str = "<html>\r\n<head><title>504 Gateway Time-out</title></head>\r\n<body>\r\n\
     <center><h1>504 Gateway Time-out</h1></center>\r\n<hr><center>cloudflare</center>\r\n</body>\r\n</html>\r\n";
@@ -91,6 +95,8 @@ pub(super) struct Answer {
     pub(super) headers: Vec<(&'static str, String)>,
     /// The body never ends.
     pub(super) slow: bool,
+    /// How long the request hangs before it is answered.
+    pub(super) delay: Duration,
 }
 
 impl<B> Service<Request<B>> for CloudflareService
@@ -121,7 +127,12 @@ where
             };
             let arrived = Arrived { method: parts.method, uri: parts.uri, headers: parts.headers, body };
             match handle(&shared, &arrived) {
-                Outcome::Answer(answer) => Ok(response(answer)),
+                Outcome::Answer(answer) => {
+                    if !answer.delay.is_zero() {
+                        tokio::time::sleep(answer.delay).await;
+                    }
+                    Ok(response(answer))
+                }
                 Outcome::NeverAnswered => std::future::pending().await,
                 Outcome::Reset => Err(ConnectionReset),
             }
@@ -175,7 +186,7 @@ fn handle(shared: &Arc<Shared>, arrived: &Arrived) -> Outcome {
     });
     if let Some(witness) = shared.witness.get() {
         let answer = match &outcome {
-            Outcome::Answer(answer) if !is_of_the_way(fault) => Some(answer),
+            Outcome::Answer(answer) if !is_of_the_way(fault) && answer.delay.is_zero() => Some(answer),
             _ => None,
         };
         witness.note(arrived, path, answer);
@@ -190,8 +201,8 @@ fn means_something(fault: Fault) -> bool {
 
 /// Whether what comes back is not the API's: a page of somebody in between, or half an answer.
 fn is_of_the_way(fault: Option<Fault>) -> bool {
-    use Fault::{BadGateway, CutBody, GatewayTimeout, Page, TooManyRequestsBare};
-    matches!(fault, Some(BadGateway | CutBody | GatewayTimeout | Page | TooManyRequestsBare))
+    use Fault::{BadGateway, CutBody, ForbiddenPage, GatewayTimeout, Page, TooManyRequestsBare};
+    matches!(fault, Some(BadGateway | CutBody | ForbiddenPage | GatewayTimeout | Page | TooManyRequestsBare))
 }
 
 fn body_digest(body: &Bytes) -> String {
@@ -209,6 +220,9 @@ fn act(world: &mut World, now: Timestamp, arrived: &Arrived, path: &str, fault: 
         Some(Fault::Unavailable) => Outcome::Answer(refused(Gateway::Unavailable.into(), left)),
         Some(Fault::Unauthorized) => Outcome::Answer(refused(Gateway::InvalidToken.into(), left)),
         Some(Fault::Forbidden) => Outcome::Answer(refused(Gateway::NoPermission.into(), left)),
+        Some(Fault::ForbiddenPage) => {
+            Outcome::Answer(Answer { headers: Vec::new(), ..page(403, "text/html", FIREWALL_PAGE) })
+        }
         Some(Fault::TooManyRequestsBare) => Outcome::Answer(page(429, "text/plain", EDGE_LIMIT_TEXT)),
         Some(Fault::BadGateway) => Outcome::Answer(page(502, "text/html", BAD_GATEWAY_PAGE)),
         Some(Fault::Page) => Outcome::Answer(page(200, "text/html", SIGN_IN_PAGE)),
@@ -220,7 +234,8 @@ fn act(world: &mut World, now: Timestamp, arrived: &Arrived, path: &str, fault: 
         Some(Fault::ResetBeforeCommit) => Outcome::Reset,
         Some(Fault::LateCommit) => {
             let (prepared, _) = prepare(world, now, arrived, path);
-            world.late.extend(prepared.ok().filter(Call::is_write).map(|call| (now + LATE_MAX, call)));
+            let write = prepared.ok().filter(|call| call.is_write() && !dns::hang::affects(world, call));
+            world.late.extend(write.map(|call| (now + LATE_MAX, call)));
             Outcome::NeverAnswered
         }
         Some(Fault::TimeoutAfterCommit) => {
@@ -258,12 +273,22 @@ fn carry_out(world: &mut World, now: Timestamp, arrived: &Arrived, path: &str) -
     let (prepared, left) = prepare(world, now, arrived, path);
     let call = match prepared {
         Ok(call) => call,
+        // Without a token there is no quota to report.
+        Err(errors) if !arrived.headers.contains_key(header::AUTHORIZATION) => {
+            return Answer { headers: Vec::new(), ..refused(errors, left) };
+        }
         Err(errors) => return refused(errors, left),
     };
-    let answer = match call::perform(world, now, &call) {
+    if dns::hang::affects(world, &call) {
+        return Answer { delay: dns::hang::DURATION, ..page(504, "text/html", GATEWAY_TIMEOUT_PAGE) };
+    }
+    let mut answer = match call::perform(world, now, &call) {
         Ok(reply) => answered(reply, left),
         Err(errors) => refused(errors, left),
     };
+    if world.switches.rate_limit_header_constant {
+        rate_limit::make_constant(&mut answer.headers, call.routed.row.endpoint);
+    }
     if call.is_list() {
         world.commit_late(now, Some(&call.collection()));
     }
@@ -359,7 +384,14 @@ fn answered(reply: Reply, left: Left) -> Answer {
         _ => {}
     }
     let status = if matches!(reply, Reply::NoContent) { 204 } else { 200 };
-    Answer { status, content_type: reply.content_type(), body: reply.into_body(), headers, slow: false }
+    Answer {
+        status,
+        content_type: reply.content_type(),
+        body: reply.into_body(),
+        headers,
+        slow: false,
+        delay: Duration::ZERO,
+    }
 }
 
 /// An answer that is not counted against the rate limit, such as that of a proxy in front of the API.
@@ -370,6 +402,7 @@ pub(super) fn page(status: u16, content_type: &'static str, body: impl Into<Byte
         body: body.into(),
         headers: rate_limit_headers(rate_limit::UNCOUNTED),
         slow: false,
+        delay: Duration::ZERO,
     }
 }
 
@@ -382,11 +415,12 @@ fn refused(errors: ApiErrors, left: Left) -> Answer {
         body: errors.body().into(),
         headers,
         slow: false,
+        delay: Duration::ZERO,
     }
 }
 
 fn response(answer: Answer) -> Response<ResponseBody> {
-    let Answer { status, content_type, body, headers, slow } = answer;
+    let Answer { status, content_type, body, headers, slow, .. } = answer;
     let body = if slow { endless(body) } else { whole(body) };
     let mut response = Response::new(body);
     *response.status_mut() = StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);

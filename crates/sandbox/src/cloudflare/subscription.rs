@@ -18,7 +18,7 @@ const FREQUENCIES: [&str; 5] = ["weekly", "monthly", "quarterly", "yearly", "not
 const PERIOD: SignedDuration = SignedDuration::from_hours(30 * 24);
 
 fn object(zone: &Zone) -> Value {
-    let plan = zone.plan;
+    let plan = zone.ordered_plan();
     let frequency = zone.frequency.as_deref().unwrap_or(plan.frequency());
     json!({
         "id": zone.subscription_id,
@@ -40,18 +40,31 @@ fn object(zone: &Zone) -> Value {
     })
 }
 
-pub(super) fn get(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
-    Ok(Reply::value(&object(world.zone_of(now, call)?)))
+/// The zone of a call, if it has a subscription. A Free zone has none.
+fn subscribed<'a>(world: &'a World, now: Timestamp, call: &Call) -> Result<&'a Zone, ApiErrors> {
+    let zone = world.zone_of(now, call)?;
+    if zone.ordered_plan() == Plan::Free { Err(ZoneRefusal::NoSubscription.into()) } else { Ok(zone) }
 }
 
-/// POST: the first subscription; a Free zone has none that it would replace.
+pub(super) fn get(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
+    Ok(Reply::value(&object(subscribed(world, now, call)?)))
+}
+
 pub(super) fn create(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
-    update(world, now, call)
+    if subscribed(world, now, call).is_ok() {
+        return Err(ZoneRefusal::SubscriptionExists.into());
+    }
+    write(world, now, call)
 }
 
 pub(super) fn update(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
+    subscribed(world, now, call)?;
+    write(world, now, call)
+}
+
+fn write(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let zone = world.zone_of(now, call)?;
-    let (id, current) = (zone.id.clone(), zone.plan);
+    let (id, current) = (zone.id.clone(), zone.ordered_plan());
     let body = call.json()?;
     let plan = match body.pointer("/rate_plan/id") {
         None | Some(Value::Null) => current,
@@ -65,7 +78,7 @@ pub(super) fn update(world: &mut World, now: Timestamp, call: &Call) -> Result<R
         }
     };
     world.change_zone(now, &call.actor, &id, |zone| {
-        zone.plan = plan;
+        zone.order_plan(plan);
         zone.frequency = frequency;
     });
     Ok(Reply::value(&object(world.zone_of(now, call)?)))

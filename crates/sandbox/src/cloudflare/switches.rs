@@ -68,6 +68,8 @@ pub enum PrivateProxied {
     Refuse,
     /// 200, and the record stays unproxied.
     StayUnproxied,
+    /// 200, and the record is proxied, as in an account with Private Origins.
+    Accept,
 }
 
 /// What `content` beside `data` does.
@@ -162,11 +164,13 @@ pub struct Switches {
     pub address_limit: bool,
     /// The code of a 429.
     pub rate_limit_code: RateLimitCode,
+    /// `Ratelimit` always reports a nearly full quota and one second, as on a live account; else it counts down.
+    pub rate_limit_header_constant: bool,
     /// How a failed batch names the culprit.
     pub batch_names_culprit: BatchErrorDetail,
     /// What a too large `per_page` does.
     pub too_large_per_page: TooLarge,
-    /// TXT content comes back in quotes; else as it was sent.
+    /// TXT content that is sent without quotes gets them; else it is stored as it was sent.
     pub txt_quoted: bool,
     /// Which code coexistence rules use.
     pub coexistence_code: CoexistenceCode,
@@ -182,6 +186,10 @@ pub struct Switches {
     pub ds_needs_ns: bool,
     /// Targets of CNAME, MX, NS, PTR and SRV are lower-cased; else their case is kept.
     pub lower_case_targets: bool,
+    /// The full name of a record. Every write that includes it hangs, then gets 504 and is not applied.
+    pub hang_record: Option<String>,
+    /// Responses name an international zone in Punycode; else in Unicode.
+    pub zone_names_punycode: bool,
     /// Unknown zones.
     pub unknown_zone: UnknownZone,
     /// The status of 7003 and 7000; sources say 400 and 404.
@@ -202,6 +210,10 @@ pub struct Switches {
     pub tunnel_rules: Option<usize>,
     /// The server adds `warp-routing` to configurations that were sent without it.
     pub tunnel_warp_routing: bool,
+    /// The server adds an empty `originRequest` to configurations that were sent without one.
+    pub tunnel_origin_request: bool,
+    /// A list without `is_deleted` includes deleted tunnels, as it did until December 2025.
+    pub tunnel_lists_deleted: bool,
     /// The answer to a tunnel's creation has its token and credentials, as cloudflared's version of the API does.
     pub tunnel_create_tells_token: bool,
     /// Tunnels list their connections, as they did until 2025; else the list is empty.
@@ -242,9 +254,10 @@ impl Default for Switches {
             rate_limit: true,
             address_limit: false,
             rate_limit_code: RateLimitCode::default(),
+            rate_limit_header_constant: false,
             batch_names_culprit: BatchErrorDetail::default(),
             too_large_per_page: TooLarge::default(),
-            txt_quoted: true,
+            txt_quoted: false,
             coexistence_code: CoexistenceCode::default(),
             identical_code: IdenticalCode::default(),
             private_proxied: PrivateProxied::default(),
@@ -252,6 +265,8 @@ impl Default for Switches {
             inner_wildcard: InnerWildcard::default(),
             ds_needs_ns: true,
             lower_case_targets: true,
+            hang_record: None,
+            zone_names_punycode: false,
             unknown_zone: UnknownZone::default(),
             routing_status: 404,
             verify_inactive: VerifyInactive::default(),
@@ -262,6 +277,8 @@ impl Default for Switches {
             tunnel_names_repeat: false,
             tunnel_rules: None,
             tunnel_warp_routing: false,
+            tunnel_origin_request: false,
+            tunnel_lists_deleted: false,
             tunnel_create_tells_token: false,
             tunnel_tells_connections: false,
             tunnel_connections_linger: false,

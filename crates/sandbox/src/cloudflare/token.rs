@@ -205,12 +205,27 @@ pub struct UnknownPermission {
     name: String,
 }
 
+/// The groups that the API and the dashboard name differently, in that order.
+const API_NAMES: [(&str, &str); 6] = [
+    ("Zone Transform Rules", "Transform Rules"),
+    ("Dynamic URL Redirects", "Single Redirect"),
+    ("Cache Settings", "Cache Rules"),
+    ("Config Settings", "Config Rules"),
+    ("Origin", "Origin Rules"),
+    ("Account Rule Lists", "Account Filter Lists"),
+];
+
 impl FromStr for Permission {
     type Err = UnknownPermission;
 
-    /// Takes the dashboard's word `Edit` and the API's word `Write` for the same group.
+    /// Accepts the dashboard's name of a group, which ends in `Edit`, and the API's, which ends in `Write`.
     fn from_str(name: &str) -> Result<Self, Self::Err> {
-        let wanted = name.replace(" Write", " Edit");
+        let mut wanted = name.replace(" Write", " Edit");
+        if let Some((group, access)) = wanted.rsplit_once(' ')
+            && let Some((_, shown)) = API_NAMES.iter().find(|(api, _)| api.eq_ignore_ascii_case(group))
+        {
+            wanted = format!("{shown} {access}");
+        }
         Self::ALL
             .into_iter()
             .find(|permission| permission.name().eq_ignore_ascii_case(&wanted))
@@ -226,7 +241,7 @@ pub enum TokenKind {
         /// The user's id or any name for it.
         user: String,
     },
-    /// An account-owned token (`cfat_…`).
+    /// An account-owned token. Its secret begins with `cfat_`, unless it was created before 2026.
     Account {
         /// The account that owns it.
         account_id: String,
@@ -310,7 +325,7 @@ impl Token {
         }
     }
 
-    /// An account-owned token with every permission on that account; its secret should begin with `cfat_`.
+    /// An account-owned token with every permission on that account.
     #[must_use]
     pub fn account_owned(account_id: &str) -> Self {
         Self { kind: TokenKind::Account { account_id: account_id.to_owned() }, ..Self::all(account_id) }

@@ -8,6 +8,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use super::call::{Actor, Call};
+use super::dns::name;
 use super::dns::store::Records;
 use super::envelope::{ApiErrors, Coded};
 use super::gateway::Gateway;
@@ -61,6 +62,10 @@ pub(super) enum ZoneRefusal {
     Purge,
     #[error("The rate plan is invalid")]
     RatePlan,
+    #[error("The zone does not have an active subscription")]
+    NoSubscription,
+    #[error("The zone already has a subscription")]
+    SubscriptionExists,
 }
 
 impl Coded for ZoneRefusal {
@@ -76,16 +81,19 @@ impl Coded for ZoneRefusal {
             Self::Plan { .. } => 1015,
             Self::Purge => 1012,
             // No source names the codes of these; the status is what clients go by.
-            Self::AccountMissing | Self::OneProperty | Self::InvalidField { .. } => 1004,
+            Self::AccountMissing
+            | Self::OneProperty
+            | Self::InvalidField { .. }
+            | Self::SubscriptionExists => 1004,
             Self::CheckedTooSoon { .. } => 1224,
-            Self::RatePlan => 1207,
+            Self::RatePlan | Self::NoSubscription => 1207,
         }
     }
 
     fn status(&self) -> u16 {
         match self {
             Self::Banned { .. } | Self::Plan { .. } | Self::HoldPlan => 403,
-            Self::NoHold => 404,
+            Self::NoHold | Self::NoSubscription => 404,
             _ => 400,
         }
     }
@@ -136,6 +144,8 @@ pub(super) struct Zone {
     pub(super) paused: bool,
     pub(super) vanity_name_servers: Vec<String>,
     pub(super) plan: Plan,
+    /// The paid plan that replaces Free when the zone is activated.
+    pub(super) pending_plan: Option<Plan>,
     pub(super) frequency: Option<String>,
     pub(super) subscription_id: String,
     pub(super) created_on: Timestamp,
@@ -165,6 +175,7 @@ impl Zone {
             paused: false,
             vanity_name_servers: Vec::new(),
             plan: Plan::Free,
+            pending_plan: None,
             frequency: None,
             subscription_id,
             created_on: now,
@@ -184,6 +195,20 @@ impl Zone {
             Some(_) => "active",
             None if now < self.initializing_until => "initializing",
             None => "pending",
+        }
+    }
+
+    /// The plan that was ordered last, whether or not it is in effect yet.
+    pub(super) fn ordered_plan(&self) -> Plan {
+        self.pending_plan.unwrap_or(self.plan)
+    }
+
+    /// Orders a plan. A Free zone gets a paid plan only once it is active.
+    pub(super) fn order_plan(&mut self, plan: Plan) {
+        let waits = self.activated_on.is_none() && self.plan == Plan::Free && plan != Plan::Free;
+        self.pending_plan = waits.then_some(plan);
+        if !waits {
+            self.plan = plan;
         }
     }
 
@@ -236,6 +261,9 @@ impl Zone {
             "tenant_unit": { "id": Value::Null },
         });
         if let Some(fields) = zone.as_object_mut() {
+            if let Some(plan) = self.pending_plan {
+                fields.insert("plan_pending".to_owned(), plan.object());
+            }
             if !self.vanity_name_servers.is_empty() {
                 fields.insert("vanity_name_servers".to_owned(), json!(self.vanity_name_servers));
             }
@@ -256,6 +284,15 @@ impl World {
 
     pub(super) fn zone_object(&self, zone: &Zone, now: Timestamp) -> Value {
         zone.object(self.account_name(&zone.account_id), now)
+    }
+
+    /// A zone in a response, where an international name is in Unicode.
+    pub(super) fn zone_response(&self, zone: &Zone, now: Timestamp) -> Value {
+        let mut object = self.zone_object(zone, now);
+        if !self.switches.zone_names_punycode {
+            object["name"] = name::to_unicode(&zone.name).into();
+        }
+        object
     }
 
     /// The zone of a call, when its token may see it and the world already shows it.

@@ -42,8 +42,7 @@ pub(super) fn list(world: &mut World, now: Timestamp, call: &Call) -> Result<Rep
         .collect();
     filter.sort(&mut rows, now);
     let (part, info) = page.cut(&rows);
-    let objects: Vec<Value> =
-        part.iter().map(|(zone, account_name)| zone.object(account_name, now)).collect();
+    let objects: Vec<Value> = part.iter().map(|(zone, _)| world.zone_response(zone, now)).collect();
     Ok(Reply::page(Value::Array(objects).to_string(), info))
 }
 
@@ -85,7 +84,7 @@ pub(super) fn create(world: &mut World, now: Timestamp, call: &Call) -> Result<R
         zone.initializing_until = now + INITIALIZING_FOR;
     }
     let id = zone.id.clone();
-    let answer = world.zone_object(&zone, now);
+    let answer = world.zone_response(&zone, now);
     world.zones.insert(id.clone(), zone);
     world.note_zone(now, &call.actor, &id, None);
     Ok(Reply::value(&answer))
@@ -119,7 +118,7 @@ pub(super) fn get(world: &mut World, now: Timestamp, call: &Call) -> Result<Repl
     if is_younger(zone.created_on, now, world.switches.lag.read_after_create, &call.actor) {
         return Err(Gateway::NoObject { path: format!("/zones/{}", zone.id), status: 404 }.into());
     }
-    Ok(Reply::value(&world.zone_object(zone, now)))
+    Ok(Reply::value(&world.zone_response(zone, now)))
 }
 
 /// What a PATCH of a zone changes.
@@ -144,13 +143,13 @@ pub(super) fn patch(world: &mut World, now: Timestamp, call: &Call) -> Result<Re
         ZonePatch::Plan(_) => call.actor.require(Permission::BillingEdit)?,
         _ => {}
     }
-    let answer = world.change_zone(now, &call.actor, &id, |zone| match patch {
+    world.change_zone(now, &call.actor, &id, |zone| match patch {
         ZonePatch::Paused(paused) => zone.paused = paused,
         ZonePatch::Kind(kind) => zone.kind = kind,
         ZonePatch::Vanity(servers) => zone.vanity_name_servers = servers,
-        ZonePatch::Plan(plan) => zone.plan = plan,
+        ZonePatch::Plan(plan) => zone.order_plan(plan),
     });
-    Ok(Reply::value(&answer.unwrap_or(Value::Null)))
+    Ok(Reply::value(&world.zone_response(world.zone_of(now, call)?, now)))
 }
 
 /// Cloudflare API docs: exactly one property per call.

@@ -6,6 +6,7 @@ use std::cmp::Ordering;
 
 use jiff::Timestamp;
 
+use super::dns::name;
 use super::envelope::ApiErrors;
 use super::query::Query;
 use super::zone::{Zone, ZoneRefusal, ZoneType};
@@ -43,6 +44,11 @@ impl TextFilter {
             Some(operator) => Self { operator, case_sensitive: bare.is_some(), wanted: rest.to_owned() },
             None => Self { operator: Operator::Equal, case_sensitive: false, wanted: value.to_owned() },
         }
+    }
+
+    /// An international name is found in Unicode and in Punycode.
+    fn keeps_domain(&self, stored: &str) -> bool {
+        if self.wanted.is_ascii() { self.keeps(stored) } else { self.keeps(&name::to_unicode(stored)) }
     }
 
     fn keeps(&self, text: &str) -> bool {
@@ -138,7 +144,7 @@ impl ZoneFilter {
             kinds => kinds.contains(&zone.kind),
         };
         let verdicts = [
-            self.name.as_ref().map(|filter| filter.keeps(&zone.name)),
+            self.name.as_ref().map(|filter| filter.keeps_domain(&zone.name)),
             self.account_id.as_ref().map(|id| *id == zone.account_id),
             self.account_name.as_ref().map(|filter| filter.keeps(account_name)),
             self.status.as_ref().map(|status| status == zone.status_at(now)),

@@ -61,6 +61,7 @@ pub(crate) fn act(fault: Fault, is_watch: bool, is_write: bool) -> Act {
         Fault::GatewayTimeout if is_watch => Act::Answer(timed_out()),
         Fault::GatewayTimeout => Act::AnswerAfter(timed_out()),
         Fault::Page => Act::ProxyPage(200),
+        Fault::ForbiddenPage => Act::ProxyPage(403),
         Fault::TimeoutBeforeCommit => Act::Silence { commit: false },
         Fault::TimeoutAfterCommit => Act::Silence { commit: true },
         Fault::LateCommit if is_write => Act::Late,
@@ -115,9 +116,12 @@ pub(crate) fn while_watching(fault: Fault) -> WatchEnd {
         | Fault::TimeoutBeforeCommit
         | Fault::TimeoutAfterCommit
         | Fault::LateCommit => WatchEnd::Stale,
-        Fault::WatchCut | Fault::CutBody | Fault::Page | Fault::BadGateway | Fault::Unavailable => {
-            WatchEnd::Cut
-        }
+        Fault::WatchCut
+        | Fault::CutBody
+        | Fault::Page
+        | Fault::ForbiddenPage
+        | Fault::BadGateway
+        | Fault::Unavailable => WatchEnd::Cut,
         Fault::StaleRead | Fault::WriteConflict => WatchEnd::Pass,
     }
 }

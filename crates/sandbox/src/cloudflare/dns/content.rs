@@ -138,7 +138,9 @@ fn plain(kind: RecordType, text: &str, switches: &Switches) -> Result<String, Dn
         RecordType::Cname | RecordType::Ns | RecordType::Ptr => {
             host(text).filter(|host| host != ".").ok_or_else(refusal)
         }
-        RecordType::Txt if switches.txt_quoted => txt::stored(text).ok_or_else(refusal),
+        RecordType::Txt if switches.txt_quoted || txt::is_quoted(text) => {
+            txt::stored(text).ok_or_else(refusal)
+        }
         RecordType::Txt if text.is_empty() => Err(refusal()),
         RecordType::Openpgpkey => {
             let key: String = text.split_whitespace().collect();

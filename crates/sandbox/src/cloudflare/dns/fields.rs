@@ -50,7 +50,8 @@ pub(super) fn of_body(
         None => base.map(|base| base.name.clone()).ok_or(DnsRefusal::Name)?,
     };
     let Payload { content, data, priority } = content::payload(kind, body, base, setting.switches)?;
-    let proxiable = kind.can_be_proxied() && !content::is_reserved(&content);
+    let has_private_origins = setting.switches.private_proxied == PrivateProxied::Accept;
+    let proxiable = kind.can_be_proxied() && (has_private_origins || !content::is_reserved(&content));
     let wants_proxy = flag(body, "proxied", base.is_some_and(|base| base.proxied))?;
     let proxied = proxied(kind, &content, proxiable, wants_proxy, setting.switches)?;
     let ttl = ttl(body, base, setting.plan)?;
@@ -120,6 +121,7 @@ fn proxied(
         (true, false) => match switches.private_proxied {
             PrivateProxied::Refuse => Err(DnsRefusal::PrivateProxied { content: content.to_owned() }),
             PrivateProxied::StayUnproxied => Ok(false),
+            PrivateProxied::Accept => Ok(true),
         },
     }
 }

@@ -135,7 +135,7 @@ impl Condition {
         match self.field {
             // Stored names are in lower case.
             Field::Name => self.fits(&fields.name),
-            Field::Content => self.fits(&fields.content.to_lowercase()) || self.fits_unquoted(record),
+            Field::Content => self.fits(&fields.content.to_lowercase()) || self.fits_other_form(record),
             Field::Comment => match (self.test, &fields.comment) {
                 (Test::Present, comment) => comment.is_some(),
                 (Test::Absent, comment) => comment.is_none(),
@@ -146,14 +146,15 @@ impl Condition {
     }
 
     /// TXT content is found in quotes and without them.
-    fn fits_unquoted(&self, record: &Record) -> bool {
-        record.fields.kind == RecordType::Txt
-            && record
-                .fields
-                .content
-                .strip_prefix('"')
-                .and_then(|content| content.strip_suffix('"'))
-                .is_some_and(|bare| self.fits(&bare.to_lowercase()))
+    fn fits_other_form(&self, record: &Record) -> bool {
+        if record.fields.kind != RecordType::Txt {
+            return false;
+        }
+        let content = record.fields.content.to_lowercase();
+        match content.strip_prefix('"').and_then(|content| content.strip_suffix('"')) {
+            Some(bare) => self.fits(bare),
+            None => self.fits(&format!("\"{content}\"")),
+        }
     }
 
     /// `tag.present=name` looks at names, `tag.contains=name:part` and the like at the value of one name.

@@ -9,6 +9,7 @@ mod data;
 pub(super) mod error;
 mod fields;
 mod filter;
+pub(super) mod hang;
 pub(super) mod kind;
 pub(super) mod list;
 mod loc;

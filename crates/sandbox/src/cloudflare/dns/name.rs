@@ -58,6 +58,14 @@ pub(in crate::cloudflare) fn domain(name: &str) -> Option<String> {
         .then_some(ascii)
 }
 
+/// A stored name in Unicode. A name with invalid Punycode stays as it is.
+pub(in crate::cloudflare) fn to_unicode(name: &str) -> String {
+    match idna::domain_to_unicode(name) {
+        (unicode, Ok(())) => unicode,
+        (_, Err(_)) => name.to_owned(),
+    }
+}
+
 /// Lower case and punycode, label by label; none when a label is empty, too long or holds what no name holds.
 fn to_ascii(name: &str) -> Option<String> {
     let mut out = String::with_capacity(name.len());

@@ -49,7 +49,11 @@ fn identical_and_combined(
         if own_id == Some(other.id.as_str()) {
             continue;
         }
-        if other.fields.content == fields.content && !may_repeat {
+        let is_identical = match fields.kind {
+            RecordType::Txt => txt::stored(&other.fields.content) == txt::stored(&fields.content),
+            _ => other.fields.content == fields.content,
+        };
+        if is_identical && !may_repeat {
             return Err(match switches.identical_code {
                 IdenticalCode::Code81057 => DnsRefusal::ExistsOld,
                 IdenticalCode::Code81058 => DnsRefusal::Identical,

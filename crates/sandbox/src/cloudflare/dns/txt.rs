@@ -19,6 +19,11 @@ pub(super) fn stored(content: &str) -> Option<String> {
     }
 }
 
+/// Whether the content is a sequence of quoted strings.
+pub(super) fn is_quoted(content: &str) -> bool {
+    strings(content).is_some()
+}
+
 /// Bytes on the wire: each string has one byte of length before it.
 pub(super) fn wire_len(content: &str) -> usize {
     let unquoted = || vec![content.as_bytes().to_vec()];

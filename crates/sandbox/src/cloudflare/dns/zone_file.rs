@@ -13,6 +13,7 @@ use super::super::service::too_many;
 use super::error::DnsRefusal;
 use super::kind::RecordType;
 use super::record::Record;
+use super::txt;
 use super::zone_file_text::{Entry, absolute, entries};
 use crate::cloudflare::state::{World, stamp};
 
@@ -64,6 +65,7 @@ fn line_of(record: &Record) -> String {
     let fields = &record.fields;
     let mut content = match fields.priority {
         Some(priority) => format!("{priority} {}", fields.content),
+        None if fields.kind == RecordType::Txt => txt::stored(&fields.content).unwrap_or_default(),
         None => fields.content.clone(),
     };
     if ends_in_host(fields.kind) && !content.ends_with('.') {

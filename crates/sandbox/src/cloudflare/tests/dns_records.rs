@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::super::{ContentBesideData, IdenticalCode, Plan, PrivateProxied};
+use super::super::{ContentBesideData, IdenticalCode, Plan, PrivateProxied, Switches};
 use super::Scene;
 
 /// A pointer into the result and what stands there, or the code of the refusal.
@@ -56,7 +56,8 @@ async fn addresses_and_hosts_are_normalised_or_refused() {
             ("MX to an address", row("MX", "192.0.2.1"), Err(9009)),
             ("NS", row("NS", "ns1.Example.net."), content("ns1.example.net")),
             ("PTR", row("PTR", "foo.example.net"), content("foo.example.net")),
-            ("TXT", row("TXT", "v=spf1 -all"), content("\"v=spf1 -all\"")),
+            ("TXT", row("TXT", "v=spf1 -all"), content("v=spf1 -all")),
+            ("quoted TXT", row("TXT", "\"v=spf1 -all\""), content("\"v=spf1 -all\"")),
             ("an empty TXT", row("TXT", ""), Err(9007)),
             ("OPENPGPKEY", row("OPENPGPKEY", "mQIN BF=="), content("mQINBF==")),
             (
@@ -258,6 +259,7 @@ async fn what_may_stand_beside_what() {
         ("TXT beside a CNAME", cname("x", "y.example"), txt("t"), 0),
         ("two_txt", txt("v=spf1 -all"), txt("site-verification=abc"), 0),
         ("quotes make no difference", txt("t"), txt("\"t\""), 81058),
+        ("nor does their absence", txt("\"t\""), txt("t"), 81058),
         ("an address beside NS", ns("x"), a("x", "192.0.2.1"), 81056),
         ("NS at the apex", ns("@"), a("@", "192.0.2.1"), 0),
         ("NS beside an address", a("x", "192.0.2.1"), ns("x"), 81053),
@@ -279,18 +281,36 @@ async fn switches_change_codes_and_forms() {
     let mut switches = scene.cloudflare.switches();
     switches.identical_code = IdenticalCode::Code81057;
     switches.private_proxied = PrivateProxied::StayUnproxied;
-    switches.txt_quoted = false;
+    switches.txt_quoted = true;
     switches.content_beside_data = ContentBesideData::Ignore;
     scene.cloudflare.set_switches(switches);
     scene.post(a("x", "192.0.2.1")).await;
     assert_eq!(scene.post(a("x", "192.0.2.1")).await.code(), 81057);
     let lan = scene.post(json!({"type":"A","name":"lan","content":"10.0.0.5","proxied":true})).await;
     assert_eq!((lan.status, &lan.result()["proxied"]), (200, &json!(false)));
-    let txt = scene.post(json!({"type":"TXT","name":"t","content":"as it is"})).await;
-    assert_eq!(txt.result()["content"], "as it is");
+    let txt = scene.post(json!({"type":"TXT","name":"t","content":"bare"})).await;
+    assert_eq!(txt.result()["content"], "\"bare\"");
     let data = json!({"priority":1,"weight":2,"port":3,"target":"a"});
     let srv = scene.post(json!({"type":"SRV","name":"s","content":"9 9 z","data":data})).await;
     assert_eq!(srv.result()["content"], "2 3 a");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_account_with_private_origins_proxies_a_private_address() {
+    let scene = Scene::new(Plan::Free);
+    scene
+        .cloudflare
+        .set_switches(Switches { private_proxied: PrivateProxied::Accept, ..Switches::default() });
+    let lan = scene.post(json!({"type":"A","name":"lan","content":"10.0.0.5","proxied":true})).await;
+    assert_eq!((&lan.result()["proxied"], &lan.result()["proxiable"]), (&json!(true), &json!(true)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_zone_file_quotes_txt_content_that_is_stored_without_quotes() {
+    let scene = Scene::new(Plan::Free);
+    scene.post(json!({"type":"TXT","name":"t","content":"a; b"})).await;
+    let file = scene.get(&format!("{}/export", scene.records_path())).await.text;
+    assert!(file.contains("\tTXT\t\"a; b\"\n"), "{file}");
 }
 
 #[tokio::test(start_paused = true)]

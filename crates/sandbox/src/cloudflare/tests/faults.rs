@@ -7,7 +7,7 @@ use http_body_util::BodyExt;
 use serde_json::{Value, json};
 use tower::ServiceExt;
 
-use super::super::{OUT_OF_BAND, Plan, Token};
+use super::super::{OUT_OF_BAND, Plan, Switches, Token};
 use super::{ACCOUNT, Scene};
 use crate::fault::{Fault, Target};
 
@@ -24,6 +24,7 @@ async fn each_fault_acts_as_its_name_says() {
     for (fault, status, created) in [
         (Fault::Unauthorized, Some(401), false),
         (Fault::Forbidden, Some(403), false),
+        (Fault::ForbiddenPage, Some(403), false),
         (Fault::TooManyRequests, Some(429), false),
         (Fault::TooManyRequestsBare, Some(429), false),
         (Fault::InternalError, Some(500), false),
@@ -80,6 +81,7 @@ async fn proxies_and_cut_bodies_are_no_envelope() {
         (Fault::TooManyRequestsBare, "text/plain", "error code: 1015"),
         (Fault::GatewayTimeout, "text/html", "<html>"),
         (Fault::Page, "text/html", "<!DOCTYPE html>"),
+        (Fault::ForbiddenPage, "text/html", "<!DOCTYPE html>"),
         (Fault::CutBody, "application/json", "{\"success\":true"),
     ] {
         arm(&scene, fault);
@@ -229,9 +231,9 @@ async fn a_fault_that_this_api_cannot_have_is_refused_and_those_that_it_can_are_
         let got = scene.send(request.body(http_body_util::Full::default()).unwrap()).await.unwrap();
         (got.status, got.json["error"].as_str().unwrap_or_default().to_owned())
     };
-    let can = "supported faults: 401, 403, 429, 429-bare, 500, 502, 503, 504, page, timeout-before-commit, \
-               timeout-after-commit, late-commit, reset-before-commit, reset-after-commit, slow-body, cut-body, \
-               stale-read";
+    let can = "supported faults: 401, 403, 403-page, 429, 429-bare, 500, 502, 503, 504, page, \
+               timeout-before-commit, timeout-after-commit, late-commit, reset-before-commit, \
+               reset-after-commit, slow-body, cut-body, stale-read";
     let (status, error) = control("POST", "/faults/watch-cut").await;
     assert!(
         status == 400 && error.starts_with("watch-cut is a Kubernetes API fault") && error.ends_with(can),
@@ -243,4 +245,33 @@ async fn a_fault_that_this_api_cannot_have_is_refused_and_those_that_it_can_are_
     assert_eq!(control("POST", "/faults/429").await.0, 200);
     let (status, error) = control("GET", "/nosuch").await;
     assert!(status == 404 && error.contains("docs/sandbox.md"), "{error}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn every_write_that_includes_the_hanging_record_gets_504_after_a_minute() {
+    let scene = Scene::new(Plan::Free);
+    let a = |name: &str, last: u8| json!({ "type": "A", "name": name, "content": format!("192.0.2.{last}") });
+    let id = scene.post(a("stuck", 1)).await.id();
+    let hang_record = Some("stuck.example.com".to_owned());
+    scene.cloudflare.set_switches(Switches { hang_record, ..Switches::default() });
+    let records = scene.records_path();
+    let (one, batch) = (format!("{records}/{id}"), format!("{records}/batch"));
+    let before = scene.cloudflare.records(&scene.zone);
+    for (method, path, body) in [
+        ("POST", &records, a("Stuck.example.com.", 2)),
+        ("PATCH", &one, json!({ "ttl": 60 })),
+        ("PUT", &one, a("renamed", 1)),
+        ("DELETE", &one, Value::Null),
+        ("POST", &batch, json!({ "posts": [a("other", 1), a("stuck", 2)] })),
+        ("POST", &batch, json!({ "posts": [a("other", 1)], "deletes": [{ "id": id }] })),
+    ] {
+        let sent = tokio::time::Instant::now();
+        let got = scene.ask(method, path, body.clone()).await;
+        assert_eq!((got.status, sent.elapsed().as_secs()), (504, 60), "{method} {body}");
+        assert_eq!(scene.cloudflare.records(&scene.zone), before, "{method} {body}");
+    }
+    assert_eq!(scene.get(&one).await.status, 200);
+    assert_eq!(scene.ask("POST", &batch, json!({ "posts": [a("other", 1)] })).await.status, 200);
+    scene.cloudflare.set_switches(Switches::default());
+    assert_eq!(scene.ask("DELETE", &one, Value::Null).await.status, 200);
 }

@@ -5,7 +5,7 @@ use http::Request;
 use http_body_util::Full;
 use serde_json::{Value, json};
 
-use super::super::{Permission, Plan, Scope, Token, TokenStatus};
+use super::super::{Permission, Plan, Scope, Switches, Token, TokenStatus};
 use super::{ACCOUNT, Scene};
 
 #[tokio::test(start_paused = true)]
@@ -91,7 +91,7 @@ async fn tokens_do_only_what_they_may() {
         ("one-zone", "GET", format!("/zones/{other}"), 403, 9109),
         ("one-zone", "DELETE", format!("/zones/{zone}"), 403, 10000),
         ("one-zone", "GET", format!("/accounts/{ACCOUNT}"), 403, 10000),
-        ("ended", "GET", records.clone(), 401, 9109),
+        ("ended", "GET", records.clone(), 403, 9109),
         ("early", "GET", records.clone(), 401, 9109),
         ("off", "GET", records.clone(), 401, 9109),
         ("off", "GET", "/user/tokens/verify".to_owned(), 200, 0),
@@ -116,6 +116,7 @@ async fn tokens_do_only_what_they_may() {
 async fn account_owned_tokens() {
     let mut scene = Scene::new(Plan::Free);
     scene.cloudflare.add_token("cfat_owned", Token::account_owned(ACCOUNT));
+    scene.cloudflare.add_token("no-prefix", Token::account_owned(ACCOUNT));
     let verify_user = "/user/tokens/verify".to_owned();
     let verify_account = format!("/accounts/{ACCOUNT}/tokens/verify");
     for (secret, path, status, code) in [
@@ -123,6 +124,8 @@ async fn account_owned_tokens() {
         ("cfut_everything", &verify_account, 401, 1000),
         ("cfat_owned", &verify_user, 401, 1000),
         ("cfat_owned", &verify_account, 200, 0),
+        ("no-prefix", &verify_user, 401, 1000),
+        ("no-prefix", &verify_account, 200, 0),
         ("", &verify_user, 400, 9106),
         ("", &verify_account, 401, 1001),
         ("nobody", &verify_user, 401, 1000),
@@ -142,6 +145,44 @@ async fn account_owned_tokens() {
     let verified = scene.get(&verify_account).await;
     assert_eq!(verified.result()["status"], "active");
     assert_eq!(verified.json["messages"][0]["code"], 10000);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_expired_token_can_only_be_verified() {
+    let scene = Scene::new(Plan::Free);
+    let hour = std::time::Duration::from_secs(3_600);
+    assert!(scene.cloudflare.expire_token_in(&scene.secret, hour));
+    for (status, read) in [("active", (200, 0)), ("expired", (403, 9109))] {
+        let verified = scene.get("/user/tokens/verify").await;
+        assert_eq!((verified.status, &verified.result()["status"]), (200, &json!(status)));
+        assert_eq!(verified.result()["expires_on"], "2026-01-01T01:00:00Z");
+        let got = scene.get(&format!("/accounts/{ACCOUNT}")).await;
+        assert_eq!((got.status, got.code()), read);
+        tokio::time::advance(hour).await;
+    }
+}
+
+#[test]
+fn a_permission_is_known_by_the_name_that_the_api_uses() {
+    for (api, shown) in [
+        ("Dynamic URL Redirects Write", "Single Redirect Edit"),
+        ("Origin Read", "Origin Rules Read"),
+        ("Origin Rules Edit", "Origin Rules Edit"),
+        ("Managed headers Write", "Managed Headers Edit"),
+    ] {
+        assert_eq!(api.parse().map(Permission::name), Ok(shown));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn rate_limit_headers_may_be_constant_and_need_a_token() {
+    let mut scene = Scene::new(Plan::Free);
+    scene.cloudflare.set_switches(Switches { rate_limit_header_constant: true, ..Switches::default() });
+    let zones = scene.get("/zones").await;
+    assert_eq!(zones.header("ratelimit-policy"), Some("\"list_zones\";q=1201;w=300"));
+    assert_eq!(scene.get("/user").await.header("ratelimit"), Some("\"default\";r=1199;t=1"));
+    scene.secret.clear();
+    assert_eq!(scene.get("/zones").await.header("ratelimit"), None);
 }
 
 #[tokio::test(start_paused = true)]

@@ -104,13 +104,16 @@ async fn zones(scene: &Scene) {
     assert_eq!(purge.status, 200);
     let other = scene.get("/zones?name=full.example").await;
     let other = format!("/zones/{}", other.result()[0]["id"].as_str().unwrap());
-    for plan in Plan::ALL {
-        let subscription = format!("{other}/subscription");
-        let body = json!({ "rate_plan": { "id": plan.name() } });
-        assert_eq!(scene.ask("POST", &subscription, body.clone()).await.status, 200);
-        assert_eq!(scene.ask("PUT", &subscription, body).await.status, 200);
-        assert_eq!(scene.get(&subscription).await.status, 200);
+    let subscription = format!("{other}/subscription");
+    for (method, plan) in [("PUT", "free"), ("POST", "pro"), ("PUT", "business"), ("PUT", "enterprise")] {
+        let body = json!({ "rate_plan": { "id": plan } });
+        assert_eq!(scene.ask(method, &subscription, body).await.status, 200);
+        assert_eq!(scene.get(&subscription).await.status, if plan == "free" { 404 } else { 200 });
         assert_eq!(scene.get(&other).await.status, 200);
+    }
+    let international = scene.cloudflare.add_zone(ACCOUNT, "müller.example", Plan::Free);
+    for path in ["/zones".to_owned(), format!("/zones/{international}")] {
+        assert_eq!(scene.get(&path).await.status, 200);
     }
     assert_eq!(scene.ask("DELETE", &other, Value::Null).await.status, 200);
 }
@@ -267,6 +270,7 @@ async fn refusals(scene: &mut Scene) {
         (Fault::GatewayTimeout, 504),
         (Fault::TooManyRequestsBare, 429),
         (Fault::Page, 200),
+        (Fault::ForbiddenPage, 403),
         (Fault::CutBody, 200),
     ];
     for (fault, status) in refused.into_iter().chain(of_the_way) {

@@ -69,6 +69,17 @@ async fn a_tunnel_that_was_never_configured_may_read_empty() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_server_may_add_its_defaults() {
+    let tunnel = Configured::new("cloudflare");
+    let mut switches = tunnel.scene.cloudflare.switches();
+    (switches.tunnel_warp_routing, switches.tunnel_origin_request) = (true, true);
+    tunnel.scene.cloudflare.set_switches(switches);
+    tunnel.put(json!({ "ingress": [last()] })).await;
+    let stored = json!({ "ingress": [last()], "originRequest": {}, "warp-routing": { "enabled": false } });
+    assert_eq!(tunnel.get().await.result()["config"], stored);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_list_of_too_many_rules_is_refused_and_the_last_one_stays() {
     let tunnel = Configured::new("cloudflare");
     let mut switches = tunnel.scene.cloudflare.switches();

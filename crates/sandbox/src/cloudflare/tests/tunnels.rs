@@ -172,7 +172,7 @@ async fn a_token_holds_account_tunnel_and_secret_and_changes_with_the_secret_alo
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_deleted_tunnel_stays_listed_and_readable_and_its_name_is_free() {
+async fn a_deleted_tunnel_is_listed_only_on_request_but_stays_readable_and_its_name_is_free() {
     let scene = Scene::new(Plan::Free);
     let tunnel = scene.tunnel("web").await;
     let deleted = scene.ask("DELETE", &tunnel, Value::Null).await;
@@ -190,7 +190,7 @@ async fn a_deleted_tunnel_stays_listed_and_readable_and_its_name_is_free() {
     tokio::time::advance(Duration::from_secs(1)).await;
     let second = scene.tunnel("web").await;
     assert_ne!(second, tunnel);
-    for (query, count) in [("", 2), ("is_deleted=", 2), ("is_deleted=true", 1), ("is_deleted=false", 1)] {
+    for (query, count) in [("", 1), ("is_deleted=", 1), ("is_deleted=true", 1), ("is_deleted=false", 1)] {
         assert_eq!(scene.names(query).await.len(), count, "{query}");
     }
     let kinds: Vec<ChangeKind> = scene
@@ -206,6 +206,9 @@ async fn a_deleted_tunnel_stays_listed_and_readable_and_its_name_is_free() {
 #[tokio::test(start_paused = true)]
 async fn lists_are_filtered_and_paged() {
     let scene = Scene::new(Plan::Free);
+    let mut switches = scene.cloudflare.switches();
+    switches.tunnel_lists_deleted = true;
+    scene.cloudflare.set_switches(switches);
     let second = Duration::from_secs(1);
     let a = scene.tunnel("vpc1-a").await;
     tokio::time::advance(second * 10).await;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::super::{Permission, Plan, Token};
+use super::super::{Permission, Plan, Switches, Token};
 use super::{ACCOUNT, Scene};
 
 fn zone(name: &str) -> Value {
@@ -80,6 +80,7 @@ async fn zones_are_refused_with_their_codes() {
 #[tokio::test(start_paused = true)]
 async fn a_patch_changes_exactly_one_property() {
     let scene = Scene::new(Plan::Free);
+    scene.cloudflare.activate_zone(&scene.zone);
     let path = format!("/zones/{}", scene.zone);
     for (body, status, code) in [
         (json!({ "paused": true }), 200, 0),
@@ -172,7 +173,20 @@ async fn activation_checks_are_limited_by_plan() {
 async fn a_subscription_changes_the_plan() {
     let mut scene = Scene::new(Plan::Free);
     let path = format!("/zones/{}/subscription", scene.zone);
-    assert_eq!(scene.get(&path).await.result()["rate_plan"]["id"], "free");
+    scene.cloudflare.activate_zone(&scene.zone);
+    let pro = json!({ "rate_plan": { "id": "pro" } });
+    for (method, body, wanted) in [
+        ("GET", &Value::Null, (404, 1207)),
+        ("PUT", &pro, (404, 1207)),
+        ("POST", &pro, (200, 0)),
+        ("POST", &pro, (400, 1004)),
+        ("PUT", &json!({ "rate_plan": { "id": "free" } }), (200, 0)),
+        ("GET", &Value::Null, (404, 1207)),
+        ("POST", &pro, (200, 0)),
+    ] {
+        let got = scene.ask(method, &path, body.clone()).await;
+        assert_eq!((got.status, got.code()), wanted, "{method} {body}");
+    }
     for (body, status) in [
         (json!({ "rate_plan": { "id": "gold" } }), 400),
         (json!({ "rate_plan": 5 }), 200),
@@ -186,6 +200,39 @@ async fn a_subscription_changes_the_plan() {
     scene.cloudflare.add_token("reader", Token::all(ACCOUNT).with_permissions([Permission::ZoneEdit]));
     scene.secret = "reader".to_owned();
     assert_eq!(scene.ask("PUT", &path, json!({})).await.code(), 10000);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_paid_plan_is_pending_until_the_zone_is_active() {
+    let scene = Scene::new(Plan::Free);
+    let path = format!("/zones/{}", scene.zone);
+    let subscription = format!("{path}/subscription");
+    let plans = async || {
+        let got = scene.get(&path).await;
+        json!([got.result()["plan"]["legacy_id"], got.result()["plan_pending"]["legacy_id"]])
+    };
+    for (method, plan) in [("POST", "pro"), ("PUT", "business")] {
+        assert_eq!(
+            scene.ask(method, &subscription, json!({ "rate_plan": { "id": plan } })).await.status,
+            200
+        );
+        assert_eq!(scene.get(&subscription).await.result()["rate_plan"]["id"], plan);
+        assert_eq!(plans().await, json!(["free", plan]));
+    }
+    scene.cloudflare.activate_zone(&scene.zone);
+    assert_eq!(plans().await, json!(["business", null]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_international_zone_is_named_in_unicode_and_found_by_both_names() {
+    let scene = Scene::new(Plan::Free);
+    let made = scene.ask("POST", "/zones", zone("xn--mller-kva.example")).await;
+    assert_eq!(made.result()["name"], "müller.example");
+    for name in ["xn--mller-kva.example", "m%C3%BCller.example"] {
+        assert_eq!(scene.get(&format!("/zones?name={name}")).await.result()[0]["name"], "müller.example");
+    }
+    scene.cloudflare.set_switches(Switches { zone_names_punycode: true, ..Switches::default() });
+    assert_eq!(scene.get(&format!("/zones/{}", made.id())).await.result()["name"], "xn--mller-kva.example");
 }
 
 #[tokio::test(start_paused = true)]

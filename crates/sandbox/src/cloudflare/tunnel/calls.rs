@@ -26,7 +26,7 @@ const TUNNEL_LIST: PageBounds = PageBounds { default: 20, min: 1, max: 1000 };
 /// Cloudflare API docs: bytes of a secret.
 const SECRET_MIN: usize = 32;
 
-/// Tunnels of one account, oldest first, deleted ones too.
+/// Tunnels of one account, oldest first.
 pub(in crate::cloudflare) fn list(
     world: &mut World,
     now: Timestamp,
@@ -34,7 +34,7 @@ pub(in crate::cloudflare) fn list(
 ) -> Result<Reply, ApiErrors> {
     let account_id = account::visible(world, &call.actor, call.id(0))?.id.clone();
     let page = Page::of(&call.query, TUNNEL_LIST, world.switches.too_large_per_page)?;
-    let filter = TunnelFilter::of(&call.query)?;
+    let filter = TunnelFilter::of(&call.query, world.switches.tunnel_lists_deleted)?;
     let lag = world.switches.lag.list_after_create;
     let mut rows: Vec<&Tunnel> = world
         .tunnels

@@ -86,6 +86,9 @@ impl World {
         if self.switches.tunnel_warp_routing && config.get(ingress::WARP_ROUTING).is_none() {
             config[ingress::WARP_ROUTING] = json!({ "enabled": false });
         }
+        if self.switches.tunnel_origin_request && config.get("originRequest").is_none() {
+            config["originRequest"] = json!({});
+        }
         let old = self.configuration_of(tunnel);
         let version = old.as_ref().map_or(0, |old| old.version) + 1;
         let configuration = Configuration { version, config, created_at: now };

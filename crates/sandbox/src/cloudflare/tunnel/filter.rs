@@ -33,12 +33,12 @@ pub(super) struct TunnelFilter {
 }
 
 impl TunnelFilter {
-    pub(super) fn of(query: &Query) -> Result<Self, ApiErrors> {
-        // A parameter without a value is as good as none: "If empty, all tunnels will be included".
+    pub(super) fn of(query: &Query, lists_deleted: bool) -> Result<Self, ApiErrors> {
+        // A parameter without a value is as good as none.
         let text = |field: &str| query.get(field).filter(|value| !value.is_empty()).map(str::to_owned);
         let invalid = |field| ApiErrors::from(TunnelRefusal::Field { field });
         let is_deleted = match text("is_deleted").as_deref() {
-            None => None,
+            None => (!lists_deleted).then_some(false),
             Some("true") => Some(true),
             Some("false") => Some(false),
             Some(_) => return Err(invalid("is_deleted")),
