@@ -152,12 +152,10 @@ fn cloudflare(api: &Cloudflare, edit: &CloudflareEdit) -> Result<(), String> {
                 "disabled" => TokenStatus::Disabled,
                 _ => TokenStatus::Expired,
             };
-            let secret = secret.as_deref().unwrap_or(TOKEN);
-            if api.set_token_status(secret, status) {
-                Ok(())
-            } else {
-                Err("token not found in Cloudflare".to_owned())
-            }
+            token_found(api.set_token_status(secret.as_deref().unwrap_or(TOKEN), status))
+        }
+        CloudflareEdit::TokenExpiry(secret, left) => {
+            token_found(api.expire_token_in(secret.as_deref().unwrap_or(TOKEN), *left))
         }
         CloudflareEdit::TokenPermissions(names) => {
             let token =
@@ -171,6 +169,10 @@ fn cloudflare(api: &Cloudflare, edit: &CloudflareEdit) -> Result<(), String> {
     }
 }
 
+fn token_found(is_found: bool) -> Result<(), String> {
+    if is_found { Ok(()) } else { Err("token not found in Cloudflare".to_owned()) }
+}
+
 fn permissions<'n>(names: impl Iterator<Item = &'n str>) -> Result<Vec<Permission>, String> {
     names.map(|name| name.trim().parse().map_err(|error: UnknownPermission| error.to_string())).collect()
 }
@@ -182,7 +184,10 @@ fn token(api: &Cloudflare, fields: &BTreeMap<String, Value>) -> Result<Token, St
         match (field.as_str(), value.as_str().unwrap_or_default()) {
             ("permissions", names) => token = token.with_permissions(permissions(names.split(','))?),
             ("zone", name) => token.zones = Scope::Only([zone_id(api, name)?].into()),
-            ("owner", "account") => token.kind = Token::account_owned(ACCOUNT_ID).kind,
+            ("owner", "account") => {
+                let owner = fields.get("account").and_then(Value::as_str).unwrap_or(ACCOUNT_ID);
+                token.kind = Token::account_owned(owner).kind;
+            }
             ("account", id) => {
                 if !api.accounts().iter().any(|account| account["id"] == id) {
                     api.add_account(id, "Another");

@@ -207,6 +207,8 @@ pub enum CloudflareEdit {
     IssueToken(String, BTreeMap<String, Value>),
     /// The status of a token: active, disabled, expired; absent for the first token.
     TokenStatus(Option<String>, String),
+    /// Makes a token expire this long from now; the secret is absent for the first token.
+    TokenExpiry(Option<String>, Duration),
     /// The only permissions of the first token.
     TokenPermissions(Vec<String>),
     /// A tunnel.

@@ -38,6 +38,13 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("identical", "81057") => switches.identical_code = IdenticalCode::Code81057,
         ("coexistence", "specific") => switches.coexistence_code = CoexistenceCode::Specific,
         ("private-proxied", "unproxied") => switches.private_proxied = PrivateProxied::StayUnproxied,
+        ("private-proxied", "accept") => switches.private_proxied = PrivateProxied::Accept,
+        ("hang-record", "off") => switches.hang_record = None,
+        ("hang-record", record) => switches.hang_record = Some(record.to_owned()),
+        ("zone-names", "unicode" | "punycode") => switches.zone_names_punycode = value == "punycode",
+        ("rate-limit-header", "counting" | "constant") => {
+            switches.rate_limit_header_constant = value == "constant";
+        }
         ("unknown-zone", "404") => switches.unknown_zone = UnknownZone::NotFound,
         ("unknown-zone", "400") => switches.unknown_zone = UnknownZone::Invalid,
         ("rate-limit-code", "971") => switches.rate_limit_code = RateLimitCode::Code971,
@@ -61,11 +68,13 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
             return Err(format!(
                 "unknown switch cf.{name}={value}; expected one of: rate-limit, txt-quoted, lower-case-targets and \
                  initializing (on, off), culprit=pointer, identical=81057, coexistence=specific, \
-                 private-proxied=unproxied, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
+                 private-proxied=unproxied|accept, hang-record=NAME|off, zone-names=unicode|punycode, \
+                 rate-limit-header=counting|constant, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
                  lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, rule-quota=N, \
                  list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
                  tunnel-unconfigured=version-0|version-1, \
                  tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
+                 tunnel-origin-request, tunnel-lists-deleted, \
                  tunnel-tells-connections and tunnel-connections-linger (on, off)"
             ));
         }

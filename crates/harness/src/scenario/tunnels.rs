@@ -110,6 +110,8 @@ pub(super) fn switch(switches: &mut Switches, name: &str, value: &str) -> bool {
         ("tunnel-rules", most) if most.parse::<usize>().is_ok() => switches.tunnel_rules = most.parse().ok(),
         ("tunnel-names-repeat", "on" | "off") => switches.tunnel_names_repeat = on,
         ("tunnel-warp-routing", "on" | "off") => switches.tunnel_warp_routing = on,
+        ("tunnel-origin-request", "on" | "off") => switches.tunnel_origin_request = on,
+        ("tunnel-lists-deleted", "on" | "off") => switches.tunnel_lists_deleted = on,
         ("tunnel-create-tells-token", "on" | "off") => switches.tunnel_create_tells_token = on,
         ("tunnel-tells-connections", "on" | "off") => switches.tunnel_tells_connections = on,
         ("tunnel-connections-linger", "on" | "off") => switches.tunnel_connections_linger = on,

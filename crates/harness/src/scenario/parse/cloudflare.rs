@@ -5,7 +5,7 @@ use sandbox::cloudflare::PRODUCTS;
 use super::super::error::Problem;
 use super::super::script::{CloudflareEdit, RecordName, TunnelEdit};
 use super::objects;
-use super::value::{fields_of, fields_with_json};
+use super::value::{duration, fields_of, fields_with_json};
 use super::words::Words;
 
 const VERBS: [&str; 7] = ["create", "set", "delete", "token", "connect", "disconnect", "switch"];
@@ -90,6 +90,10 @@ fn token(words: &mut Words) -> Result<CloudflareEdit, Problem> {
             let secret = words.need("the token's value")?;
             Ok(CloudflareEdit::IssueToken(secret, fields_of(words.rest())?))
         }
+        "expires" => {
+            let left = duration(&words.need("the time until the token expires")?)?;
+            Ok(CloudflareEdit::TokenExpiry(words.next(), left))
+        }
         "permissions" => {
             let list = words.need("the permissions, separated by commas")?;
             let permissions = list.split(',').map(|permission| permission.trim().to_owned()).collect();
@@ -99,7 +103,7 @@ fn token(words: &mut Words) -> Result<CloudflareEdit, Problem> {
         _ => Err(Problem::unknown(
             "token action or status",
             &word,
-            ["issue", "permissions"].into_iter().chain(STATES),
+            ["issue", "expires", "permissions"].into_iter().chain(STATES),
         )),
     }
 }

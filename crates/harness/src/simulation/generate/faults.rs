@@ -95,7 +95,8 @@ mod tests {
         let drawn = |groups: &[&[&str]], fault: Fault| {
             groups.concat().iter().any(|line| line.split(' ').next() == Some(fault.name()))
         };
-        for fault in Fault::ALL {
+        // Only the fault sweep injects this one, because drawing it would change the scenarios of the regression seeds.
+        for fault in Fault::ALL.into_iter().filter(|fault| *fault != Fault::ForbiddenPage) {
             assert!(drawn(KUBERNETES_FAULTS, fault), "{fault} at Kubernetes");
             assert_eq!(drawn(CLOUDFLARE_FAULTS, fault), !fault.is_of_kubernetes(), "{fault} at Cloudflare");
         }

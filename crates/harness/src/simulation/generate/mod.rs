@@ -150,6 +150,9 @@ impl Generator {
         add(30, "cf.txt-quoted=off");
         add(20, "cf.lag=2s");
         add(20, "cf.rate-limit-code=971");
+        if !words.contains(&"cf.txt-quoted=off") {
+            words.push("cf.txt-quoted=on");
+        }
         words.join(" ")
     }
 
