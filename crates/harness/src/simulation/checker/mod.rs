@@ -2,6 +2,7 @@
 //! the objects in Kubernetes, and are independent of the `plan` crate.
 
 mod account;
+mod backoff;
 mod idle;
 mod ingress;
 mod ingress_model;
@@ -85,6 +86,7 @@ pub(super) fn drawn_promises(world: &World, drawn: &GeneratedWorld) -> Vec<Strin
     let watches_hang = watches_may_hang(drawn);
     broken.extend(paused::forbidden_writes(&facts, watches_hang));
     broken.extend(status::changed_while_paused(&facts, watches_hang));
+    broken.extend(backoff::repeated_writes(world, &facts));
     broken.extend(traffic::vanished(&facts, paused::slack(watches_hang)));
     broken
 }

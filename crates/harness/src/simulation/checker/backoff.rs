@@ -1,0 +1,123 @@
+//! Checks that a Cloudflare write that was answered or refused is not repeated without backoff.
+//!
+//! Writes are the same if their method, path, body and token are, so the halves of a bisected batch are different writes.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+use sandbox::cloudflare::OUT_OF_BAND;
+use sandbox::fault::Fault;
+use sandbox::kubernetes::Author;
+use sandbox::request_log::Line;
+
+use crate::simulation::history::{History, after, before};
+use crate::world::World;
+
+/// Periods in seconds, and how often one write may be sent in each. A backoff that starts at one second and doubles sends
+/// it 2, 5 and 8 times. The rest allows for a resource that its parent wakes, and for a standby replica that takes over.
+const SENDS_MAX: [(i64, usize); 3] = [(2, 3), (15, 7), (120, 14)];
+
+/// Seconds in which a trigger leads to its write: the longest batching delay, and some slow requests.
+const TRIGGER_LAG: i64 = 15;
+
+/// Describes each write that was repeated too often.
+pub(super) fn repeated_writes(world: &World, facts: &History) -> Vec<String> {
+    let requests = world.cloudflare.log().lines();
+    too_frequent(&requests, &triggers(world, facts, &requests))
+}
+
+/// The sorted times of everything that rightly makes the operator try again at once.
+fn triggers(world: &World, facts: &History, requests: &[Line]) -> Vec<Timestamp> {
+    let versions = world.kubernetes.history_of(|kind| kind != "Lease" && kind != "Event");
+    let edits = versions.iter().filter(|version| version.author == Author::Scene).map(|version| version.at);
+    let dashboard = facts.changes.iter().filter(|change| change.who == OUT_OF_BAND).map(|change| change.at);
+    let stale_reads = requests.iter().filter(|line| line.fault == Some(Fault::StaleRead));
+    // A new process has no backoff state, and begins by opening its watches. A fault can lose a write's status.
+    let kubernetes = world.kubernetes.log().lines();
+    let disruptions = kubernetes.iter().filter(|line| line.method == "WATCH" || line.fault.is_some());
+    let mut times: Vec<Timestamp> =
+        edits.chain(dashboard).chain(stale_reads.chain(disruptions).map(|line| line.at)).collect();
+    times.sort_unstable();
+    times.dedup();
+    times
+}
+
+fn too_frequent(requests: &[Line], triggers: &[Timestamp]) -> Vec<String> {
+    let mut sends: BTreeMap<_, Vec<Timestamp>> = BTreeMap::new();
+    for line in requests.iter().filter(|line| line.method != "GET" && is_answered(line)) {
+        sends.entry((&line.method, &line.path, &line.body, &line.who)).or_default().push(line.at);
+    }
+    let described = sends.into_iter().filter_map(|((method, path, ..), times)| {
+        let (first, seconds, count) = first_excess(&times, triggers)?;
+        Some(format!(
+            "{method} {path} is sent {count} times in the {seconds} s from {first}, without backoff"
+        ))
+    });
+    described.collect()
+}
+
+fn is_answered(line: &Line) -> bool {
+    line.status != 0 && !matches!(line.fault, Some(Fault::CutBody | Fault::SlowBody))
+}
+
+/// The start, the length and the number of sends of the first period that has too many. Each trigger restarts the backoff.
+fn first_excess(times: &[Timestamp], triggers: &[Timestamp]) -> Option<(Timestamp, i64, usize)> {
+    let between = |sorted: &[Timestamp], from: Timestamp, to: Timestamp| {
+        sorted.partition_point(|at| *at <= to) - sorted.partition_point(|at| *at < from)
+    };
+    times.iter().find_map(|&first| {
+        SENDS_MAX.into_iter().find_map(|(seconds, most)| {
+            let end = after(first, seconds);
+            let count = between(times, first, end);
+            let restarts = between(triggers, before(first, TRIGGER_LAG), end);
+            (count > most * (1 + restarts)).then_some((first, seconds, count))
+        })
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn at(seconds: i64) -> Timestamp {
+        after(Timestamp::UNIX_EPOCH, seconds)
+    }
+
+    fn writes(seconds: impl IntoIterator<Item = i64>, status: u16) -> Vec<Line> {
+        let line = |seconds| Line {
+            at: at(seconds),
+            method: "PUT".to_owned(),
+            route: "/zones/{zone_id}/subscription".to_owned(),
+            path: "/zones/1/subscription".to_owned(),
+            status,
+            body: "pro".to_owned(),
+            who: "token".to_owned(),
+            subject: "user".to_owned(),
+            fault: None,
+        };
+        seconds.into_iter().map(line).collect()
+    }
+
+    #[test]
+    fn a_loop_is_found_at_any_status_and_at_a_steady_pace() {
+        for (status, pause) in [(404, 0), (200, 0), (403, 1), (500, 5)] {
+            let after_one_edit = too_frequent(&writes((0..24).map(|round| round * pause), status), &[at(0)]);
+            assert_eq!(after_one_edit.len(), 1, "{status} every {pause} s");
+            assert!(after_one_edit[0].starts_with("PUT /zones/1/subscription is sent"), "{after_one_edit:?}");
+        }
+    }
+
+    #[test]
+    fn backoff_triggers_lost_answers_and_bisection_are_no_loop() {
+        let doubling = writes((0..10).map(|round| (1 << round) - 1), 500);
+        let mut bisected = writes([0; 12], 400);
+        for (half, line) in bisected.iter_mut().enumerate() {
+            line.body = half.to_string();
+        }
+        for requests in [doubling, bisected, writes([0; 12], 0)] {
+            assert_eq!(too_frequent(&requests, &[]), Vec::<String>::new());
+        }
+        let edits: Vec<Timestamp> = (0..24).map(at).collect();
+        assert_eq!(too_frequent(&writes(0..24, 400), &edits), Vec::<String>::new());
+    }
+}
