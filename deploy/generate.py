@@ -27,6 +27,7 @@ ORIGIN = f"Generated from {CHART} by deploy/generate.py, do not edit."
 NAMED_SCHEMAS: dict[str, dict[str, Any]] = {
     "count": {"type": ["integer", "string"], "minimum": 0, "pattern": "^[0-9]+$"},
     "duration": {"type": ["string", "integer"], "maximum": 0, "pattern": r"^(0|([0-9.]+(ns|us|ms|s|m|h))*)$"},
+    "namespaces": {"items": {"type": "string", "pattern": "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"}},
     "port": {"type": ["integer", "string"], "minimum": 1, "maximum": 65535, "pattern": "^([0-9]+|auto)$"},
 }
 
@@ -35,9 +36,9 @@ PAGE_HEAD = f"""<!-- {ORIGIN} -->
 # Chart values
 
 These are the values of the Helm chart in `{CHART}`. [Install](../install.md) shows how to use it. `<name>` is
-the name of the Deployment, usually `kflare`. Unknown keys are ignored with a warning, except for the
-[values of the Go kflare](../migrate-from-go-kflare.md) that restrict it. `healthProbe.port` and `cloudflaredServiceMonitor`
-keep the meaning that they have in STRRL's chart.
+the name of the Deployment, usually `kflare`. Unknown keys are ignored with a warning. `healthProbe.port` and
+`cloudflaredServiceMonitor` keep the meaning that they have in STRRL's chart. `leaderElection` and `allowDefaultNamespace` of
+[the Go kflare](../migrate-from-go-kflare.md) have no effect.
 """
 
 NAMESPACE_MANIFEST = f"""apiVersion: v1

@@ -6460,13 +6460,13 @@ data:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: kflare-manager
   labels:
-    app.kubernetes.io/name: "kflare"
-    app.kubernetes.io/instance: "kflare"
-    app.kubernetes.io/part-of: kflare
-    app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kflare-manager
 rules:
   - apiGroups:
     - kflare.dev
@@ -6609,8 +6609,18 @@ rules:
     - create
     - patch
     - delete
-  - {apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create]}
-  - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
+  - apiGroups:
+    - authentication.k8s.io
+    resources:
+    - tokenreviews
+    verbs:
+    - create
+  - apiGroups:
+    - authorization.k8s.io
+    resources:
+    - subjectaccessreviews
+    verbs:
+    - create
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -6711,13 +6721,13 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: kflare-manager
   labels:
-    app.kubernetes.io/name: "kflare"
-    app.kubernetes.io/instance: "kflare"
-    app.kubernetes.io/part-of: kflare
-    app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kflare-manager
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kflare-manager}
 subjects:
   - {kind: ServiceAccount, name: "kflare", namespace: "kflare-system"}
@@ -6725,14 +6735,14 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: "kflare-manager"
-  namespace: "kflare-system"
   labels:
-    app.kubernetes.io/name: "kflare"
-    app.kubernetes.io/instance: "kflare"
-    app.kubernetes.io/part-of: kflare
-    app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kflare-manager
+  namespace: kflare-system
 rules:
   - apiGroups:
     - ""
@@ -6771,14 +6781,14 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: "kflare-manager"
-  namespace: "kflare-system"
   labels:
-    app.kubernetes.io/name: "kflare"
-    app.kubernetes.io/instance: "kflare"
-    app.kubernetes.io/part-of: kflare
-    app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: kflare-manager
+  namespace: kflare-system
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: kflare-manager}
 subjects:
   - {kind: ServiceAccount, name: "kflare", namespace: "kflare-system"}
@@ -6858,6 +6868,8 @@ spec:
             value: auto
           - name: CLOUDFLARED_REPLICA_COUNT
             value: "1"
+          - name: CLOUDFLARE_RATE_LIMIT
+            value: "900"
           - name: CLUSTER_DOMAIN
             value: cluster.local
           - name: CONTROLLERS
@@ -6882,6 +6894,8 @@ spec:
             value: json
           - name: LOG_LEVEL
             value: info
+          - name: MAX_CONCURRENT_RECONCILES
+            value: "1"
           - name: METRICS_BIND_ADDRESS
             value: :8080
           - name: METRICS_SECURE
@@ -6892,6 +6906,12 @@ spec:
                 fieldPath: metadata.namespace
           - name: RECONCILE_TIMEOUT
             value: 5m
+          - name: RENAME_GRACE_PERIOD
+            value: 30s
+          - name: TOKEN_CHECK_INTERVAL
+            value: 1h
+          - name: TOKEN_EXPIRY_WARNING
+            value: 336h
           image: localhost/kflare:0.1.0
           imagePullPolicy: IfNotPresent
           resources:

@@ -58,6 +58,8 @@ strrl_release_is_upgraded() {
     quietly create deployment -n tunnel controlled-cloudflared-connector --image registry.example.com:5000/cloudflared:old
     uid=$(k get "${deployment[@]}" -o 'jsonpath={.metadata.uid}')
     helm_refuses "would delete cloudflared" upgrade "${release[@]}" --reuse-values --set upgradeFrom=none
+    helm_refuses "would replace STRRL's controller" upgrade "${release[@]}" --reuse-values --set observeOnly=true
+    helm_does install observer "$CHART" --namespace tunnel --values "$VALUES/tunnel.yaml" --set observeOnly=true,customResources=false
     helm_does upgrade "${release[@]}" --reuse-values
     field_is '{.spec.strategy.rollingUpdate.maxSurge}' 0 "${deployment[@]}" || fail "both controllers would run at once"
     helm_does upgrade "${release[@]}" --values "$VALUES/tunnel.yaml"
@@ -66,14 +68,7 @@ strrl_release_is_upgraded() {
     helm_does upgrade "${release[@]}" --values "$VALUES/tunnel.yaml" --set cloudflared.image.tag=new
     field_is '{..env[?(@.name=="CLOUDFLARED_IMAGE")].value}' registry.example.com:5000/cloudflared:new "${deployment[@]}" ||
         fail "a tag alone should keep the running repository: $(k get "${deployment[@]}" -o yaml)"
-    holds "a release of STRRL's chart keeps its Deployment and its cloudflared image"
-}
-
-# blocks_upgrade OBJECT PATCH VALUE TEXT: while the %s of the merge patch has that value, the upgrade fails with the text.
-blocks_upgrade() {
-    quietly patch "$1" --type merge --patch "${2/\%s/$3}"
-    helm_refuses "$4" upgrade kflare "$CHART" --namespace kflare-system
-    quietly patch "$1" --type merge --patch "${2/\%s/null}"
+    holds "a release of STRRL's chart admits an observer beside it, and keeps its Deployment and its cloudflared image"
 }
 
 go_release_is_upgraded() {
@@ -82,18 +77,14 @@ go_release_is_upgraded() {
     eventually "the CRDs are established" k wait --for=condition=Established --timeout=0 crd --all
     quietly create -f - <<<'{"apiVersion": "kflare.dev/v1alpha1", "kind": "ZoneSetting", "metadata": {"name": "rule"}}'
     uid=$(k get "${deployment[@]}" -o 'jsonpath={.metadata.uid}')
-    # The guards must also work if the old container relies on its image's entrypoint.
-    quietly patch "${deployment[@]}" --type json --patch '[{"op": "remove", "path": "/spec/template/spec/containers/0/command"}]'
-    blocks_upgrade dnsrecord/www '{"metadata": {"annotations": {"kflare.dev/management-policy": %s}}}' '"observe"' "would write"
-    blocks_upgrade dnsrecord/www '{"spec": {"zoneRef": {"namespace": %s}}}' '"other"' "default/www has spec.zoneRef.namespace"
-    blocks_upgrade cloudflareaccount/main '{"spec": {"allowedNamespaces": %s}}' '{"from": "All"}' "main has spec.allowedNamespaces"
-    blocks_upgrade cloudflareaccount/main '{"spec": {"rateLimit": %s}}' '{"requestsPerFiveMinutes": 100}' "main has spec.rateLimit"
+    # The old container must also be recognized if it relies on its image's entrypoint.
+    quietly patch "${deployment[@]}" --type json --patch '[{"op": "remove", "path": "/spec/template/spec/containers/0/command"},
+        {"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--secret-namespaces=kflare-system"}]'
     quietly annotate crd/zonesettings.kflare.dev helm.sh/resource-policy-
     helm_refuses "would delete the CRD zonesettings.kflare.dev" upgrade "${release[@]}"
     quietly annotate crd/zonesettings.kflare.dev helm.sh/resource-policy=keep
-    helm_does upgrade "${release[@]}" --set renameGracePeriod=1m
+    helm_does upgrade "${release[@]}"
     helm_said "does not manage these resources: ZoneSetting (1). They"
-    helm_said "renameGracePeriod is ignored"
     quietly get zonesetting/rule
     field_is '{.spec.names.shortNames[0]}' cfworker crd/workerscripts.kflare.dev || fail "the Go kflare's CRD was not upgraded"
     quietly get -n kflare-system horizontalpodautoscaler/kflare
@@ -101,18 +92,24 @@ go_release_is_upgraded() {
     holds "a release of the Go kflare keeps its Deployment, its autoscaler and its other kinds"
 }
 
-# An earlier upgrade leaves the Go kflare's CRD of a kind that the chart did not have yet.
-leftover_crd_is_checked_and_upgraded() {
-    quietly patch crd/workerroutes.kflare.dev --type json --patch '[
-        {"op": "remove", "path": "/metadata/annotations/kflare.dev~1generated-from"}]'
-    blocks_upgrade workerroute/hello '{"metadata": {"annotations": {"kflare.dev/management-policy": %s}}}' '"observe"' "would write"
-    helm_does upgrade kflare "$CHART" --namespace kflare-system
-    k get crd/workerroutes.kflare.dev -o yaml | grep -F 'kflare.dev/generated-from:' >/dev/null || fail "the CRD was not upgraded"
-    holds "the resources of a CRD that the Go kflare left are checked before the chart takes it over"
+may() { [ "$(k auth can-i --as "system:serviceaccount:$1" "${@:2}")" = yes ]; } # NAMESPACE:ACCOUNT VERB RESOURCE...
+
+# Continues with the release of the previous step, whose Go kflare could use only its own namespace's Secrets.
+scoped_releases_run_side_by_side() {
+    local first=(kflare "$CHART" --namespace kflare-system) second=(kflare-b "$CHART" --namespace kflare-system --set 'watchNamespaces={restricted}')
+    helm_refuses "already manages kflare's custom resources" install "${second[@]}"
+    helm_does upgrade "${first[@]}" --set 'watchNamespaces={default},rbac.namespaced=false'
+    field_is '{.spec.strategy.rollingUpdate.maxSurge} {..env[?(@.name=="SECRET_NAMESPACES")].value}' "0 kflare-system" \
+        -n kflare-system deployment/kflare || fail "two Leases would be held at once, or the limit on Secrets was lost"
+    helm_does install "${second[@]}"
+    field_is '{.metadata.annotations.meta\.helm\.sh/release-name}' kflare crd/zones.kflare.dev || fail "the CRDs changed their owner"
+    eventually "the second release may watch its namespace" may kflare-system:kflare-b watch dnsrecords -n restricted
+    ! may kflare-system:kflare-b get secrets -n default || fail "the second release may read Secrets outside its namespace"
+    holds "two scoped releases share the CRDs, and each has its own Lease and roles"
 }
 
 chart_is_admitted
 chart_takes_over_from_kubectl
 strrl_release_is_upgraded
 go_release_is_upgraded
-leftover_crd_is_checked_and_upgraded
+scoped_releases_run_side_by_side

@@ -7,15 +7,27 @@ import shutil
 import subprocess
 import tempfile
 import unittest
+from itertools import product
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 HERE = Path(__file__).resolve().parent
 CHART = HERE.parents[1] / "deploy/charts/kflare"
 STRRL = "cloudflare-tunnel-ingress-controller"
 FROM_STRRL = ("--set", "upgradeFrom=strrl")
+SHARED_LEASE = "a634e97e.kflare.dev"
+READS = {"get", "list", "watch"}
 
 Object = dict[str, Any]
+
+
+class Grant(NamedTuple):
+    """One permission. An empty namespace or name means all."""
+
+    namespace: str
+    verb: str
+    resource: str
+    name: str
 
 
 def template(chart: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
@@ -41,6 +53,10 @@ def values(name: str) -> tuple[str, str]:
     return "--values", str(HERE / f"values/{name}.yaml")
 
 
+def within(namespaces: str, grants: set[Grant]) -> set[Grant]:
+    return {grant._replace(namespace=namespace) for namespace in namespaces.split(",") for grant in grants}
+
+
 class Release:
     """The rendered objects, by `Kind/name`."""
 
@@ -49,17 +65,34 @@ class Release:
         if result.returncode != 0:
             raise AssertionError(result.stderr)
         self.text = result.stdout
-        self.objects = {f"{each['kind']}/{each['metadata']['name']}": each for each in parse(self.text)}
+        self.all = parse(self.text)
+        self.objects = {f"{each['kind']}/{each['metadata']['name']}": each for each in self.all}
         (self.deployment,) = self.of_kind("Deployment")
         self.pod = self.deployment["spec"]["template"]["spec"]
         (self.container,) = self.pod["containers"]
         self.env = {each["name"]: each.get("value", each.get("valueFrom")) for each in self.container["env"]}
 
     def of_kind(self, kind: str) -> list[Object]:
-        return [each for each in self.objects.values() if each["kind"] == kind]
+        return [each for each in self.all if each["kind"] == kind]
+
+    def grants(self) -> set[Grant]:
+        """What the bindings allow the operator's ServiceAccount."""
+        account = {"kind": "ServiceAccount", "name": self.pod["serviceAccountName"], "namespace": "ops"}
+        roles = {(each["kind"], each["metadata"].get("namespace", ""), each["metadata"]["name"]): each for each in self.all}
+        found = set()
+        for binding in (each for each in self.all if account in each.get("subjects", [])):
+            namespace = binding["metadata"].get("namespace", "")
+            for rule in roles[binding["roleRef"]["kind"], namespace, binding["roleRef"]["name"]]["rules"]:
+                found |= set(map(Grant._make, product([namespace], rule["verbs"], rule["resources"], rule.get("resourceNames", [""]))))
+        return found
 
     def cloudflared_config(self) -> str:
         return str(self.objects[f"ConfigMap/{self.deployment['metadata']['name']}-cloudflared-config"]["data"]["config.json"])
+
+
+def quick(*arguments: str) -> Release:
+    """Leaves out the CRDs, which take most of the time to render."""
+    return Release("--set", "crds.enabled=false", *arguments)
 
 
 class Defaults(unittest.TestCase):
@@ -210,13 +243,115 @@ class Predecessors(unittest.TestCase):
         self.assertEqual(kept - release.objects.keys(), set())
         self.assertEqual(release.container["image"], "localhost/kflare:0.1.0")
         self.assertEqual((release.env["DEFAULT_DELETION_POLICY"], release.env["METRICS_SECURE"]), ("retain", "true"))
-        self.assertFalse({"DRIFT_CHECK_INTERVAL", "RECONCILE_TIMEOUT"} & release.env.keys())
+        self.assertEqual((release.env["RECONCILE_TIMEOUT"], release.env["MAX_CONCURRENT_RECONCILES"]), ("0s", "2"))
+        self.assertNotIn("DRIFT_CHECK_INTERVAL", release.env)
+        self.assertEqual(release.grants(), quick().grants())
+
+    def test_the_go_kflares_defaults_and_zeros_are_passed(self) -> None:
+        defaults = {
+            "cloudflareRateLimit": "900",
+            "maxConcurrentReconciles": "1",
+            "reconcileTimeout": "5m",
+            "renameGracePeriod": "30s",
+            "tokenCheckInterval": "1h",
+            "tokenExpiryWarning": "336h",
+        }
+        unset, zero = quick("--set", "renameGracePeriod="), quick("--set", ",".join(f"{key}=0" for key in defaults))
+        for key, default in defaults.items():
+            variable = re.sub("([A-Z])", r"_\1", key).upper()
+            self.assertEqual((unset.env[variable], zero.env[variable]), (default, "0"))
+
+    def test_the_token_alert_follows_the_warning_period(self) -> None:
+        release = quick("--set", "metrics.prometheusRule.enabled=true,tokenExpiryWarning=1h30m")
+        rules = {rule["alert"]: rule for rule in release.objects["PrometheusRule/edge-kflare"]["spec"]["groups"][0]["rules"]}
+        self.assertRegex(rules["KflareTokenExpiresSoon"]["expr"], r"< 5400$")
 
     def test_reuse_values_renders_without_the_defaults(self) -> None:
         with tempfile.TemporaryDirectory() as folder:
             chart = Path(shutil.copytree(CHART, f"{folder}/kflare", ignore=shutil.ignore_patterns("values.yaml")))
             for arguments in ((*values("strrl"), *FROM_STRRL), values("go-kflare"), values("tunnel")):
                 self.assertEqual(Release(*arguments, chart=chart).objects.keys(), Release(*arguments).objects.keys())
+
+
+class Scope(unittest.TestCase):
+    """Each RBAC mode is compared with the default, in which the ClusterRole has everything."""
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.default = Release()
+        cls.unlimited = {grant for grant in cls.default.grants() if not grant.namespace}
+        cls.own = cls.default.grants() - cls.unlimited
+
+    def test_by_default_nothing_is_limited(self) -> None:
+        scope = {"LEADER_ELECTION_ID", "OBSERVE_ONLY", "SECRET_NAMESPACES", "WATCH_NAMESPACES", "WATCH_SELECTOR"}
+        self.assertEqual(scope & self.default.env.keys(), set())
+        self.assertIn(Grant("", "create", "secrets", ""), self.unlimited)
+
+    def test_secret_namespaces_hold_all_access_to_secrets(self) -> None:
+        moved = {each for each in self.unlimited if each.resource == "secrets"}
+        moved |= {each for each in self.unlimited if each.resource == "deployments" and each.verb not in READS}
+        for setting, namespaces in {"rbac.clusterWideSecrets=false": "ops", "secretNamespaces={a,ops}": "ops,a"}.items():
+            release = quick("--set", setting)
+            self.assertEqual(release.env["SECRET_NAMESPACES"], namespaces)
+            self.assertEqual(release.grants(), (self.unlimited - moved) | self.own | within(namespaces, moved))
+            self.assertIn("Role/edge-kflare-manager-secrets", release.objects)
+
+    def test_watched_namespaces_get_all_that_is_namespaced(self) -> None:
+        crds = [each["spec"] for each in self.default.of_kind("CustomResourceDefinition")]
+        resources = {"events", "ingressclasses", "namespaces", "subjectaccessreviews", "tokenreviews"}
+        resources |= {crd["names"]["plural"] for crd in crds if crd["scope"] == "Cluster"}
+        lease = ("--set", f"leaderElectionID={SHARED_LEASE}")
+        ingress_only = (*values("tunnel"), "--set", "customResources=false")
+        own = {grant for grant in quick(*ingress_only).grants() if grant.namespace}
+        for mode, namespaces in (((), "a,b"), (("--set", "rbac.clusterWideSecrets=false"), "a,ops"), (ingress_only, "a")):
+            release = quick(*mode, *lease, "--set", f"watchNamespaces={{{namespaces}}}")
+            unlimited = quick(*mode).grants() - own if mode == ingress_only else self.unlimited
+            cluster = {grant for grant in unlimited if grant.resource.partition("/")[0] in resources}
+            self.assertEqual(release.grants(), cluster | own | within(namespaces, unlimited - cluster))
+            self.assertEqual((release.env["WATCH_NAMESPACES"], release.env.get("SECRET_NAMESPACES")), (namespaces, None))
+        self.assertEqual(quick(*lease, "--set", "watchNamespaces={a},rbac.namespaced=false").grants(), self.default.grants())
+
+    def test_secret_namespaces_also_limit_watched_ones(self) -> None:
+        grants = quick("--set", "watchNamespaces={a,b},secretNamespaces={a}").grants()
+        self.assertEqual({each.namespace for each in grants if each.resource == "secrets"}, {"a", "ops"})
+        self.assertEqual({each.namespace for each in grants if each.resource == "dnsrecords"}, {"a", "b"})
+
+    def test_the_role_follows_the_lease(self) -> None:
+        cases = {
+            "watchNamespaces={a}": "edge-kflare.kflare.dev",
+            "watchSelector=team": "edge-kflare.kflare.dev",
+            "observeOnly=true": "edge-kflare.kflare.dev",
+            "watchSelector=team,leaderElectionID=ours": "ours",
+            "extraArgs={--leader-election-id,ours}": "ours",
+            "extraEnv[0].name=LEADER_ELECTION_ID,extraEnv[0].value=ours": "ours",
+        }
+        for setting, lease in cases.items():
+            release = quick("--set", setting)
+            self.assertEqual(release.env["LEADER_ELECTION_ID"], lease)
+            self.assertIn(Grant("ops", "update", "leases", lease), release.grants())
+            self.assertNotIn(SHARED_LEASE, release.text)
+
+    def test_releases_that_differ_only_in_their_selector_serve_no_ingresses(self) -> None:
+        selector = ("--set", "watchSelector=team")
+        self.assertEqual(quick(*selector).env["CONTROLLERS"], "resources")
+        for own in (values("tunnel"), ("--set", "ingressClass.controllerValue=example.com/team")):
+            self.assertEqual(quick(*selector, *own).env["CONTROLLERS"], "resources,ingress,connector")
+
+    def test_an_observer_cannot_disturb_another_ingress_controller(self) -> None:
+        release = quick(*values("tunnel"), "--set", "observeOnly=true,customResources=false,cloudflared.replicaCount=2")
+        self.assertEqual(release.env["OBSERVE_ONLY"], "true")
+        self.assertEqual([name for name in release.objects if "/edge-kflare" not in name], [])
+        changes = {(each.resource, each.name) for each in release.grants() if each.verb not in {*READS, "create"}}
+        self.assertEqual(changes, {("leases", "edge-kflare.kflare.dev")})
+        self.assertIn(Grant("", "watch", "ingresses", ""), release.grants())
+        self.assertIn("IngressClass/cloudflare", quick(*values("strrl"), *FROM_STRRL, "--set", "observeOnly=true").objects)
+
+    def test_a_scoped_release_uninstalls_only_in_its_namespaces(self) -> None:
+        release = quick(*values("tunnel"), "--set", "prepareUninstall=true,extraArgs={--watch-namespaces=a}")
+        variables = {each["name"]: each.get("value") for each in release.pod["initContainers"][0]["env"]}
+        self.assertEqual((variables["WATCH_NAMESPACES"], variables["LEADER_ELECTION_ID"]), ("a", "edge-kflare.kflare.dev"))
+        needed = {Grant("ops", "delete", "deployments", "controlled-cloudflared-connector"), Grant("ops", "list", "secrets", "")}
+        self.assertEqual(needed - release.grants(), set())
 
 
 class Errors(unittest.TestCase):
@@ -239,13 +374,14 @@ class Errors(unittest.TestCase):
 
     def test_bad_values_fail_with_their_name(self) -> None:
         cases = {
-            "observeOnly=true": "observeOnly (--observe-only) is not supported",
-            "watchNamespaces={a}": "watchNamespaces (--watch-namespaces) is not supported",
-            "watchSelector=team": "watchSelector (--watch-selector) is not supported",
-            "secretNamespaces={a}": "secretNamespaces (--secret-namespaces) is not supported",
-            "extraArgs={--observe-only}": "observeOnly (--observe-only) is not supported",
-            "rbac.clusterWideSecrets=false": "rbac.clusterWideSecrets=false is not supported",
-            "cloudflareRateLimit=300": "cloudflareRateLimit is not supported",
+            "prepareUninstall=true,observeOnly=true": "observeOnly forbids",
+            "prepareUninstall=true,extraArgs={--observe-only}": "observeOnly forbids",
+            "prepareUninstall=true,watchSelector=team": "serves no Ingresses",
+            "prepareUninstall=true,watchSelector=team,serveIngresses=true": "ignores watchSelector",
+            "prepareUninstall=true,secretNamespaces={a}": "secretNamespaces=null",
+            "serveIngresses=false,cloudflare.accountRef=main,cloudflare.tunnelName=home": "needs serveIngresses=true",
+            "watchNamespaces={Team_A}": "watchNamespaces",
+            "cloudflareRateLimit=many": "cloudflareRateLimit",
             "cloudflare.apiToken=t,cloudflare.accountId=a": "set cloudflare.tunnelName",
             "cloudflare.apiToken=t,cloudflare.tunnelName=home": "set cloudflare.accountId",
             "cloudflare.apiToken=t,cloudflare.tunnelName=home,cloudflare.accountId=12345": "32 hexadecimal",

@@ -207,6 +207,33 @@ tests:
         eval_time: 6m
         exp_samples: []
 
+  # The tests start at Unix time 0, so the first token has 14 days and 10 minutes left. It is replaced after 20 minutes.
+  - name: TokenExpiresSoon fires in a token's last 14 days and after them, until it is replaced
+    interval: 1m
+    input_series:
+      - series: 'kflare_account_token_expiry_timestamp_seconds{job="kflare-metrics",namespace="ops",instance="a",account="main"}'
+        values: 1210200x20 9000000x20
+      - series: 'kflare_account_token_expiry_timestamp_seconds{job="kflare-metrics",namespace="ops",instance="a",account="old"}'
+        values: _x30 60x10
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareTokenExpiresSoon",alertstate="firing"}
+        eval_time: 9m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareTokenExpiresSoon",alertstate="firing"}
+        eval_time: 11m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareTokenExpiresSoon",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops",account="main"}'
+            value: 1
+    alert_rule_test:
+      - alertname: KflareTokenExpiresSoon
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: kflare-metrics, namespace: ops, account: old}
+            exp_annotations:
+              summary: An API token expires soon
+              description: The token of account old has expired.
+              runbook_url: https://docs.example.com/alerts#kflaretokenexpiressoon
+
   - name: DriftCorrected fires on the first correction, but not on a restart
     interval: 1m
     input_series:

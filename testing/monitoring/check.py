@@ -28,6 +28,7 @@ ACTIVE = {
     "KflareRateLimited",
     "KflareReconcileErrors",
     "KflareResourcesNotReady",
+    "KflareTokenExpiresSoon",
     "KflareTokenRejected",
 }
 # Alerts that an idle leader and its standby must not trigger.

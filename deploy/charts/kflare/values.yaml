@@ -50,18 +50,39 @@ domainFilters: []
 ## Operator
 
 # -- Manage kflare's custom resources. `false` serves only the default tunnel, without CRDs or access to Secrets in other
-# namespaces. Only one release in a cluster may enable it. `auto` is true, except for a release of STRRL's chart.
+# namespaces. Several releases may enable it only with separate scopes. `auto` is true, except for a release of STRRL's chart.
 # @schema {"enum": ["auto", true, false]}
 customResources: auto
+# -- Serve Ingresses. `auto` is true, except with a `watchSelector` and neither a default tunnel nor your own
+# `ingressClass.controllerValue`.
+# @schema {"enum": ["auto", true, false]}
+serveIngresses: auto
+# -- Report differences, but never write to Cloudflare or to Ingresses. The chart then creates no IngressClass.
+observeOnly: false
 # -- Time between checks for changes made in Cloudflare. Empty or 0 turns them off.
 # @schema duration
 driftCheckInterval: 1h
 # -- What deleting a resource does to its Cloudflare object, unless the resource has a policy of its own.
 # @schema {"enum": ["delete", "retain"]}
 defaultDeletionPolicy: delete
-# -- Time limit for one reconcile.
+# -- Time limit for one reconcile. 0 means none.
 # @schema duration
 reconcileTimeout: 5m
+# -- How long a deleted resource waits for a renamed successor to take over its Cloudflare object.
+# @schema duration
+renameGracePeriod: 30s
+# -- Time between checks of each account's token. 0 turns them off.
+# @schema duration
+tokenCheckInterval: 1h
+# -- How long before a token expires kflare and the alert start to warn.
+# @schema duration
+tokenExpiryWarning: 336h
+# -- Calls to Cloudflare per token in five minutes, unless its account has a `rateLimit`. 0 means no limit.
+# @schema count
+cloudflareRateLimit: 900
+# -- Reconciles of one kind that may run at once.
+# @schema count
+maxConcurrentReconciles: 1
 
 logging:
   # -- `error`, `warn`, `info`, `debug` or `trace`.
@@ -75,6 +96,20 @@ logging:
 extraArgs: []
 # -- Further environment variables. They replace the chart's variables of the same name.
 extraEnv: []
+
+## Scope
+
+# -- Manage only resources and Ingresses in these namespaces, and accounts whose token is in one. Empty means all.
+# @schema namespaces
+watchNamespaces: []
+# -- Manage only custom resources, including accounts, whose labels match this selector. It does not apply to Ingresses.
+watchSelector: ""
+# -- Use Secrets only in these namespaces and the release's. Tokens, Tunnels and Workers with secret bindings must be there.
+# @schema namespaces
+secretNamespaces: []
+# -- Name of the Lease. Defaults to `a634e97e.kflare.dev`, or to `<name>.kflare.dev` with `watchNamespaces`,
+# `watchSelector` or `observeOnly`.
+leaderElectionID: ""
 
 ## Release
 
@@ -91,7 +126,7 @@ nameOverride: ""
 fullnameOverride: ""
 
 crds:
-  # -- Install and upgrade the CRDs with the chart.
+  # -- Install and upgrade the CRDs with the chart. A scoped release leaves them to another that already has them.
   enabled: true
   # -- Keep the CRDs on uninstall. Deleting a CRD deletes all resources of its kind.
   keep: true
@@ -99,6 +134,12 @@ crds:
 rbac:
   # -- Create the roles and bindings.
   create: true
+  # -- With `watchNamespaces`, grant access through a Role in each of them instead of cluster-wide.
+  namespaced: true
+  # -- Allow Secrets in every namespace, unless `secretNamespaces` or the Roles above limit them. `false` allows only the
+  # release's. `auto` is true, unless the release ran a Go kflare that had such a limit.
+  # @schema {"enum": ["auto", true, false]}
+  clusterWideSecrets: auto
   # -- Extend the built-in `view` and `edit` roles to kflare's kinds. `edit` cannot write CloudflareAccounts.
   aggregateToDefaultRoles: true
 
@@ -270,6 +311,7 @@ metrics:
       KflareWorkqueueBacklog: {enabled: true, for: 1h, severity: warning}
       KflareCloudflareErrors: {enabled: true, for: 30m, severity: warning}
       KflareTokenRejected: {enabled: true, for: 30m, severity: warning}
+      KflareTokenExpiresSoon: {enabled: true, for: 0s, severity: warning}
       KflareRateLimited: {enabled: true, for: 0s, severity: warning}
       KflareBudgetLow: {enabled: true, for: 15m, severity: warning}
       KflareResourcesNotReady: {enabled: true, for: 30m, severity: warning}

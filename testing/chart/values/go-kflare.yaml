@@ -1,4 +1,4 @@
-# Values for the Go kflare's chart, with its image and with settings that have no flag here.
+# Values for the Go kflare's chart, with its image.
 image: {repository: ghcr.io/jonathangraniero/kflare, tag: 0.5.0}
 autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 10, targetMemoryUtilizationPercentage: null}
 leaderElection: true

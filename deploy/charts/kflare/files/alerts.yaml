@@ -1,5 +1,5 @@
-# The alerts of templates/prometheusrule.yaml. It replaces RELEASE with the label matchers of this release, and takes
-# `enabled`, `for` and `severity` from metrics.prometheusRule.alerts in the values.
+# The alerts of templates/prometheusrule.yaml. It replaces RELEASE with the label matchers of this release and
+# WARNING_SECONDS with tokenExpiryWarning, and takes `enabled`, `for` and `severity` from metrics.prometheusRule.alerts.
 #
 # Where failures must persist, the range is longer than kflare's longest retry delay and shorter than the default `for`.
 # A single failure therefore never fires an alert, and a failure that is retried slowly does.
@@ -36,6 +36,13 @@
   expr: sum by (controller) (rate(kflare_cloudflare_api_requests_total{RELEASE,code=~"401|403"}[20m])) > 0
   summary: Cloudflare rejects an API token
   description: "{{ $labels.controller }} requests keep getting status 401 or 403."
+
+- alert: KflareTokenExpiresSoon
+  expr: max by (account) (kflare_account_token_expiry_timestamp_seconds{RELEASE}) - time() < WARNING_SECONDS
+  summary: An API token expires soon
+  description: >-
+    The token of account {{ $labels.account }}
+    {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}.
 
 - alert: KflareRateLimited
   expr: sum by (account) (increase(kflare_cloudflare_api_rate_limited_total{RELEASE}[15m])) > 0

@@ -20,14 +20,25 @@ clusterDomain: cluster.local
 hostOwnership: shared
 domainFilters: []
 customResources: auto
+serveIngresses: auto
+observeOnly: false
 driftCheckInterval: 1h
 defaultDeletionPolicy: delete
 reconcileTimeout: 5m
+renameGracePeriod: 30s
+tokenCheckInterval: 1h
+tokenExpiryWarning: 336h
+cloudflareRateLimit: 900
+maxConcurrentReconciles: 1
 logging:
   level: info
   format: json
 extraArgs: []
 extraEnv: []
+watchNamespaces: []
+watchSelector: ""
+secretNamespaces: []
+leaderElectionID: ""
 upgradeFrom: auto
 prepareUninstall: false
 nameOverride: ""
@@ -37,6 +48,8 @@ crds:
   keep: true
 rbac:
   create: true
+  namespaced: true
+  clusterWideSecrets: auto
   aggregateToDefaultRoles: true
 serviceAccount:
   create: true
@@ -122,6 +135,7 @@ metrics:
       KflareWorkqueueBacklog: {enabled: true, for: 1h, severity: warning}
       KflareCloudflareErrors: {enabled: true, for: 30m, severity: warning}
       KflareTokenRejected: {enabled: true, for: 30m, severity: warning}
+      KflareTokenExpiresSoon: {enabled: true, for: 0s, severity: warning}
       KflareRateLimited: {enabled: true, for: 0s, severity: warning}
       KflareBudgetLow: {enabled: true, for: 15m, severity: warning}
       KflareResourcesNotReady: {enabled: true, for: 30m, severity: warning}

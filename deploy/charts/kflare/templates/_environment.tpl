@@ -5,7 +5,8 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
 {{- define "kflare.environment" -}}
 {{- $v := .Values -}}
 {{- $controllers := ternary "resources,ingress,connector" "ingress,connector" $v.customResources -}}
-{{- if $v.prepareUninstall }}{{ $controllers = ternary "resources" "none" $v.customResources }}{{ end -}}
+{{- if or $v.prepareUninstall (not $v.serveIngresses) }}{{ $controllers = ternary "resources" "none" $v.customResources }}{{ end -}}
+{{- /* Empty entries are left out, so a value that may be 0 is converted to text first. */ -}}
 {{- $plain := dict
     "CONTROLLERS" $controllers
     "CONTROLLER_DEPLOYMENT_NAME" (include "kflare.fullname" .)
@@ -23,8 +24,18 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "CLOUDFLARED_PROTOCOL" $v.cloudflared.protocol
     "CLOUDFLARED_REPLICA_COUNT" (toString $v.cloudflared.replicaCount)
     "DEFAULT_DELETION_POLICY" $v.defaultDeletionPolicy
-    "DRIFT_CHECK_INTERVAL" $v.driftCheckInterval
-    "RECONCILE_TIMEOUT" $v.reconcileTimeout
+    "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval)
+    "RECONCILE_TIMEOUT" (toString $v.reconcileTimeout)
+    "RENAME_GRACE_PERIOD" (toString $v.renameGracePeriod)
+    "TOKEN_CHECK_INTERVAL" (toString $v.tokenCheckInterval)
+    "TOKEN_EXPIRY_WARNING" (toString $v.tokenExpiryWarning)
+    "CLOUDFLARE_RATE_LIMIT" (int $v.cloudflareRateLimit | toString)
+    "MAX_CONCURRENT_RECONCILES" (int $v.maxConcurrentReconciles | toString)
+    "LEADER_ELECTION_ID" (ternary "" $v.resolved.lease (eq $v.resolved.lease (include "kflare.sharedLease" .)))
+    "WATCH_NAMESPACES" (join "," $v.watchNamespaces)
+    "WATCH_SELECTOR" $v.watchSelector
+    "SECRET_NAMESPACES" (join "," $v.resolved.secretNamespaces)
+    "OBSERVE_ONLY" $v.observeOnly
     "LOG_LEVEL" $v.logging.level
     "LOG_FORMAT" $v.logging.format
     "HEALTH_PROBE_BIND_ADDRESS" (printf ":%v" $v.healthPort)

@@ -3,25 +3,12 @@
 {{/* The keys that a predecessor has and values.yaml lacks. */}}
 {{- define "kflare.predecessorKeys" -}}
 - allowDefaultNamespace
-- cloudflareRateLimit
 - cloudflaredServiceMonitor
 - healthProbe
 - leaderElection
-- leaderElectionID
-- maxConcurrentReconciles
-- metrics.prometheusRule.alerts.KflareTokenExpiresSoon
-- observeOnly
-- rbac.clusterWideSecrets
-- rbac.namespaced
-- renameGracePeriod
-- secretNamespaces
 - serviceMonitor.honorLabels
 - serviceMonitor.jobLabel
 - serviceMonitor.scheme
-- tokenCheckInterval
-- tokenExpiryWarning
-- watchNamespaces
-- watchSelector
 {{- end -}}
 
 {{- define "kflare.translateValues" -}}
@@ -31,22 +18,10 @@
 {{- $monitor := merge (dict) $v.serviceMonitor.cloudflared (omit $v.serviceMonitor "cloudflared") -}}
 {{- $_ := set $v.resolved "cloudflaredMonitor" (ternary $v.cloudflaredServiceMonitor $monitor (not (empty ($v.cloudflaredServiceMonitor).create))) -}}
 {{- include "kflare.dropPreviousImage" . -}}
-{{- include "kflare.refuseRestrictions" . -}}
-{{- range $key, $effect := dict
-    "cloudflareRateLimit" "kflare sends up to 1,140 calls per token in five minutes"
-    "leaderElectionID" "the Lease is a634e97e.kflare.dev"
-    "maxConcurrentReconciles" "kflare sets its own concurrency"
-    "renameGracePeriod" "renaming a resource deletes its Cloudflare object and creates it again"
-    "tokenCheckInterval" "accounts are validated with each drift check"
-    "tokenExpiryWarning" "kflare does not warn before a token expires" -}}
-  {{- if index $v $key }}{{ include "kflare.note" (list $ (printf "%s is ignored: %s." $key $effect)) }}{{ end -}}
-{{- end -}}
+{{- /* An empty duration means the program's default, which for this one differs from the Go kflare's. */ -}}
+{{- if eq (toString $v.renameGracePeriod) "" }}{{ $_ = set $v "renameGracePeriod" (.Files.Get "files/defaults.yaml" | fromYaml).renameGracePeriod }}{{ end -}}
 {{- if eq (toString $v.leaderElection) "false" -}}
   {{- include "kflare.note" (list . "leaderElection=false is ignored: leader election is always on.") -}}
-{{- end -}}
-{{- if not (regexMatch "[1-9]" (toString $v.reconcileTimeout)) -}}
-  {{- include "kflare.note" (list . "reconcileTimeout cannot be turned off, so its default applies.") -}}
-  {{- $_ := set $v "reconcileTimeout" "" -}}
 {{- end -}}
 {{- end -}}
 
@@ -72,40 +47,15 @@
 {{- end -}}
 {{- end -}}
 
-{{/* Ignoring one of these would let kflare read or change more than the user allowed. */}}
-{{- define "kflare.refuseRestrictions" -}}
-{{- $v := .Values -}}
-{{- range $key, $effect := dict
-    "observeOnly" "would write to Cloudflare"
-    "secretNamespaces" "would use Secrets in every namespace"
-    "watchNamespaces" "would manage resources in every namespace"
-    "watchSelector" "would manage resources whatever their labels" -}}
-  {{- $flag := printf "--%s" (kebabcase $key) -}}
-  {{- if or (index $v $key) (contains $flag (join " " $v.extraArgs)) -}}
-    {{- fail (printf "%s (%s) is not supported yet, and without it kflare %s. Remove it if that is acceptable, or stay on the Go kflare." $key $flag $effect) -}}
-  {{- end -}}
-{{- end -}}
-{{- $wasLimited := contains "--secret-namespaces" (join " " $v.resolved.replacing.args) -}}
-{{- if and (not $v.rbac.clusterWideSecrets) (or $wasLimited (hasKey $v.rbac "clusterWideSecrets")) -}}
-  {{- fail "rbac.clusterWideSecrets=false is not supported yet: kflare needs access to Secrets in every namespace. Set it to true if that is acceptable, or stay on the Go kflare." -}}
-{{- end -}}
-{{- /* 900 is the Go kflare's default. A lower limit was chosen to leave calls for other clients. */ -}}
-{{- if and (gt (int $v.cloudflareRateLimit) 0) (lt (int $v.cloudflareRateLimit) 900) -}}
-  {{- fail "cloudflareRateLimit is not supported yet, and without it kflare sends up to 1,140 calls per token in five minutes. Remove it if that is acceptable, or stay on the Go kflare." -}}
-{{- end -}}
-{{- end -}}
-
-{{/* Stops an upgrade from the Go kflare that would delete or break resources, and warns of unmanaged ones. */}}
+{{/* Stops an upgrade from the Go kflare that would delete resources, and warns of unmanaged ones. */}}
 {{- define "kflare.checkGoRelease" -}}
 {{- if and .Values.resolved.replacing (not .Values.resolved.strrl) -}}
   {{- $unmanaged := list -}}
   {{- range (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "").items -}}
-    {{- if eq .spec.group "kflare.dev" -}}
+    {{- if and (eq .spec.group "kflare.dev") (not ($.Files.Get (printf "files/generated/crds/%s.json" .spec.names.plural))) -}}
       {{- $resources := (lookup "kflare.dev/v1alpha1" .spec.names.kind "" "").items | default list -}}
       {{- $annotations := .metadata.annotations | default dict -}}
-      {{- if $.Files.Get (printf "files/generated/crds/%s.json" .spec.names.plural) -}}
-        {{- range $resources }}{{ include "kflare.checkGoResource" . }}{{ end -}}
-      {{- else if and (eq (get $annotations "meta.helm.sh/release-name") $.Release.Name) (ne (get $annotations "helm.sh/resource-policy") "keep") -}}
+      {{- if and (eq (get $annotations "meta.helm.sh/release-name") $.Release.Name) (ne (get $annotations "helm.sh/resource-policy") "keep") -}}
         {{- fail (printf "This upgrade would delete the CRD %s and its resources. First upgrade the release with its current chart and crds.keep=true." .metadata.name) -}}
       {{- else if $resources -}}
         {{- $unmanaged = append $unmanaged (printf "%s (%d)" .spec.names.kind (len $resources)) -}}
@@ -115,19 +65,5 @@
   {{- if $unmanaged -}}
     {{- include "kflare.note" (list . (printf "This version does not manage these resources: %s. They and their Cloudflare objects stay, but edits have no effect and deletions wait on a finalizer. See docs/migrate-from-go-kflare.md." (join ", " $unmanaged))) -}}
   {{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{/* Takes a resource. This chart's CRDs drop the fields that are checked here. */}}
-{{- define "kflare.checkGoResource" -}}
-{{- $name := printf "%s %s" .kind (list .metadata.namespace .metadata.name | compact | join "/") -}}
-{{- if eq (dig "metadata" "annotations" "kflare.dev/management-policy" "" .) "observe" -}}
-  {{- fail (printf "%s has kflare.dev/management-policy=observe, which is not supported yet, so kflare would write to its Cloudflare object. Replace the annotation with kflare.dev/paused=true." $name) -}}
-{{- else if eq (dig "spec" "allowedNamespaces" "from" "" .) "All" -}}
-  {{- fail (printf "%s has spec.allowedNamespaces.from=All, which this version would read as allowing no namespace. Remove spec.allowedNamespaces, which allows all in both versions." $name) -}}
-{{- else if ne (dig "spec" "zoneRef" "namespace" "" . | default .metadata.namespace | toString) (toString .metadata.namespace) -}}
-  {{- fail (printf "%s has spec.zoneRef.namespace, which is not supported yet. Move it to the namespace of its Zone, or stay on the Go kflare." $name) -}}
-{{- else if and (dig "spec" "rateLimit" "" .) (lt (int .spec.rateLimit.requestsPerFiveMinutes) 900) -}}
-  {{- fail (printf "%s has spec.rateLimit, which is not supported yet, and without it kflare sends up to 1,140 calls in five minutes. Remove it if that is acceptable, or stay on the Go kflare." $name) -}}
 {{- end -}}
 {{- end -}}

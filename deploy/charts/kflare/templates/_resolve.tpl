@@ -1,13 +1,14 @@
 {{/*
 Completes .Values in place, once. Every template includes this first. Afterwards no value is missing or `auto`, and
-.Values.resolved holds:
+.Values.resolved holds the entries that _scope.tpl describes, and:
 
-  strrl, chartName   whether STRRL's chart first installed the release, and the chart name in its object names
-  live               the release's Deployment, or an empty dict if there is none or Helm cannot see the cluster
-  replacing          whether that Deployment still runs a predecessor
-  previousImage      the predecessor's image, now or before an earlier upgrade
-  tunnel             whether there is a default tunnel
-  notes              warnings for NOTES.txt
+  strrl, chartName      whether STRRL's chart first installed the release, and the chart name in its object names
+  live                  the release's Deployment, or an empty dict if there is none or Helm cannot see the cluster
+  replacing             whether that Deployment still runs a predecessor
+  previousImage         the predecessor's image, now or before an earlier upgrade
+  previousSecretLimit   whether the predecessor could use Secrets only in some namespaces
+  tunnel                whether there is a default tunnel
+  notes                 warnings for NOTES.txt
 */}}
 {{- define "kflare.resolve" -}}
 {{- if not (hasKey .Values "resolved") -}}
@@ -18,6 +19,7 @@ Completes .Values in place, once. Every template includes this first. Afterwards
   {{- include "kflare.findRelease" . -}}
   {{- include "kflare.resolveAuto" . -}}
   {{- include "kflare.resolveTunnel" . -}}
+  {{- include "kflare.resolveScope" . -}}
   {{- include "kflare.translateValues" . -}}
   {{- include "kflare.checkGoRelease" . -}}
 {{- end -}}
@@ -98,6 +100,8 @@ values files for STRRL's chart carry keys for other tools. Maps that are in $ope
 {{- $_ = set $resolved "live" $live -}}
 {{- $_ = set $resolved "replacing" $container -}}
 {{- $_ = set $resolved "previousImage" ($container.image | default (dig "metadata" "annotations" "kflare.dev/previous-image" "" $live)) -}}
+{{- $wasLimited := hasKey (dig "metadata" "annotations" dict $live) "kflare.dev/previous-secret-limit" -}}
+{{- $_ = set $resolved "previousSecretLimit" (or $wasLimited (contains "--secret-namespaces" (join " " $container.args))) -}}
 {{- end -}}
 
 {{/* Takes (list MAP KEY VALUE). */}}

@@ -9,12 +9,13 @@ metadata:
 data:
   config.json: |
     {{ include "kflare.cloudflaredConfig" . }}
-{{- if .Values.resolved.tunnel }}
+{{- $service := "controlled-cloudflared-connector-headless" }}
+{{- if and .Values.resolved.tunnel (include "kflare.includesTunnelObject" (list . "v1" "Service" .Release.Namespace $service)) }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: controlled-cloudflared-connector-headless
+  name: {{ $service }}
   namespace: {{ quote .Release.Namespace }}
   labels:
     {{- include "kflare.commonLabels" . | nindent 4 }}

@@ -3,20 +3,24 @@
 {{- if and .Values.crds.enabled .Values.customResources }}
 {{- range $path, $_ := .Files.Glob "files/generated/crds/*.json" }}
 {{- $crd := $.Files.Get $path | fromJson }}
-{{- /* With --take-ownership, a release in another namespace would keep running, and both would lead with their own Lease. */}}
 {{- $owner := dig "metadata" "annotations" dict (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" $crd.metadata.name) }}
 {{- $namespace := get $owner "meta.helm.sh/release-namespace" }}
-{{- if and $namespace (ne $namespace $.Release.Namespace) }}
+{{- $release := get $owner "meta.helm.sh/release-name" }}
+{{- $theirs := false }}
+{{- if and $namespace (or (ne $namespace $.Release.Namespace) (ne $release $.Release.Name)) }}
 {{- range (lookup "apps/v1" "Deployment" $namespace "").items }}
-{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) (get $owner "meta.helm.sh/release-name") }}
-{{- fail (printf "The Deployment %s/%s already manages kflare's custom resources. Uninstall its release first, or set customResources=false." $namespace .metadata.name) }}
+{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $release }}
+{{- $scoped := regexMatch "WATCH_(NAMESPACES|SELECTOR)|--watch-(namespaces|selector)" (toJson .spec.template.spec.containers) }}
+{{- /* Scoped releases share the CRDs of the first. Otherwise, unless they share a Lease, both would manage the same resources. */}}
+{{- if and $scoped $.Values.resolved.scoped }}
+{{- $theirs = true }}
+{{- else if or $scoped (ne $namespace $.Release.Namespace) (ne $.Values.resolved.lease (include "kflare.sharedLease" $)) }}
+{{- fail (printf "The Deployment %s/%s already manages kflare's custom resources. Uninstall its release first, set customResources=false, or give both releases watchNamespaces or a watchSelector." $namespace .metadata.name) }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* An earlier upgrade may have left the Go kflare's CRD of this kind, with resources that were never checked. */}}
-{{- if and $owner (not (hasKey $owner "kflare.dev/generated-from")) }}
-{{- range (lookup "kflare.dev/v1alpha1" $crd.spec.names.kind "" "").items }}{{ include "kflare.checkGoResource" . }}{{ end }}
 {{- end }}
+{{- if not $theirs }}
 {{- $_ := set $crd.metadata "labels" (include "kflare.commonLabels" $ | fromYaml) }}
 {{- if $.Values.crds.keep }}
 {{- $_ = set $crd.metadata.annotations "helm.sh/resource-policy" "keep" }}
@@ -24,5 +28,6 @@
 {{- end }}
 ---
 {{ toYaml $crd }}
+{{- end }}
 {{- end }}
 {{- end }}

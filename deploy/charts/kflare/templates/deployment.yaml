@@ -21,6 +21,11 @@
 {{- /* kflare reads the file and the token only at startup, so a change must replace the Pods. */ -}}
 {{- $checksum := list (include "kflare.cloudflaredConfig" .) $v.cloudflare.apiToken | toJson | sha256sum -}}
 {{- $annotations := merge (dict "checksum/config" $checksum) $v.podAnnotations -}}
+
+{{- $liveLease := ternary $v.resolved.lease (include "kflare.sharedLease" .) (empty $v.resolved.live) -}}
+{{- range dig "spec" "template" "spec" "containers" list $v.resolved.live -}}
+  {{- range .env }}{{ if eq .name "LEADER_ELECTION_ID" }}{{ $liveLease = toString .value }}{{ end }}{{ end -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -28,6 +33,9 @@ metadata:
   {{- with $v.resolved.previousImage }}
   annotations:
     kflare.dev/previous-image: {{ quote . }}
+    {{- if $v.resolved.previousSecretLimit }}
+    kflare.dev/previous-secret-limit: "true"
+    {{- end }}
   {{- end }}
 spec:
   {{- if not $v.autoscaling.enabled }}
@@ -36,10 +44,10 @@ spec:
   strategy:
     type: RollingUpdate
     {{- /*
-    A predecessor may run without a Lease, and `kflare uninstall` waits for the Lease, so in both cases the old Pods stop
-    first. Server-side apply cannot switch an existing Deployment to the type Recreate.
+    The old Pods stop first if they may hold no Lease or another one, or if `kflare uninstall` waits for theirs.
+    Server-side apply cannot switch an existing Deployment to the type Recreate.
     */}}
-    {{- if or $v.prepareUninstall $v.resolved.replacing (and $v.resolved.strrl (not $v.resolved.live)) }}
+    {{- if or $v.prepareUninstall $v.resolved.replacing (ne $liveLease $v.resolved.lease) (and $v.resolved.strrl (not $v.resolved.live)) }}
     rollingUpdate: {maxSurge: 0, maxUnavailable: 100%}
     {{- else }}
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}

@@ -3,6 +3,10 @@
 {{- if and .Values.metrics.enabled $rule.enabled }}
 {{- $job := include "kflare.metricsName" . }}
 {{- $release := printf "job=%q,namespace=%q" $job .Release.Namespace }}
+{{- /* Helm 3 cannot parse a duration, but it can add one to a time. */}}
+{{- $start := toDate "2006" "2000" }}
+{{- $warning := toString .Values.tokenExpiryWarning | default (.Files.Get "files/defaults.yaml" | fromYaml).tokenExpiryWarning }}
+{{- $seconds := sub (mustDateModify $warning $start | unixEpoch) (unixEpoch $start) | toString }}
 {{- $rules := list }}
 {{- range .Files.Get "files/alerts.yaml" | fromYamlArray }}
 {{- $settings := get ($rule.alerts | default dict) .alert | default dict }}
@@ -13,7 +17,7 @@
 {{- if $rule.runbookURL }}
 {{- $_ := set $annotations "runbook_url" (printf "%s#%s" $rule.runbookURL (lower .alert)) }}
 {{- end }}
-{{- $one := dict "alert" .alert "expr" (replace "RELEASE" $release .expr) "labels" $labels "annotations" $annotations }}
+{{- $one := dict "alert" .alert "expr" (replace "WARNING_SECONDS" $seconds .expr | replace "RELEASE" $release) "labels" $labels "annotations" $annotations }}
 {{- with $settings.for }}
 {{- $_ := set $one "for" . }}
 {{- end }}

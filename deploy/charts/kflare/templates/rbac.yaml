@@ -14,55 +14,19 @@ metadata:
 {{- end }}
 
 {{- if $v.rbac.create }}
-{{- $rules := .Files.Get "files/generated/rules.yaml" | replace "RELEASE_NAMESPACE" (quote .Release.Namespace) | fromYaml }}
-{{- $role := ternary "manager" "ingress" $v.customResources }}
-{{- $secure := and $v.metrics.enabled $v.metrics.secure }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: {{ $name }}-manager
-  labels:
-    {{- include "kflare.labels" . | nindent 4 }}
-rules:
-  {{- index $rules (print $role "Cluster") | toYaml | nindent 2 }}
-  {{- if $secure }}
-  - {apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create]}
-  - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
-  {{- end }}
-  {{- if $v.prepareUninstall }}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [list]}
-  {{- end }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: {{ $name }}-manager
-  labels:
-    {{- include "kflare.labels" . | nindent 4 }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}-manager}
-subjects:
-  - {kind: ServiceAccount, name: {{ include "kflare.serviceAccountName" . | quote }}, namespace: {{ quote .Release.Namespace }}}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  {{- include "kflare.metadata" (list . (print $name "-manager")) | nindent 2 }}
-rules:
-  {{- index $rules (print $role "Namespace") | toYaml | nindent 2 }}
-  {{- if and $v.prepareUninstall (not $v.customResources) }}
-  - {apiGroups: [apps], resources: [deployments], resourceNames: [controlled-cloudflared-connector], verbs: [delete]}
-  - {apiGroups: [""], resources: [secrets], resourceNames: [controlled-cloudflared-token], verbs: [delete]}
-  {{- end }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  {{- include "kflare.metadata" (list . (print $name "-manager")) | nindent 2 }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-manager}
-subjects:
-  - {kind: ServiceAccount, name: {{ include "kflare.serviceAccountName" . | quote }}, namespace: {{ quote .Release.Namespace }}}
-{{- if $secure }}
+{{- $rules := include "kflare.rules" . | fromJson }}
+{{- $manager := print $name "-manager" }}
+{{- $watched := $v.resolved.roleNamespaces }}
+{{- $own := concat $rules.own (ternary $rules.watched list (has .Release.Namespace $watched)) }}
+{{- include "kflare.boundRole" (list . $manager "" $rules.cluster) }}
+{{- include "kflare.boundRole" (list . $manager .Release.Namespace $own) }}
+{{- range without $watched .Release.Namespace }}
+{{- include "kflare.boundRole" (list $ $manager . $rules.watched) }}
+{{- end }}
+{{- range $v.resolved.secretNamespaces }}
+{{- include "kflare.boundRole" (list $ (print $manager "-secrets") . $rules.secrets) }}
+{{- end }}
+{{- if and $v.metrics.enabled $v.metrics.secure }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -84,7 +48,7 @@ metadata:
     {{- include "kflare.labels" $ | nindent 4 }}
     rbac.authorization.k8s.io/aggregate-to-{{ . }}: "true"
 rules:
-  {{- index $rules . | toYaml | nindent 2 }}
+  {{- index ($.Files.Get "files/generated/rules.yaml" | fromYaml) . | toYaml | nindent 2 }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -13,7 +13,7 @@ data:
   cloudflare-account-id: {{ toString $c.accountId | b64enc | quote }}
   cloudflare-tunnel-name: {{ toString $c.tunnelName | b64enc | quote }}
 {{- end }}
-{{- if and .Values.resolved.tunnel .Values.ingressClass.create }}
+{{- if and .Values.resolved.tunnel .Values.ingressClass.create (include "kflare.includesTunnelObject" (list . "networking.k8s.io/v1" "IngressClass" "" .Values.ingressClass.name)) }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: IngressClass
