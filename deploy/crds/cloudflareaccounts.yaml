@@ -1,9 +1,9 @@
-# Generated from kinds/cloudflare_account.toml (sha256 47fa77cd8baf390ba2fec6705a17400c62994b8d3f46ffbe7d82418ae33f4e7b) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 47fa77cd8baf390ba2fec6705a17400c62994b8d3f46ffbe7d82418ae33f4e7b) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen, do not edit.
   name: cloudflareaccounts.kflare.dev
 spec:
   group: kflare.dev
@@ -25,6 +25,9 @@ spec:
       type: string
     - jsonPath: .status.accountName
       name: Account Name
+      type: string
+    - jsonPath: .status.tokenExpiresAt
+      name: Token Expires
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
@@ -58,14 +61,16 @@ spec:
             properties:
               accountID:
                 description: "Cloudflare account ID: 32 lowercase hexadecimal digits, as shown in the dashboard."
-                maxLength: 32
                 type: string
-                x-kubernetes-validations:
-                - message: "accountID: must be 32 lowercase hexadecimal digits, such as 0123456789abcdef0123456789abcdef; copy it from the account's overview page in the dashboard"
-                  rule: self.matches('^[0-9a-f]{32}$')
               allowedNamespaces:
                 description: Restricts which namespaces may use this account. A namespace is allowed if it is listed in `names` or matches `selector`. If unset, all namespaces are allowed.
                 properties:
+                  from:
+                    description: "`All` allows every namespace. `Selector` requires `selector`, and can be omitted."
+                    enum:
+                    - All
+                    - Selector
+                    type: string
                   names:
                     description: Names of the allowed namespaces.
                     items:
@@ -124,7 +129,21 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: "allowedNamespaces: must have names or selector; set one of them, or omit allowedNamespaces to allow all namespaces"
-                  rule: has(self.names) || has(self.selector)
+                  rule: has(self.from) || has(self.names) || has(self.selector)
+                - message: "from: Selector needs selector, and All allows neither names nor selector; correct or omit from"
+                  rule: "!has(self.from) || (self.from == 'All' ? !has(self.names) && !has(self.selector) : has(self.selector))"
+              rateLimit:
+                description: Limits kflare's Cloudflare API calls with this account's token, instead of `--cloudflare-rate-limit`. If several accounts share a token, the lowest limit applies.
+                properties:
+                  requestsPerFiveMinutes:
+                    description: Maximum number of calls in five minutes. Cloudflare allows 1,200 unless your contract raises that.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                required:
+                - requestsPerFiveMinutes
+                type: object
               tokenSecretRef:
                 description: Reference to the Secret that holds the API token. kflare adds a finalizer to the Secret, so it is not deleted while the account uses it.
                 properties:
@@ -211,7 +230,14 @@ spec:
                 format: int64
                 type: integer
               protectedTokenSecret:
-                description: The token Secret that kflare has added its finalizer to for this account, as `namespace/name`.
+                description: The token Secret that kflare has added its finalizer to for this account, as `namespace/name`. The Go kflare stored an object with `name` and `namespace`.
+                x-kubernetes-preserve-unknown-fields: true
+              tokenExpiresAt:
+                description: The time at which the API token expires, if it does.
+                format: date-time
+                type: string
+              tokenStatus:
+                description: "Status of the API token at its last check: `active`, `disabled` or `expired`."
                 type: string
             type: object
         required:

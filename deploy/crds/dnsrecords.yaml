@@ -1,9 +1,9 @@
-# Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966) by kindgen, do not edit.
   name: dnsrecords.kflare.dev
 spec:
   group: kflare.dev
@@ -49,7 +49,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A DNSRecord is one DNS record in a Zone of the same namespace. kflare creates the record, keeps it in sync with the spec, and deletes it when the resource is deleted. Records are listed per zone and written in batches, so many records need only a few API calls.
+        description: A DNSRecord is one DNS record in a Zone. kflare creates the record, keeps it in sync with the spec, and deletes it when the resource is deleted. Records are listed per zone and written in batches, so many records need only a few API calls.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."
@@ -64,11 +64,7 @@ spec:
             properties:
               comment:
                 description: Comment on the record. Cloudflare allows 100 characters in Free zones and 500 in other zones. If you remove this field, kflare clears the comment. If the field was never set, kflare leaves an existing comment unchanged.
-                maxLength: 500
                 type: string
-                x-kubernetes-validations:
-                - message: "comment: must be one line; remove the line breaks"
-                  rule: "!self.contains('\\n') && !self.contains('\\r')"
               content:
                 description: Value of the record, such as an IP address, a hostname or text. For types that support `data`, you can instead give the value here in zone file syntax, such as `10 5 5060 sip.example.com` for SRV. Set exactly one of `content`, `data` and `tunnelRef`.
                 maxLength: 8192
@@ -90,7 +86,7 @@ spec:
                 - message: "name: must not contain whitespace; use a name such as www, www.example.com or @"
                   rule: "!self.matches('\\\\s')"
               priority:
-                description: Priority of an MX or URI record. Records with lower values are tried first.
+                description: Priority of an MX or URI record, which is required to create one. Records with lower values are tried first. For SRV, HTTPS and SVCB records, it is used if `data` or `content` has none. Other types ignore it.
                 format: int32
                 maximum: 65535
                 minimum: 0
@@ -117,15 +113,9 @@ spec:
               tags:
                 description: Tags of the record, each in the form `name` or `name:value`. Not available in Free zones. If you remove this field, kflare removes the tags that it set.
                 items:
-                  maxLength: 256
-                  minLength: 1
                   type: string
-                maxItems: 20
                 type: array
-                x-kubernetes-list-type: set
-                x-kubernetes-validations:
-                - message: "tags: each tag must be name or name:value, such as team:dns; use only letters, digits, - and _ in the name"
-                  rule: self.all(tag, tag.matches('^[A-Za-z0-9_-]+(:.*)?$'))
+                x-kubernetes-list-type: atomic
               ttl:
                 default: 1
                 description: "Seconds that resolvers may cache the record. 1 means automatic: Cloudflare chooses the TTL. Values from 30 to 59 require an Enterprise zone."
@@ -176,7 +166,7 @@ spec:
                 - message: "type: is immutable; delete and recreate the resource to change it"
                   rule: self == oldSelf
               zoneRef:
-                description: Reference to the Zone that contains the record. The Zone must be in the same namespace.
+                description: Reference to the Zone that contains the record.
                 properties:
                   name:
                     description: Name of the Zone.
@@ -186,9 +176,23 @@ spec:
                     x-kubernetes-validations:
                     - message: "name: is immutable; delete and recreate the resource to change it"
                       rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's. The Zone's `allowedReferences` must allow this namespace and hostname.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "namespace: is immutable; delete and recreate the resource to change it"
+                      rule: self == oldSelf
+                    - message: "namespace: must be a namespace name, such as dns"
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
                 required:
                 - name
                 type: object
+                x-kubernetes-validations:
+                - message: "namespace: is immutable; delete and recreate the resource to add or remove it"
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - name
             - type
@@ -203,16 +207,8 @@ spec:
               rule: "!has(self.tunnelRef) || !has(self.proxied) || self.proxied"
             - message: "ttl: a record that points to a tunnel is proxied, so its TTL is automatic; set ttl to 1 or omit it"
               rule: "!has(self.tunnelRef) || !has(self.ttl) || self.ttl == 1"
-            - message: "data: not supported for A, AAAA, CNAME, MX, NS, OPENPGPKEY, PTR and TXT records; use content instead"
-              rule: "!has(self.data) || !(self.type in ['A', 'AAAA', 'CNAME', 'MX', 'NS', 'OPENPGPKEY', 'PTR', 'TXT'])"
-            - message: "proxied: only A, AAAA and CNAME records can be proxied; set proxied to false or omit it"
-              rule: "!has(self.proxied) || !self.proxied || self.type in ['A', 'AAAA', 'CNAME']"
             - message: "ttl: a proxied record's TTL is automatic; set ttl to 1 or omit it"
               rule: "!has(self.proxied) || !self.proxied || !has(self.ttl) || self.ttl == 1"
-            - message: "priority: required for MX and URI records; set a number from 0 to 65535"
-              rule: "!(self.type in ['MX', 'URI']) || has(self.priority)"
-            - message: "priority: only valid for MX and URI records; omit it (for SRV, HTTPS and SVCB records, set data.priority)"
-              rule: self.type in ['MX', 'URI'] || !has(self.priority)
             - message: "content: the target cannot be a wildcard; use a hostname without *"
               rule: "!(self.type in ['CNAME', 'MX', 'NS', 'PTR']) || !has(self.content) || !self.content.contains('*')"
             - message: "settings: ipv4Only and ipv6Only need a proxied record; set proxied to true or remove them"
@@ -237,6 +233,19 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The same details of the record, where the Go kflare stores them.
+                properties:
+                  proxiable:
+                    description: Same as `status.proxiable`.
+                    type: boolean
+                  recordID:
+                    description: Same as `status.recordID`.
+                    type: string
+                  zoneID:
+                    description: Same as `status.zoneID`.
+                    type: string
+                type: object
               conditions:
                 description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
                 items:

@@ -1,9 +1,9 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen, do not edit.
   name: tunnelconfigurations.kflare.dev
 spec:
   group: kflare.dev
@@ -67,9 +67,22 @@ spec:
                 items:
                   properties:
                     hostname:
-                      description: Hostname to match, such as `app.example.com`, or `*.example.com` for all subdomains. If unset, the rule matches every host.
+                      description: Hostname to match, such as `app.example.com`, or `*.example.com` for all subdomains. Case and a trailing dot are ignored. If unset, the rule matches every host. A last rule with `*` and no path replaces `defaultService`.
                       maxLength: 255
                       type: string
+                      x-kubernetes-validations:
+                      - message: "hostname: must not have a scheme; write only the host, such as app.example.com"
+                        rule: "!self.contains('://')"
+                      - message: "hostname: must not have a path; move it to the path field, such as ^/api"
+                        rule: self.contains('://') || !self.contains('/')
+                      - message: "hostname: must not have a port, because cloudflared matches the host alone; remove it"
+                        rule: self.contains('/') || !self.matches('^[^:]*:[^:]*$')
+                      - message: "hostname: a wildcard must be the whole first label; write *.example.com"
+                        rule: "!self.matches('.[*]|^[*][^.]')"
+                      - message: "hostname: must be one name without spaces or commas; use one rule for each host"
+                        rule: "!self.matches('[\\\\s,]')"
+                      - message: "hostname: has an empty label; remove the extra dot, or write *.example.com for all subdomains"
+                        rule: "!self.startsWith('.') && !self.contains('..')"
                     originRequest:
                       description: Settings for connections from cloudflared to the service. Unset fields use the tunnel-wide origin settings, or else cloudflared's defaults.
                       properties:
@@ -170,7 +183,7 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - message: "hostname: a rule needs a hostname or a path; use defaultService to handle all other requests"
-                    rule: has(self.hostname) && !(self.hostname in ['', '*']) || has(self.path) && self.path != ''
+                    rule: has(self.hostname) && self.hostname != '' || has(self.path) && self.path != ''
                 maxItems: 1000
                 minItems: 1
                 type: array
@@ -207,6 +220,17 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The same details of the configuration, where the Go kflare stores them.
+                properties:
+                  tunnelID:
+                    description: Same as `status.tunnelID`.
+                    type: string
+                  version:
+                    description: Same as `status.version`.
+                    format: int64
+                    type: integer
+                type: object
               conditions:
                 description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
                 items:

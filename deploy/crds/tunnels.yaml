@@ -1,9 +1,9 @@
-# Generated from kinds/tunnel.toml (sha256 6252a835729f5b00a3a2394b8fe8f62b285ca428e78206f188390d7147907505) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 6252a835729f5b00a3a2394b8fe8f62b285ca428e78206f188390d7147907505) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1) by kindgen, do not edit.
   name: tunnels.kflare.dev
 spec:
   group: kflare.dev
@@ -88,13 +88,10 @@ spec:
                 - name
                 type: object
               name:
-                description: Name of the tunnel in Cloudflare. Must be unique in the account, not counting deleted tunnels.
+                description: Name of the tunnel in Cloudflare. Must be unique in the account, not counting deleted tunnels. Changing it renames the tunnel.
                 maxLength: 256
                 minLength: 1
                 type: string
-                x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it"
-                  rule: self == oldSelf
             required:
             - accountRef
             - name
@@ -113,6 +110,16 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The same details of the tunnel, where the Go kflare stores them.
+                properties:
+                  status:
+                    description: Same as `status.status`.
+                    type: string
+                  tunnelID:
+                    description: Same as `status.tunnelID`.
+                    type: string
+                type: object
               conditions:
                 description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
                 items:

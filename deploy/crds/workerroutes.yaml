@@ -1,9 +1,9 @@
-# Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
   name: workerroutes.kflare.dev
 spec:
   group: kflare.dev
@@ -91,9 +91,23 @@ spec:
                     x-kubernetes-validations:
                     - message: "name: is immutable; delete and recreate the resource to change it"
                       rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's. The Zone's `allowedReferences` must allow this namespace and hostname.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "namespace: is immutable; delete and recreate the resource to change it"
+                      rule: self == oldSelf
+                    - message: "namespace: must be a namespace name, such as dns"
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
                 required:
                 - name
                 type: object
+                x-kubernetes-validations:
+                - message: "namespace: is immutable; delete and recreate the resource to add or remove it"
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - pattern
             - zoneRef

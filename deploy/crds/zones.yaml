@@ -1,9 +1,9 @@
-# Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 3e149e5da10eaf858f50662bfe44088b930c8f445f3959c861ca0a0f8b61cead) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 3e149e5da10eaf858f50662bfe44088b930c8f445f3959c861ca0a0f8b61cead) by kindgen, do not edit.
   name: zones.kflare.dev
 spec:
   group: kflare.dev
@@ -76,6 +76,98 @@ spec:
                 required:
                 - name
                 type: object
+              allowedReferences:
+                description: Lets DNSRecords and WorkerRoutes in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. If unset, only the Zone's own namespace can use it.
+                items:
+                  properties:
+                    hostnames:
+                      description: The hostnames that these namespaces may use, in full. `*.team.example.com` covers every name below `team.example.com`, but not that name itself.
+                      items:
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^(\\*\\.)?[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*$"
+                        type: string
+                      maxItems: 64
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
+                    namespaces:
+                      description: "The namespaces that may use the hostnames: those listed in `names` or matching `selector`."
+                      properties:
+                        from:
+                          description: "`All` allows every namespace. `Selector` requires `selector`, and can be omitted."
+                          enum:
+                          - All
+                          - Selector
+                          type: string
+                        names:
+                          description: Names of the allowed namespaces.
+                          items:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          maxItems: 256
+                          type: array
+                          x-kubernetes-list-type: set
+                        selector:
+                          description: Label selector for the allowed namespaces. Both `matchLabels` and `matchExpressions` must match. An empty selector matches every namespace.
+                          properties:
+                            matchExpressions:
+                              description: Label selector requirements. A namespace must meet all of them.
+                              items:
+                                properties:
+                                  key:
+                                    description: Label key that the requirement applies to.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                  operator:
+                                    description: Operator that relates the label to `values`.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Label values. Required for `In` and `NotIn`, and must be empty otherwise.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                    maxItems: 64
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: "values: must not be empty for In and NotIn, and must be empty for Exists and DoesNotExist"
+                                  rule: "self.operator in ['In', 'NotIn'] ? (has(self.values) && size(self.values) > 0) : (!has(self.values) || size(self.values) == 0)"
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                              description: Labels that a namespace must have, with these values.
+                              maxProperties: 64
+                              type: object
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: "namespaces: must have names or selector; set one of them, or set from: All"
+                        rule: has(self.from) || has(self.names) || has(self.selector)
+                      - message: "from: Selector needs selector, and All allows neither names nor selector; correct or omit from"
+                        rule: "!has(self.from) || (self.from == 'All' ? !has(self.names) && !has(self.selector) : has(self.selector))"
+                  required:
+                  - hostnames
+                  - namespaces
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               name:
                 description: Domain name of the zone, in Unicode or punycode (`xn--`).
                 maxLength: 253

@@ -648,7 +648,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      47fa77cd8baf390ba2fec6705a17400c62994b8d3f46ffbe7d82418ae33f4e7b) by kindgen,
+      1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen,
       do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -676,6 +676,9 @@ spec:
       type: string
     - jsonPath: .status.accountName
       name: Account Name
+      type: string
+    - jsonPath: .status.tokenExpiresAt
+      name: Token Expires
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
@@ -713,18 +716,19 @@ spec:
               accountID:
                 description: 'Cloudflare account ID: 32 lowercase hexadecimal digits,
                   as shown in the dashboard.'
-                maxLength: 32
                 type: string
-                x-kubernetes-validations:
-                - message: 'accountID: must be 32 lowercase hexadecimal digits, such
-                    as 0123456789abcdef0123456789abcdef; copy it from the account''s
-                    overview page in the dashboard'
-                  rule: self.matches('^[0-9a-f]{32}$')
               allowedNamespaces:
                 description: Restricts which namespaces may use this account. A namespace
                   is allowed if it is listed in `names` or matches `selector`. If
                   unset, all namespaces are allowed.
                 properties:
+                  from:
+                    description: '`All` allows every namespace. `Selector` requires
+                      `selector`, and can be omitted.'
+                    enum:
+                    - All
+                    - Selector
+                    type: string
                   names:
                     description: Names of the allowed namespaces.
                     items:
@@ -793,7 +797,26 @@ spec:
                 x-kubernetes-validations:
                 - message: 'allowedNamespaces: must have names or selector; set one
                     of them, or omit allowedNamespaces to allow all namespaces'
-                  rule: has(self.names) || has(self.selector)
+                  rule: has(self.from) || has(self.names) || has(self.selector)
+                - message: 'from: Selector needs selector, and All allows neither
+                    names nor selector; correct or omit from'
+                  rule: '!has(self.from) || (self.from == ''All'' ? !has(self.names)
+                    && !has(self.selector) : has(self.selector))'
+              rateLimit:
+                description: Limits kflare's Cloudflare API calls with this account's
+                  token, instead of `--cloudflare-rate-limit`. If several accounts
+                  share a token, the lowest limit applies.
+                properties:
+                  requestsPerFiveMinutes:
+                    description: Maximum number of calls in five minutes. Cloudflare
+                      allows 1,200 unless your contract raises that.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                required:
+                - requestsPerFiveMinutes
+                type: object
               tokenSecretRef:
                 description: Reference to the Secret that holds the API token. kflare
                   adds a finalizer to the Secret, so it is not deleted while the account
@@ -886,7 +909,16 @@ spec:
                 type: integer
               protectedTokenSecret:
                 description: The token Secret that kflare has added its finalizer
-                  to for this account, as `namespace/name`.
+                  to for this account, as `namespace/name`. The Go kflare stored an
+                  object with `name` and `namespace`.
+                x-kubernetes-preserve-unknown-fields: true
+              tokenExpiresAt:
+                description: The time at which the API token expires, if it does.
+                format: date-time
+                type: string
+              tokenStatus:
+                description: 'Status of the API token at its last check: `active`,
+                  `disabled` or `expired`.'
                 type: string
             type: object
         required:
@@ -1470,7 +1502,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -1522,10 +1554,10 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A DNSRecord is one DNS record in a Zone of the same namespace.
-          kflare creates the record, keeps it in sync with the spec, and deletes it
-          when the resource is deleted. Records are listed per zone and written in
-          batches, so many records need only a few API calls.
+        description: A DNSRecord is one DNS record in a Zone. kflare creates the record,
+          keeps it in sync with the spec, and deletes it when the resource is deleted.
+          Records are listed per zone and written in batches, so many records need
+          only a few API calls.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -1543,11 +1575,7 @@ spec:
                   in Free zones and 500 in other zones. If you remove this field,
                   kflare clears the comment. If the field was never set, kflare leaves
                   an existing comment unchanged.
-                maxLength: 500
                 type: string
-                x-kubernetes-validations:
-                - message: 'comment: must be one line; remove the line breaks'
-                  rule: '!self.contains(''\n'') && !self.contains(''\r'')'
               content:
                 description: Value of the record, such as an IP address, a hostname
                   or text. For types that support `data`, you can instead give the
@@ -1580,8 +1608,10 @@ spec:
                     www, www.example.com or @'
                   rule: '!self.matches(''\\s'')'
               priority:
-                description: Priority of an MX or URI record. Records with lower values
-                  are tried first.
+                description: Priority of an MX or URI record, which is required to
+                  create one. Records with lower values are tried first. For SRV,
+                  HTTPS and SVCB records, it is used if `data` or `content` has none.
+                  Other types ignore it.
                 format: int32
                 maximum: 65535
                 minimum: 0
@@ -1620,16 +1650,9 @@ spec:
                   Not available in Free zones. If you remove this field, kflare removes
                   the tags that it set.
                 items:
-                  maxLength: 256
-                  minLength: 1
                   type: string
-                maxItems: 20
                 type: array
-                x-kubernetes-list-type: set
-                x-kubernetes-validations:
-                - message: 'tags: each tag must be name or name:value, such as team:dns;
-                    use only letters, digits, - and _ in the name'
-                  rule: self.all(tag, tag.matches('^[A-Za-z0-9_-]+(:.*)?$'))
+                x-kubernetes-list-type: atomic
               ttl:
                 default: 1
                 description: 'Seconds that resolvers may cache the record. 1 means
@@ -1686,8 +1709,7 @@ spec:
                     change it'
                   rule: self == oldSelf
               zoneRef:
-                description: Reference to the Zone that contains the record. The Zone
-                  must be in the same namespace.
+                description: Reference to the Zone that contains the record.
                 properties:
                   name:
                     description: Name of the Zone.
@@ -1698,9 +1720,27 @@ spec:
                     - message: 'name: is immutable; delete and recreate the resource
                         to change it'
                       rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's.
+                      The Zone's `allowedReferences` must allow this namespace and
+                      hostname.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'namespace: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                    - message: 'namespace: must be a namespace name, such as dns'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
                 required:
                 - name
                 type: object
+                x-kubernetes-validations:
+                - message: 'namespace: is immutable; delete and recreate the resource
+                    to add or remove it'
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - name
             - type
@@ -1719,24 +1759,10 @@ spec:
             - message: 'ttl: a record that points to a tunnel is proxied, so its TTL
                 is automatic; set ttl to 1 or omit it'
               rule: '!has(self.tunnelRef) || !has(self.ttl) || self.ttl == 1'
-            - message: 'data: not supported for A, AAAA, CNAME, MX, NS, OPENPGPKEY,
-                PTR and TXT records; use content instead'
-              rule: '!has(self.data) || !(self.type in [''A'', ''AAAA'', ''CNAME'',
-                ''MX'', ''NS'', ''OPENPGPKEY'', ''PTR'', ''TXT''])'
-            - message: 'proxied: only A, AAAA and CNAME records can be proxied; set
-                proxied to false or omit it'
-              rule: '!has(self.proxied) || !self.proxied || self.type in [''A'', ''AAAA'',
-                ''CNAME'']'
             - message: 'ttl: a proxied record''s TTL is automatic; set ttl to 1 or
                 omit it'
               rule: '!has(self.proxied) || !self.proxied || !has(self.ttl) || self.ttl
                 == 1'
-            - message: 'priority: required for MX and URI records; set a number from
-                0 to 65535'
-              rule: '!(self.type in [''MX'', ''URI'']) || has(self.priority)'
-            - message: 'priority: only valid for MX and URI records; omit it (for
-                SRV, HTTPS and SVCB records, set data.priority)'
-              rule: self.type in ['MX', 'URI'] || !has(self.priority)
             - message: 'content: the target cannot be a wildcard; use a hostname without
                 *'
               rule: '!(self.type in [''CNAME'', ''MX'', ''NS'', ''PTR'']) || !has(self.content)
@@ -1767,6 +1793,20 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The same details of the record, where the Go kflare stores
+                  them.
+                properties:
+                  proxiable:
+                    description: Same as `status.proxiable`.
+                    type: boolean
+                  recordID:
+                    description: Same as `status.recordID`.
+                    type: string
+                  zoneID:
+                    description: Same as `status.zoneID`.
+                    type: string
+                type: object
               conditions:
                 description: The `Ready` condition, which reports whether Cloudflare
                   is in sync with the spec, and the `Stalled` condition while a failure
@@ -4547,7 +4587,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen,
+      6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen,
       do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -4627,10 +4667,30 @@ spec:
                   properties:
                     hostname:
                       description: Hostname to match, such as `app.example.com`, or
-                        `*.example.com` for all subdomains. If unset, the rule matches
-                        every host.
+                        `*.example.com` for all subdomains. Case and a trailing dot
+                        are ignored. If unset, the rule matches every host. A last
+                        rule with `*` and no path replaces `defaultService`.
                       maxLength: 255
                       type: string
+                      x-kubernetes-validations:
+                      - message: 'hostname: must not have a scheme; write only the
+                          host, such as app.example.com'
+                        rule: '!self.contains(''://'')'
+                      - message: 'hostname: must not have a path; move it to the path
+                          field, such as ^/api'
+                        rule: self.contains('://') || !self.contains('/')
+                      - message: 'hostname: must not have a port, because cloudflared
+                          matches the host alone; remove it'
+                        rule: self.contains('/') || !self.matches('^[^:]*:[^:]*$')
+                      - message: 'hostname: a wildcard must be the whole first label;
+                          write *.example.com'
+                        rule: '!self.matches(''.[*]|^[*][^.]'')'
+                      - message: 'hostname: must be one name without spaces or commas;
+                          use one rule for each host'
+                        rule: '!self.matches(''[\\s,]'')'
+                      - message: 'hostname: has an empty label; remove the extra dot,
+                          or write *.example.com for all subdomains'
+                        rule: '!self.startsWith(''.'') && !self.contains(''..'')'
                     originRequest:
                       description: Settings for connections from cloudflared to the
                         service. Unset fields use the tunnel-wide origin settings,
@@ -4755,7 +4815,7 @@ spec:
                   x-kubernetes-validations:
                   - message: 'hostname: a rule needs a hostname or a path; use defaultService
                       to handle all other requests'
-                    rule: has(self.hostname) && !(self.hostname in ['', '*']) || has(self.path)
+                    rule: has(self.hostname) && self.hostname != '' || has(self.path)
                       && self.path != ''
                 maxItems: 1000
                 minItems: 1
@@ -4797,6 +4857,18 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The same details of the configuration, where the Go kflare
+                  stores them.
+                properties:
+                  tunnelID:
+                    description: Same as `status.tunnelID`.
+                    type: string
+                  version:
+                    description: Same as `status.version`.
+                    format: int64
+                    type: integer
+                type: object
               conditions:
                 description: The `Ready` condition, which reports whether Cloudflare
                   is in sync with the spec, and the `Stalled` condition while a failure
@@ -4878,7 +4950,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 6252a835729f5b00a3a2394b8fe8f62b285ca428e78206f188390d7147907505)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -4979,14 +5051,10 @@ spec:
                 type: object
               name:
                 description: Name of the tunnel in Cloudflare. Must be unique in the
-                  account, not counting deleted tunnels.
+                  account, not counting deleted tunnels. Changing it renames the tunnel.
                 maxLength: 256
                 minLength: 1
                 type: string
-                x-kubernetes-validations:
-                - message: 'name: is immutable; delete and recreate the resource to
-                    change it'
-                  rule: self == oldSelf
             required:
             - accountRef
             - name
@@ -5007,6 +5075,17 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The same details of the tunnel, where the Go kflare stores
+                  them.
+                properties:
+                  status:
+                    description: Same as `status.status`.
+                    type: string
+                  tunnelID:
+                    description: Same as `status.tunnelID`.
+                    type: string
+                type: object
               conditions:
                 description: The `Ready` condition, which reports whether Cloudflare
                   is in sync with the spec, and the `Stalled` condition while a failure
@@ -5483,7 +5562,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96)
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -5586,9 +5665,27 @@ spec:
                     - message: 'name: is immutable; delete and recreate the resource
                         to change it'
                       rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's.
+                      The Zone's `allowedReferences` must allow this namespace and
+                      hostname.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'namespace: is immutable; delete and recreate the resource
+                        to change it'
+                      rule: self == oldSelf
+                    - message: 'namespace: must be a namespace name, such as dns'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
                 required:
                 - name
                 type: object
+                x-kubernetes-validations:
+                - message: 'namespace: is immutable; delete and recreate the resource
+                    to add or remove it'
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - pattern
             - zoneRef
@@ -6194,7 +6291,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 3e149e5da10eaf858f50662bfe44088b930c8f445f3959c861ca0a0f8b61cead)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -6278,6 +6375,118 @@ spec:
                 required:
                 - name
                 type: object
+              allowedReferences:
+                description: Lets DNSRecords and WorkerRoutes in other namespaces
+                  use this Zone through `zoneRef.namespace`. One entry must allow
+                  both their namespace and their hostname. If unset, only the Zone's
+                  own namespace can use it.
+                items:
+                  properties:
+                    hostnames:
+                      description: The hostnames that these namespaces may use, in
+                        full. `*.team.example.com` covers every name below `team.example.com`,
+                        but not that name itself.
+                      items:
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^(\*\.)?[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*$
+                        type: string
+                      maxItems: 64
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
+                    namespaces:
+                      description: 'The namespaces that may use the hostnames: those
+                        listed in `names` or matching `selector`.'
+                      properties:
+                        from:
+                          description: '`All` allows every namespace. `Selector` requires
+                            `selector`, and can be omitted.'
+                          enum:
+                          - All
+                          - Selector
+                          type: string
+                        names:
+                          description: Names of the allowed namespaces.
+                          items:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          maxItems: 256
+                          type: array
+                          x-kubernetes-list-type: set
+                        selector:
+                          description: Label selector for the allowed namespaces.
+                            Both `matchLabels` and `matchExpressions` must match.
+                            An empty selector matches every namespace.
+                          properties:
+                            matchExpressions:
+                              description: Label selector requirements. A namespace
+                                must meet all of them.
+                              items:
+                                properties:
+                                  key:
+                                    description: Label key that the requirement applies
+                                      to.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                  operator:
+                                    description: Operator that relates the label to
+                                      `values`.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Label values. Required for `In` and
+                                      `NotIn`, and must be empty otherwise.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                    maxItems: 64
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: 'values: must not be empty for In and NotIn,
+                                    and must be empty for Exists and DoesNotExist'
+                                  rule: 'self.operator in [''In'', ''NotIn''] ? (has(self.values)
+                                    && size(self.values) > 0) : (!has(self.values)
+                                    || size(self.values) == 0)'
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                              description: Labels that a namespace must have, with
+                                these values.
+                              maxProperties: 64
+                              type: object
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'namespaces: must have names or selector; set one
+                          of them, or set from: All'
+                        rule: has(self.from) || has(self.names) || has(self.selector)
+                      - message: 'from: Selector needs selector, and All allows neither
+                          names nor selector; correct or omit from'
+                        rule: '!has(self.from) || (self.from == ''All'' ? !has(self.names)
+                          && !has(self.selector) : has(self.selector))'
+                  required:
+                  - hostnames
+                  - namespaces
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               name:
                 description: Domain name of the zone, in Unicode or punycode (`xn--`).
                 maxLength: 253

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 e75b03ae954718aedfa17b7a656446a9e40a9ae15dbf8871cf62830ed0618bd3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 7c0bb64b7275d717e0d9fd7d2711e1a3653b18522237b2f6929907f50dca6b03) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

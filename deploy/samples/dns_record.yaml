@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel.toml (sha256 6252a835729f5b00a3a2394b8fe8f62b285ca428e78206f188390d7147907505) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Tunnel
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TunnelConfiguration
 metadata:

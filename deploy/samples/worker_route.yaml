@@ -1,4 +1,4 @@
-# Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerRoute
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 3e149e5da10eaf858f50662bfe44088b930c8f445f3959c861ca0a0f8b61cead) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

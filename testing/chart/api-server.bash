@@ -108,8 +108,48 @@ scoped_releases_run_side_by_side() {
     holds "two scoped releases share the CRDs, and each has its own Lease and roles"
 }
 
+# start_release NAME: runs kflare with the ServiceAccount and the scope that the chart gives to its Pod.
+start_release() {
+    local settings
+    k get -n kflare-system "deployment/$1" -o 'jsonpath={range ..containers[0].env[*]}{.name}={.value}{"\n"}{end}' >"$scratch/$1.env"
+    mapfile -t settings < <(grep -E '^(WATCH_|SECRET_NAMESPACES|LEADER_ELECTION_ID|CONTROLLERS)' "$scratch/$1.env")
+    use_account kflare-system "$1"
+    sed "s|$scratch/account-token|$scratch/$1.token|" "$scratch/account" >"$scratch/$1.kubeconfig"
+    mv "$scratch/account-token" "$scratch/$1.token"
+    env "${settings[@]}" "$KFLARE" run --kubeconfig "$scratch/$1.kubeconfig" --namespace kflare-system --log-format text \
+        --cloudflare-api-url "$cloudflare_url" --metrics-bind-address 0 --health-probe-bind-address 0 >"$scratch/$1.log" 2>&1 &
+    children+=("$!")
+}
+
+scoped_operators_keep_to_their_namespaces() {
+    local team lines
+    for team in a b c; do
+        quietly create namespace "$team"
+        quietly create secret generic -n "$team" cloudflare-token --from-literal=CF_API_TOKEN="$token"
+        sed -n '/^kind: CloudflareAccount/,$p' deploy/samples/cloudflare_account.yaml |
+            sed "1i apiVersion: kflare.dev/v1alpha1" | sed "s/name: main/name: $team/; s/kflare-system/$team/" | quietly apply -f -
+        quietly apply -n "$team" -f - <<<"{\"apiVersion\": \"kflare.dev/v1alpha1\", \"kind\": \"Tunnel\",
+            \"metadata\": {\"name\": \"edge\"}, \"spec\": {\"name\": \"team-$team\", \"accountRef\": {\"name\": \"$team\"}}}"
+    done
+    lines=$(wc -l <"$audit")
+    for team in a b; do
+        helm_does install "kflare-$team$team" "$CHART" --namespace kflare-system --set "watchNamespaces={$team}"
+        start_release "kflare-$team$team"
+    done
+    for team in a b; do
+        ready -n "$team" tunnel/edge
+        quietly get -n "$team" secret/edge
+    done
+    field_is '{..finalizers}{..status}' "" -n c tunnel/edge cloudflareaccount/c || fail "a resource outside both scopes was touched"
+    if tail -n "+$((lines + 1))" "$audit" | grep -E '"username":"[a-z:-]*:kflare-(aa|bb)"' | grep -F '"code":403' >"$scratch/forbidden"; then
+        fail "the namespaced roles forbade these requests: $(cut -c1-900 "$scratch/forbidden")"
+    fi
+    holds "two operators run side by side with the chart's namespaced roles"
+}
+
 chart_is_admitted
 chart_takes_over_from_kubectl
 strrl_release_is_upgraded
 go_release_is_upgraded
 scoped_releases_run_side_by_side
+scoped_operators_keep_to_their_namespaces

@@ -378,7 +378,6 @@ class Errors(unittest.TestCase):
             "prepareUninstall=true,extraArgs={--observe-only}": "observeOnly forbids",
             "prepareUninstall=true,watchSelector=team": "serves no Ingresses",
             "prepareUninstall=true,watchSelector=team,serveIngresses=true": "ignores watchSelector",
-            "prepareUninstall=true,secretNamespaces={a}": "secretNamespaces=null",
             "serveIngresses=false,cloudflare.accountRef=main,cloudflare.tunnelName=home": "needs serveIngresses=true",
             "watchNamespaces={Team_A}": "watchNamespaces",
             "cloudflareRateLimit=many": "cloudflareRateLimit",

@@ -76,6 +76,25 @@ reasons! {
     /// The resource has the annotation `kflare.dev/paused: "true"`, so kflare does not reconcile it. Remove the
     /// annotation to resume.
     Paused => None,
+    /// The resource is only observed, and the object in Cloudflare matches the spec. Also an Event on an observed
+    /// Ingress.
+    InSync => None,
+    /// The resource is only observed, and managing it would change Cloudflare. The message names the fields. Correct
+    /// the spec, or manage the resource to apply it. Also an Event on an observed Ingress.
+    DriftDetected => Look,
+    /// The resource is being deleted, and its object waits for `--rename-grace-period` in case a resource with another
+    /// name takes it over.
+    AwaitingSuccessor => Wait,
+    /// Event: a deleted resource gave its Cloudflare object to another resource that describes the same object.
+    HandedOff => None,
+    /// Event on a CloudflareAccount: its API token expires within `--token-expiry-warning`. Extend or replace the token.
+    TokenExpiresSoon => None,
+    /// Event on a CloudflareAccount: its API token has expired. `Ready` has the reason `InvalidToken`. Extend or replace
+    /// the token.
+    TokenExpired => None,
+    /// Event on a CloudflareAccount: its API token is disabled. `Ready` has the reason `InvalidToken`. Enable or replace
+    /// the token.
+    TokenDisabled => None,
     /// Event on a CloudflareAccount: the API rate limit does not allow drift checks as often as configured. The message
     /// gives the interval that is possible. Raise `--drift-check-interval` to at least that value.
     DriftBehind => None,
@@ -95,9 +114,23 @@ reasons! {
     /// The API token is malformed, or Cloudflare rejected it. Put a valid token in the Secret.
     InvalidToken => Rejected + Stalled,
     /// The account's `spec.allowedNamespaces` does not allow the resource's namespace. Allow the namespace or use
-    /// another account.
+    /// another account. Zones, DNSRecords, Tunnels and TunnelConfigurations use this reason.
     NamespaceNotAllowed => Rejected,
-    /// The referenced Zone does not exist. Create it in the resource's namespace.
+    /// The same as `NamespaceNotAllowed`, for all other kinds.
+    AccountNotAllowed => Rejected,
+    /// The label selector in the account's `spec.allowedNamespaces` is invalid, so no namespace may use the account.
+    /// Correct the selector.
+    InvalidAllowedNamespaces => Rejected + Stalled,
+    /// The resource needs a Secret in a namespace that `--secret-namespaces` does not list. Add the namespace to the
+    /// flag, or move the resource.
+    SecretNamespaceNotAllowed => Rejected + Stalled,
+    /// The resource references one that is outside this operator's `--watch-namespaces` or `--watch-selector`. Bring
+    /// both into the scope of one operator.
+    NotWatched => Wait,
+    /// The Zone is in another namespace, and its `spec.allowedReferences` does not allow this namespace to use the
+    /// hostname. Ask the Zone's owner to add both.
+    ZoneReferenceNotAllowed => Rejected,
+    /// The referenced Zone does not exist. Create it, or correct `spec.zoneRef`.
     ZoneNotFound => Wait,
     /// The referenced Zone is not Ready or has no ID yet. Check the Zone's `Ready` condition.
     ZoneNotReady => Wait,
@@ -191,6 +224,9 @@ reasons! {
     /// The annotation `kflare.dev/deletion-policy` has an unknown value. Set it to `delete` or `retain`, or remove it.
     /// Nothing is deleted until then.
     InvalidDeletionPolicy => Rejected + Stalled,
+    /// The annotation `kflare.dev/management-policy` has an unknown value. Set it to `manage` or `observe`, or remove
+    /// it. Nothing is written or deleted until then.
+    InvalidManagementPolicy => Rejected + Stalled,
     /// The spec is invalid in a way that the CRD's validation cannot detect. Correct the field named in the message.
     InvalidSpec => Rejected + Stalled,
     /// Cloudflare rejected the request or the object is unusable, and retrying will not help. Fix the cause given in
@@ -199,6 +235,9 @@ reasons! {
     /// An API call failed with a transient API or network error. kflare retries with increasing backoff. If the error
     /// persists, check the message for the cause.
     APIError => Fault,
+    /// Cloudflare's rate limit was reached, and kflare retries when the block ends. A resource that was Ready stays
+    /// Ready. Zones, DNSRecords, Tunnels, TunnelConfigurations and accounts report `APIError` instead.
+    RateLimited => Fault,
     /// The reconcile panicked. This is a bug in kflare; please report it.
     InternalError => Fault,
     /// Event on an Ingress: its tunnel rules and DNS records are up to date.

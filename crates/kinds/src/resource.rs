@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::names;
+use crate::{Reason, names};
 
 /// Namespace and name; cluster-scoped objects have an empty namespace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -119,16 +119,25 @@ impl Resource {
         self.spec.pointer(pointer).and_then(Value::as_str)
     }
 
-    /// A string field by JSON pointer below `status`; an empty one counts as absent.
+    /// A string field by JSON pointer below `status`; an empty one counts as absent. Falls back to
+    /// `status.cloudflareMetadata`, where the Go kflare stores fields that some kinds have directly in the status.
     #[must_use]
     pub fn status_str(&self, pointer: &str) -> Option<&str> {
-        self.status.pointer(pointer).and_then(Value::as_str).filter(|value| !value.is_empty())
+        let field =
+            self.status.pointer(pointer).or_else(|| self.status.get("cloudflareMetadata")?.pointer(pointer));
+        field.and_then(Value::as_str).filter(|value| !value.is_empty())
     }
 
     /// The `Ready` condition's `status`: `True`, `False` or `Unknown`.
     #[must_use]
     pub fn ready(&self) -> Option<&str> {
         self.condition()?.get("status")?.as_str()
+    }
+
+    /// Whether the `Ready` condition has this reason.
+    #[must_use]
+    pub fn has_reason(&self, reason: Reason) -> bool {
+        self.condition().is_some_and(|condition| condition["reason"] == reason.name())
     }
 
     /// The `Ready` condition.

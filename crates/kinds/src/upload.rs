@@ -20,6 +20,8 @@ pub const APPLIED_REFERENCES: &str = "appliedReferences";
 pub struct Data {
     /// `metadata.uid`.
     pub uid: String,
+    /// `metadata.resourceVersion`.
+    pub version: String,
     /// The values by key.
     pub entries: BTreeMap<String, Arc<[u8]>>,
 }
@@ -56,6 +58,8 @@ pub struct Upload {
     pub files: Vec<File>,
     /// The status fields to store after the upload. They contain no secret, and differ whenever the content differs.
     pub receipt: Map<String, Value>,
+    /// The status field and value that the Go kflare stored after the same upload, if it could make it.
+    pub go_receipt: Option<(&'static str, String)>,
 }
 
 impl fmt::Debug for Upload {

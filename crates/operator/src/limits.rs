@@ -25,9 +25,25 @@ pub const SLICE_FULL: usize = cf_api::limits::BATCH_MAX_PAID;
 /// faster on two cores, and a timeout would leave more requests with an unknown outcome.
 pub const MAX_CONCURRENT_SENDS: usize = 16;
 
+/// Maximum number of responses that a stage holds before it applies them. Each chunk ends with idle connections, so it
+/// is many times [`MAX_CONCURRENT_SENDS`].
+pub const SEND_CHUNK: usize = 256;
+
 /// The wait for request budget after which a write is dropped if its resource or account has changed. A rate-limit
 /// block lasts five minutes, in which a user may pause or retain the resource, or disallow its namespace.
 pub const SNAPSHOT_WAIT_MAX: Duration = Duration::from_secs(30);
+
+/// The number of earlier failures after which a member whose write times out is retried apart from its unit. Fewer may
+/// be a brief outage.
+pub const ISOLATED_AFTER: u32 = 2;
+
+/// The longest time between two comparisons of observed Ingresses with Cloudflare, unless drift checks are more frequent.
+/// Each lists the records of their zones.
+pub const OBSERVATION_INTERVAL: Duration = Duration::from_secs(600);
+
+/// The time after which the Warnings on an observed Ingress are published again. Events expire after an hour, and an
+/// Ingress has no condition.
+pub const OBSERVATION_REPEAT: Duration = Duration::from_secs(3_000);
 
 /// Maximum concurrent requests per Cloudflare token, across all units. Keeps requests from piling up when Cloudflare is
 /// slow.

@@ -10,6 +10,7 @@ use std::time::Duration;
 use kinds::Kind;
 use kinds::names::ingress::OLD_LEASE;
 use kube::Client;
+use plan::model::settings::Settings;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -17,10 +18,12 @@ use tokio::time::Instant;
 use crate::cache::Cache;
 use crate::clock::Clock;
 use crate::cloudflare::Cloudflare;
+use crate::cloudflare::budgets::Budgets;
 use crate::cloudflare::transport::Transport;
 use crate::credentials::Credentials;
 use crate::credentials::entropy::Entropy;
 use crate::credentials::first_seen::SeenTokens;
+use crate::ingress::observer::Observer;
 use crate::ingress::{ConnectorWatch, Index, IngressConfig, Watched, predecessor};
 use crate::leader::{self, Candidate, LeaderConfig, Leadership, Lease};
 use crate::limits::CONCURRENCY;
@@ -37,6 +40,7 @@ use crate::telemetry::metrics::Metrics;
 use crate::timings::Timings;
 use crate::timings::deadline::Parked;
 use crate::watch::informer;
+use crate::watch::scope::Scope;
 use crate::watch::timeout::bounded;
 
 /// The reporting instance of Events when leader election is disabled.
@@ -65,6 +69,14 @@ pub struct Config {
     pub unlisted: Vec<&'static Kind>,
     /// The maximum number of concurrent reconciles.
     pub concurrency: usize,
+    /// The maximum number of concurrent reconciles of one kind.
+    pub concurrency_per_kind: usize,
+    /// The part of the cluster to reconcile.
+    pub scope: Scope,
+    /// The flags that apply to every resource.
+    pub settings: Arc<Settings>,
+    /// The Cloudflare request budgets.
+    pub budgets: Arc<Budgets>,
     /// Limits on how many members of a large unit a reconcile loads at a time.
     pub portions: Portions,
     /// Settings of the Ingress controller. `None` disables it.
@@ -88,6 +100,10 @@ impl Config {
             kinds: kinds::KINDS,
             unlisted: Vec::new(),
             concurrency: CONCURRENCY,
+            concurrency_per_kind: usize::MAX,
+            scope: Scope::default(),
+            settings: Arc::default(),
+            budgets: Arc::default(),
             portions: Portions::default(),
             ingress: None,
             entropy: Entropy::default(),
@@ -141,18 +157,15 @@ impl Operator {
     /// The `kube` client must not retry requests itself: the operator decides which requests are safe to retry, and
     /// delays must be reproducible.
     #[must_use]
-    pub fn start(kube: Client, cloudflare: Transport, config: Config) -> Self {
-        let (timings, seed) = (config.timings.clone(), config.seed);
+    pub fn start(kube: Client, cloudflare: Transport, mut config: Config) -> Self {
+        if let Some(ingress) = config.ingress.as_mut().filter(|_| config.settings.observes_only) {
+            // cloudflared would join the tunnel and take requests.
+            (ingress.observes_only, ingress.connector) = (true, None);
+        }
+        let timings = config.timings.clone();
         let metrics = initial_metrics(&config);
         let kube = bounded(kube, timings.kubernetes_request, Arc::clone(&metrics));
-        let queue = Queue::new(timings.clone(), seed, config.drift_check_interval);
-        let shared = Arc::new(Shared::new(
-            Cache::new(config.kinds),
-            queue,
-            config.ingress.clone().map(Index::new),
-            metrics,
-        ));
-        shared.lock().cache.unlisted.clone_from(&config.unlisted);
+        let shared = shared_state(&config, metrics);
         let mut others = JoinSet::new();
         let leadership =
             config.leader.clone().map(|leader| campaign(&kube, leader, &config, &shared, &mut others));
@@ -168,11 +181,28 @@ impl Operator {
             let watch = DriftWatch { shared, events, interval, pause, lease, stopping };
             dispatcher.spawn(watch.run());
         }
+        if config.ingress.is_some() {
+            let observer = Observer {
+                shared: Arc::clone(&shared),
+                kubernetes: kube.clone(),
+                cloudflare: cloudflare.clone(),
+                config: config.clone(),
+                events: publisher.clone(),
+                lease: lease.clone(),
+            };
+            dispatcher.spawn(observer.run(stopping.clone()));
+        }
         let context =
             Context { old_lease, ..context(&kube, cloudflare, &config, &shared, &lease, publisher) };
-        let concurrency = config.concurrency;
-        let runner =
-            Dispatcher { context: Arc::new(context), concurrency, timings, lease: lease.clone(), stopping };
+        let Config { concurrency, concurrency_per_kind, .. } = config;
+        let runner = Dispatcher {
+            context: Arc::new(context),
+            concurrency,
+            concurrency_per_kind,
+            timings,
+            lease: lease.clone(),
+            stopping,
+        };
         dispatcher.spawn(runner.run());
         Self { shared, lease, leadership, stop, kube, config, dispatcher, events, others }
     }
@@ -234,6 +264,16 @@ impl Operator {
     }
 }
 
+fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
+    let mut cache = Cache::new(config.kinds);
+    cache.unlisted.clone_from(&config.unlisted);
+    (cache.scope, cache.settings) = (config.scope.clone(), Arc::clone(&config.settings));
+    let queue = Queue::new(config.timings.clone(), config.seed, config.drift_check_interval);
+    let shared = Shared::new(cache, queue, config.ingress.clone().map(Index::new), metrics);
+    shared.lock().budgets = Arc::clone(&config.budgets);
+    Arc::new(shared)
+}
+
 /// Creates the metrics, with the values that are known from the configuration.
 fn initial_metrics(config: &Config) -> Arc<Metrics> {
     let metrics = Metrics::default();
@@ -242,7 +282,7 @@ fn initial_metrics(config: &Config) -> Arc<Metrics> {
         metrics.leads(leader.name, false);
     }
     for kind in config.kinds {
-        metrics.concurrency(kind.name, config.concurrency);
+        metrics.concurrency(kind.name, config.concurrency.min(config.concurrency_per_kind));
         metrics.expect_drift(kind.name);
     }
     if config.ingress.is_some() {
@@ -307,7 +347,7 @@ fn campaign(
 /// Returns true if the default tunnel is configured. kflare then serves the same Ingresses that STRRL's ingress
 /// controller would, and must hold that controller's Lease.
 fn needs_predecessor_lease(config: &Config) -> bool {
-    config.ingress.as_ref().is_some_and(|ingress| ingress.flags.is_some())
+    config.ingress.as_ref().is_some_and(|ingress| ingress.flags.is_some() && !ingress.observes_only)
 }
 
 /// Starts a task that holds the Lease of STRRL's ingress controller while kflare serves its Ingresses, so that the two
@@ -362,7 +402,9 @@ fn context(
     let timeout = timings.kubernetes_request;
     let cloudflare =
         Cloudflare::new(transport, Arc::clone(&clock), metrics, timings.cloudflare_request, lease.clone())
-            .with_entropy(config.entropy.clone());
+            .with_entropy(config.entropy.clone())
+            .with_budgets(Arc::clone(&config.budgets))
+            .read_only(config.settings.observes_only);
     let sender = Arc::new(Sender {
         cloudflare,
         kubernetes: kube.clone(),

@@ -30,7 +30,7 @@
 //! find that its DNS record was deleted.
 //!
 //! A large unit does not have to be in the snapshot all at once. The caller can apply a [`List`] to one portion of the
-//! members at a time and drop those for which [`is_in_sync`] returns a report. In a dry run, the caller gets each
+//! members at a time and drop those for which [`is_in_sync, lacks_only_status`] returns a report. In a dry run, the caller gets each
 //! outcome from [`predict()`] instead of sending the act.
 //!
 //! # Modules
@@ -40,7 +40,7 @@
 //! | [`model`] | Data types: snapshots, units, reads, acts and holds |
 //! | [`observe`] | Chooses reads, and applies read and write responses to the snapshot |
 //! | [`decide`](mod@decide) | Chooses the writes for custom resources. Start here to follow a DNSRecord edit |
-//! | [`ownership`] | Determines which Cloudflare objects and Secrets belong to a resource |
+//! | [`ownership`] | Determines which Cloudflare objects and Secrets belong to a resource, or to its successor |
 //! | [`shape`] | Handles state that is not a plain object: rules, documents, uploads and lists with their own endpoint |
 //! | [`report`](mod@report) | Computes each resource's status, Event and next reconcile time |
 //! | [`audit`] | Describes each change in Cloudflare and its cause, for the change log |
@@ -80,4 +80,4 @@ pub use observe::fold::fold;
 pub use observe::listing::List;
 pub use observe::read::reads;
 pub use predict::predict;
-pub use report::{Event, NextCheck, Report, is_in_sync, report};
+pub use report::{Event, NextCheck, Report, is_in_sync, lacks_only_status, report};

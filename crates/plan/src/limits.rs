@@ -62,6 +62,9 @@ pub const MESSAGE_BYTES_MAX: usize = 2_048;
 /// The retry interval after a 401 or 403. A change of credentials also triggers a retry.
 pub const REJECTED_TOKEN_RECHECK: Duration = Duration::from_secs(600);
 
+/// The delay after a token's expiry time before it is checked, so that Cloudflare's clock has passed that time too.
+pub const TOKEN_EXPIRY_MARGIN: Duration = Duration::from_secs(30);
+
 /// The retry interval when a parent's quota is exhausted. A plan change also triggers a retry. Polling is needed
 /// because kflare is not notified when objects are deleted in the dashboard.
 pub const QUOTA_RECHECK: Duration = Duration::from_secs(600);

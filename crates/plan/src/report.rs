@@ -16,10 +16,12 @@ use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
 use crate::audit::resources::{SYNCED_HASH, synced_hash};
+use crate::decide::account;
 use crate::decide::difference::{remove, set_fields};
 use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
 use crate::limits;
+use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::policy;
 use crate::model::request::reading_context;
@@ -28,7 +30,7 @@ use crate::model::step::{MemberStep, Step};
 use crate::model::unit::MemberId;
 use crate::observe::lag;
 use crate::observe::read::is_readable;
-use crate::ownership::{claim, issued_secret, protection};
+use crate::ownership::{claim, issued_secret, protection, successor};
 use crate::shape::{ruleset, sub_resource, upload};
 
 /// The result of a reconcile for one member.
@@ -38,6 +40,8 @@ pub struct Report {
     pub status: Option<Value>,
     /// The Event for a changed condition. Publish it only after the status has been written.
     pub event: Option<Event>,
+    /// An Event that does not depend on the status, such as a warning about a token.
+    pub notice: Option<Event>,
     /// The reason of the `Ready` condition. `None` if the resource no longer exists or its reconcile is unfinished.
     pub reason: Option<Reason>,
     /// The time of the next reconcile.
@@ -71,6 +75,8 @@ pub enum NextCheck {
     Resync,
     /// Reconcile after this delay, using this class of the API call budget.
     After(Duration, Class),
+    /// Retry when the rate limit ends, after this delay. It does not count as a failure.
+    Throttled(Duration),
     /// Retry with increasing back-off, waiting at least the given delay.
     Fault(Option<Duration>),
     /// Include the member in the unit's next reconcile.
@@ -109,11 +115,26 @@ pub fn is_in_sync(snapshot: &Snapshot, id: &MemberId, now: Timestamp) -> Option<
     (report.status.is_none() && report.event.is_none() && !goes_on).then_some(report)
 }
 
+/// Returns true if this reconcile has created the member's first object and recorded its ID in the label. The label proves
+/// ownership, so the status can be written later.
+#[must_use]
+pub fn lacks_only_status(member: &Member) -> bool {
+    let (kind, progress) = (member.kind, &member.progress);
+    let id = member.live.seen().and_then(|live| live.pointer(kind.identity.wire)?.as_str());
+    progress.created
+        && progress.hold.is_none()
+        && member.object.status_str(kind.identity.status).is_none()
+        && id.is_some_and(|id| member.label() == Some(id))
+        && CreateIntent::of(&member.object).is_none()
+        && kind.routes.batch.is_some()
+}
+
 fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step, now: Timestamp) -> Report {
     let progress = &member.progress;
-    let silent = |next| Report { status: None, event: None, reason: None, next, token_rejected: false };
+    let silent =
+        |next| Report { status: None, event: None, notice: None, reason: None, next, token_rejected: false };
     if progress.gone || progress.released {
-        return silent(NextCheck::Forget);
+        return Report { notice: successor::event(member), ..silent(NextCheck::Forget) };
     }
     if progress.stale {
         return silent(NextCheck::Event);
@@ -144,40 +165,86 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
 }
 
 fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
+    let (old, hold) = (&member.object, hold.as_ref());
+    let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
+    record_object(member, hold, &mut status);
+    // A rate limit says nothing about the object, and a resource that is not Ready would block its children.
+    let stays_ready = hold.is_some_and(|hold| hold.reason == Reason::RateLimited)
+        && old.ready() == Some("True")
+        && !old.is_deleting();
+    let (reason, event) = if stays_ready {
+        (Reason::RateLimited, None)
+    } else {
+        record_conditions(member, hold, &mut status, now)
+    };
+    // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
+    let is_applied =
+        hold.is_none() && member.kind.lifecycle == Lifecycle::Managed && !policy::is_observed(member);
+    if is_applied && (status.get(SYNCED_HASH).is_some() || status != old.status) {
+        status[SYNCED_HASH] = json!(synced_hash(member));
+    }
+    Report {
+        event,
+        notice: account::token_warning(member, now),
+        reason: Some(reason),
+        token_rejected: hold.is_some_and(|hold| hold.token_rejected),
+        next: next(member, hold, now),
+        status: (status != old.status).then_some(status),
+    }
+}
+
+/// Writes what the status says about the Cloudflare object and the member's Secrets.
+fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
+    if policy::is_observed(member) {
+        // The object is recorded as soon as it is found, so that it is not looked up and annotated again.
+        if hold.is_none_or(|hold| hold.reason == Reason::DriftDetected) || member.progress.observed.is_some()
+        {
+            mirror_object(member, status);
+        }
+        return sub_resource::record_operation(member, status);
+    }
+    // An upload or an operation must be recorded even if a later step failed, or it would be repeated.
+    if hold.is_none() || upload::is_complete(member) || member.progress.operation.is_some() {
+        mirror_object(member, status);
+        upload::record_receipt(member, status);
+    }
+    if hold.is_none() {
+        record_applied_fields(member, status);
+        ruleset::record_priority(member, status);
+    }
+    sub_resource::record_operation(member, status);
+    account::record_token(member, status);
+    // Record the protected Secret even if the member has a hold, so that the protection can be removed later.
+    if let (Some(secret), Some(protected)) = (member.kind.secret, protection::protected(member))
+        && protection::recorded(member).as_ref() != Some(&protected)
+    {
+        put(status, secret.protected_status, json!(protected.to_string()));
+    }
+    if let Some((field, secret)) = issued_secret::shown(member) {
+        put(status, &format!("/{field}"), json!(secret.name));
+    }
+}
+
+/// Writes the conditions. Returns their reason, and an Event if they tell something new.
+fn record_conditions(
+    member: &Member,
+    hold: Option<&Hold>,
+    status: &mut Value,
+    now: Timestamp,
+) -> (Reason, Option<Event>) {
     let old = &member.object;
     let remark = (member.kind.hooks.remark)(&old.spec).filter(|_| hold.is_none());
-    let (ready, reason, message) = match &hold {
+    let (ready, reason, message) = match hold {
+        None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark.as_deref())),
         None => ("True", member.kind.ready, synced(member, remark.as_deref())),
         Some(hold) if hold.reason == Reason::Paused => {
             (old.ready().unwrap_or("Unknown"), hold.reason, hold.message.clone())
         }
-        Some(hold) => ("False", hold.reason, hold.message.clone()),
+        Some(hold) => ("False", member.kind.reported(hold.reason), hold.message.clone()),
     };
-    let observed = match &hold {
-        Some(hold) if hold.reason == Reason::Paused => observed_generation(old),
-        _ => old.metadata.generation,
-    };
+    let observed = if reason == Reason::Paused { observed_generation(old) } else { old.metadata.generation };
     // The message can include untrusted names and text, so remove terminal control characters.
     let message = shortened(&one_line(&message, limits::MESSAGE_BYTES_MAX), limits::MESSAGE_BYTES_MAX);
-    let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
-    // An upload or an operation must be recorded even if a later step failed, or it would be repeated.
-    if hold.is_none() || upload::is_complete(member) || member.progress.operation.is_some() {
-        mirror_object(member, &mut status);
-        upload::record_receipt(member, &mut status);
-    }
-    if hold.is_none() {
-        record_applied_fields(member, &mut status);
-        ruleset::record_priority(member, &mut status);
-    }
-    sub_resource::record_operation(member, &mut status);
-    // Record the protected Secret even if the member has a hold, so that the protection can be removed later.
-    if let (Some(secret), Some(protected)) = (member.kind.secret, protection::protected(member)) {
-        put(&mut status, secret.protected_status, json!(protected.to_string()));
-    }
-    if let Some((field, secret)) = issued_secret::shown(member) {
-        put(&mut status, &format!("/{field}"), json!(secret.name));
-    }
-    let turned = turned(old, ready, reason);
     status["observedGeneration"] = json!(observed);
     let condition = |name: &str, state: &str| {
         json!({
@@ -189,28 +256,22 @@ fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
             "lastTransitionTime": transition_time(old, name, state, now),
         })
     };
-    let is_stalled = hold.as_ref().is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
+    let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
     let stalled = is_stalled.then(|| condition(names::STALLED, "True"));
-    set_conditions(&mut status, condition(names::READY, ready), stalled);
-    // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
-    let has_hash = status.get(SYNCED_HASH).is_some();
-    if hold.is_none() && member.kind.lifecycle == Lifecycle::Managed && (has_hash || status != old.status) {
-        status[SYNCED_HASH] = json!(synced_hash(member));
-    }
-    let note = shortened(&message, limits::NOTE_BYTES_MAX);
-    let normal = ready == "True" && remark.is_none() || reason == Reason::Paused;
-    Report {
-        event: turned.then_some(Event { normal, reason, note }),
-        reason: Some(reason),
-        token_rejected: hold.as_ref().is_some_and(|hold| hold.token_rejected),
-        next: next(member, hold.as_ref(), now),
-        status: (status != old.status).then_some(status),
-    }
+    set_conditions(status, condition(names::READY, ready), stalled);
+    let is_new_remark = remark.is_some() && old.condition().is_some_and(|old| old["message"] != message);
+    let normal =
+        ready == "True" && remark.is_none() || matches!(reason, Reason::Paused | Reason::AwaitingSuccessor);
+    let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX) };
+    (reason, (turned(old, ready, reason) || is_new_remark).then(event))
 }
 
 fn synced(member: &Member, remark: Option<&str>) -> String {
     let synced = match member.kind.lifecycle {
         Lifecycle::Observed => "the API token is valid and can read the account".to_owned(),
+        Lifecycle::Managed if policy::is_observed(member) => {
+            format!("{} matches Cloudflare, and is only observed", member.kind.name)
+        }
         Lifecycle::Managed => format!("{} is in sync with Cloudflare", member.kind.name),
     };
     remark.map_or_else(|| synced.clone(), |remark| format!("{synced}; {remark}"))
@@ -222,16 +283,26 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
         // A creating annotation that remains is removed once this status is written, or else after it has expired.
         let is_labelled = |id: &str| member.kind.identity.label.is_some() && claim::awaits_status(member, id);
         let awaits_status = member.kind.external_id(&member.object).is_some_and(is_labelled);
-        return match crate::model::create_intent::CreateIntent::of(&member.object) {
+        return match CreateIntent::of(&member.object).filter(|_| !policy::is_observed(member)) {
             Some(_) if awaits_status => NextCheck::Now(member.class),
             Some(_) => NextCheck::After(limits::CREATE_INTENT_LIFETIME, Class::Drift),
-            None => match member.live.seen().and_then(member.kind.hooks.recheck) {
+            None => match member
+                .live
+                .seen()
+                .and_then(member.kind.hooks.recheck)
+                .or(account::next_token_check(member, now))
+            {
                 Some(after) => NextCheck::Unsettled(after),
                 None => NextCheck::Drift,
             },
         };
     };
     match (hold.reason.retry(), hold.retry_after) {
+        // Waiting for the rate limit is not an error, and Cloudflare has said for how long.
+        (_, Some(after)) if hold.reason == Reason::RateLimited => {
+            NextCheck::Throttled(after.max(limits::CATCH_UP_DELAY))
+        }
+        (Retry::Look, _) if policy::is_observed(member) => NextCheck::Unsettled(next_poll_delay(member, now)),
         (Retry::None, _) => NextCheck::Resync,
         (Retry::Wait, Some(after)) => NextCheck::After(after, Class::Retry),
         (Retry::Wait, None) => NextCheck::Wait,
@@ -344,7 +415,7 @@ fn set_conditions(status: &mut Value, ready: Value, stalled: Option<Value>) {
 
 /// Formats a time with whole seconds, like `metav1.Time`. A fraction would be truncated when stored, so the status
 /// would differ on every reconcile.
-fn at_seconds(now: Timestamp) -> String {
+pub(crate) fn at_seconds(now: Timestamp) -> String {
     Timestamp::from_second(now.as_second()).unwrap_or(now).to_string()
 }
 

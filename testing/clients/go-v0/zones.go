@@ -126,12 +126,9 @@ func beginZones() {
 		}
 	})
 	stage.Situation("the usage of the zone is read", func() { stage.Equal(usage(), 0) })
-	stage.Situation("the subscription of the zone is read", func() {
-		type subscription struct {
-			RatePlan struct{ ID string } `json:"rate_plan"`
-		}
-		answer := stage.Must(raw[subscription](client, http.MethodGet, "/zones/"+zone()+"/subscription", nil))
-		stage.Equal(answer.RatePlan.ID, "free")
+	stage.Situation("a Free zone has no subscription", func() {
+		_, err := raw[any](client, http.MethodGet, "/zones/"+zone()+"/subscription", nil)
+		refused[*cloudflare.NotFoundError](err, 1207)
 	})
 	stage.Situation("the hold of the zone is read", func() {
 		stage.Equal(*stage.Must(client.GetZoneHold(ctx, within(), cloudflare.GetZoneHoldParams{})).Hold, false)

@@ -149,9 +149,9 @@ func beginZones() {
 		stage.Equal(int(usage.RecordUsage), 0)
 		stage.Check(usage.RecordQuota > 0 || usage.JSON.RecordQuota.IsNull(), "a quota of %v", usage.RecordQuota)
 	})
-	stage.Situation("the subscription of the zone is read", func() {
-		subscription := got(client.Zones.Subscriptions.Get(ctx, zones.SubscriptionGetParams{ZoneID: cloudflare.F(zone())}))
-		stage.Equal(string(subscription.RatePlan.ID), "free")
+	stage.Situation("a Free zone has no subscription", func() {
+		_, err := client.Zones.Subscriptions.Get(ctx, zones.SubscriptionGetParams{ZoneID: cloudflare.F(zone())})
+		refused(err, 404, 1207)
 	})
 	stage.Situation("the hold of the zone is read", func() {
 		hold := got(client.Zones.Holds.Get(ctx, zones.HoldGetParams{ZoneID: cloudflare.F(zone())}))

@@ -95,7 +95,7 @@ def usage():
 
 
 def subscription():
-    equal(seen(client.zones.subscriptions.get(zone_id=zone())).rate_plan.id, "free")
+    refused(lambda: client.zones.subscriptions.get(zone_id=zone()), cloudflare.NotFoundError, 1207)
 
 
 def hold():
@@ -126,7 +126,7 @@ def begin():
     situation("the zone is read", read)
     situation("the zone is paused and resumed", paused)
     situation("the usage of the zone is read", usage)
-    situation("the subscription of the zone is read", subscription)
+    situation("a Free zone has no subscription", subscription)
     situation("the hold of the zone is read", hold)
 
 

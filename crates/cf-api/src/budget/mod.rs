@@ -1,15 +1,15 @@
 //! Client-side rate limiter for one API token: a token bucket that decides whether a call may be sent now, or when to
 //! try again.
 //!
-//! The bucket (the "budget") allows at most 1,140 calls in any 300 s, below Cloudflare's limit of 1,200. Cloudflare's
+//! By default, the bucket (the "budget") allows at most 1,140 calls in any 300 s, below Cloudflare's limit of 1,200. Its
 //! `Ratelimit` header and 429 responses can only lower that. The module only does the arithmetic: the caller passes in
 //! the monotonic time since process start, and does the waiting.
 
 use crate::envelope::RateLimit;
 use crate::limits::{
-    BUDGET_CALLS_PER_10S, BUDGET_CAPACITY, BUDGET_START, DRIFT_CALLS_PER_10S, DRIFT_LEAVES, RATE_LIMIT,
-    RATELIMIT_RESET_MAX, REMOTE_DRIFT_LEAVES, REMOTE_RETRY_LEAVES, REMOTE_USER_LEAVES, RETRY_AFTER_DEFAULT,
-    RETRY_AFTER_MAX, RETRY_LEAVES,
+    BUDGET_CALLS_PER_10S, BUDGET_CAPACITY, BUDGET_START, DRIFT_CALLS_PER_10S, DRIFT_LEAVES, OWN_LIMIT,
+    RATE_LIMIT, RATELIMIT_RESET_MAX, REMOTE_DRIFT_LEAVES, REMOTE_RETRY_LEAVES, REMOTE_USER_LEAVES,
+    RETRY_AFTER_DEFAULT, RETRY_AFTER_MAX, RETRY_LEAVES,
 };
 use std::time::Duration;
 
@@ -46,6 +46,8 @@ pub struct Budget {
     /// Whether a response has shown how much of the rate limit an earlier process left unused.
     started: bool,
     spent: u64,
+    /// The cost of one call in [`UNITS`]. A lower limit makes calls dearer, so bursts and reserves shrink with it.
+    cost: u64,
 }
 
 /// The remaining calls that Cloudflare last reported, minus the calls sent since.
@@ -55,7 +57,7 @@ struct ReportedQuota {
     until: Duration,
 }
 
-/// The cost of one call. The budget refills by [`BUDGET_CALLS_PER_10S`] units per nanosecond, so all sums are exact
+/// The default cost of one call. The budget refills by [`BUDGET_CALLS_PER_10S`] units per nanosecond, so all sums are exact
 /// integers.
 const UNITS: u64 = 10 * 1_000_000_000;
 
@@ -91,7 +93,20 @@ impl Budget {
     /// limit an earlier process left unused.
     pub fn new(now: Duration) -> Self {
         let level = BUDGET_START * UNITS;
-        Budget { level, at: now, closed_until: Duration::ZERO, remote: None, started: false, spent: 0 }
+        Budget {
+            level,
+            at: now,
+            closed_until: Duration::ZERO,
+            remote: None,
+            started: false,
+            spent: 0,
+            cost: UNITS,
+        }
+    }
+
+    /// Sets the most calls in five minutes. 0 leaves only Cloudflare's responses to slow calls down.
+    pub fn set_limit(&mut self, calls: u64) {
+        self.cost = if calls == 0 { 0 } else { (UNITS * OWN_LIMIT).div_ceil(calls) };
     }
 
     /// Decides whether a call may be sent now. [`Decision::Go`] deducts the call from the budget, so call this right
@@ -104,9 +119,9 @@ impl Budget {
         // Before the first header, every class may use half of the initial budget. Otherwise a restarted process whose
         // first reads are drift checks would wait for a level that only a response can grant.
         let leaves = if self.started { class.leaves() } else { class.leaves().min(BUDGET_START / 2) };
-        let needed = (leaves + 1) * UNITS;
+        let needed = (leaves * UNITS + self.cost).min(FULL);
         let mut wait = Duration::ZERO;
-        if self.level < needed {
+        if self.level < needed && self.cost > 0 {
             wait = self.at.max(now) + gain_time(needed - self.level);
         }
         if let Some(said) = self.remote
@@ -117,7 +132,9 @@ impl Budget {
         if wait > now {
             return Decision::WaitUntil(wait);
         }
-        self.level -= UNITS;
+        // Under a very low limit, a call costs more than a full budget. The rest delays the refill.
+        self.at += gain_time(self.cost.saturating_sub(self.level));
+        self.level = self.level.saturating_sub(self.cost);
         self.spent += 1;
         if let Some(said) = &mut self.remote {
             said.remaining = said.remaining.saturating_sub(1);
@@ -134,7 +151,7 @@ impl Budget {
     pub fn left(&self, now: Duration) -> u64 {
         let mut later = self.clone();
         later.refill(now);
-        let own = later.level / UNITS;
+        let own = later.level.checked_div(self.cost).unwrap_or(RATE_LIMIT);
         match later.remote {
             _ if now < later.closed_until => 0,
             Some(said) => own.min(said.remaining.saturating_sub(REMOTE_USER_LEAVES)),
@@ -159,8 +176,9 @@ impl Budget {
         if !self.started {
             self.started = true;
             // Subtract the calls already sent, which Cloudflare's count may not include yet.
-            let own = BUDGET_CAPACITY.saturating_sub(self.spent);
-            self.level = self.level.max(said.remaining.saturating_sub(NOT_AT_ONCE).min(own) * UNITS);
+            let own = FULL.saturating_sub(self.spent.saturating_mul(self.cost));
+            self.level =
+                self.level.max(said.remaining.saturating_sub(NOT_AT_ONCE).saturating_mul(UNITS).min(own));
         }
     }
 
@@ -171,7 +189,7 @@ impl Budget {
         let wait = retry_after.unwrap_or(RETRY_AFTER_DEFAULT).min(RETRY_AFTER_MAX);
         self.closed_until = self.closed_until.max(now + wait);
         self.level = self.level.min(BUDGET_START * UNITS);
-        self.at = self.closed_until;
+        self.at = self.at.max(self.closed_until);
         self.started = true;
     }
 
@@ -193,8 +211,11 @@ fn gain_time(units: u64) -> Duration {
 
 /// The shortest drift check interval that the budget can sustain if one round of checks takes `calls_per_interval`
 /// calls. Drift checks get half of the refill rate; the other half is reserved for changes.
-pub fn sustainable_drift(calls_per_interval: u64) -> Duration {
-    let millis = (u128::from(calls_per_interval) * 10_000).div_ceil(u128::from(DRIFT_CALLS_PER_10S));
+pub fn sustainable_drift(calls_per_interval: u64, limit: u64) -> Duration {
+    // Without a limit of its own, kflare is still bound by Cloudflare's.
+    let limit = if limit == 0 { OWN_LIMIT } else { limit };
+    let calls = u128::from(calls_per_interval) * u128::from(OWN_LIMIT);
+    let millis = (calls * 10_000).div_ceil(u128::from(DRIFT_CALLS_PER_10S) * u128::from(limit));
     Duration::from_millis(u64::try_from(millis).unwrap_or(u64::MAX))
 }
 

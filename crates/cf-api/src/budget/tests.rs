@@ -298,7 +298,33 @@ fn the_interval_that_can_be_held_is_told() {
         ("84 calls a minute", 84, secs(60)),
     ];
     for (situation, calls, interval) in table {
-        assert_eq!(sustainable_drift(calls), interval, "{situation}");
+        assert_eq!(sustainable_drift(calls, OWN_LIMIT), interval, "{situation}");
     }
-    assert!(sustainable_drift(u64::MAX) > secs(1_000_000));
+    assert!(sustainable_drift(u64::MAX, 1) > secs(1_000_000));
+}
+
+#[test]
+fn a_configured_limit_bounds_every_window_and_is_mostly_used() {
+    for limit in [1, 3, 60, 900, 6_000] {
+        let (mut budget, mut now, mut sent) = (Budget::new(secs(0)), secs(0), Vec::new());
+        budget.set_limit(limit);
+        while now < secs(3_000) {
+            match budget.ask(Class::User, now) {
+                Decision::Go => sent.push(now),
+                Decision::WaitUntil(at) => now = at,
+            }
+        }
+        let limit = usize::try_from(limit).unwrap();
+        assert!(sent.windows(limit + 1).all(|calls| calls[limit] - calls[0] >= secs(300)), "{limit}");
+        assert!(sent.len() >= limit * 7, "{limit}: {}", sent.len());
+    }
+}
+
+#[test]
+fn without_a_limit_only_cloudflare_blocks_calls() {
+    let mut budget = Budget::new(secs(0));
+    budget.set_limit(0);
+    assert!((0..5_000).all(|_| budget.ask(Class::Drift, secs(0)) == Decision::Go));
+    budget.too_many(Some(secs(10)), secs(0));
+    assert_eq!(budget.ask(Class::User, secs(1)), Decision::WaitUntil(secs(10)));
 }

@@ -8,7 +8,7 @@ use crate::request::{Method, PathError, Request};
 /// The owner of an API token. Each kind has its own verification endpoint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TokenKind {
-    /// A user-owned token: `cfut_…`, or 40 characters without a prefix in the older format.
+    /// A user-owned token: `cfut_…`. An older token without a prefix probably is one, but may belong to an account.
     User,
     /// An account-owned token: `cfat_…`.
     Account,

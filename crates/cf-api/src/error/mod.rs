@@ -211,6 +211,8 @@ impl ApiError {
             return Class::Transient;
         }
         match self.status {
+            // Cloudflare's firewall answers with an HTML page, whatever the token.
+            401 | 403 if self.defect.is_some() => return Class::Transient,
             401 => return Class::Unauthorized,
             403 if any(PLAN) => return Class::Invalid,
             403 => return Class::Forbidden,

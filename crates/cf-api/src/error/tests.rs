@@ -46,7 +46,7 @@ fn every_refusal_has_its_class() {
         ("malformed authorization", chained(400, 6003, 6111), Class::Unauthorized),
         ("malformed content type", chained(400, 6003, 6105), Class::Invalid),
         ("a plan's refusal", refused(403, &[1015]), Class::Invalid),
-        ("a proxy's 403", defect(403), Class::Forbidden),
+        ("a proxy's 403", defect(403), Class::Transient),
         ("too many calls", refused(429, &[10429]), Class::RateLimited),
         ("too many calls, as HTML", defect(429), Class::RateLimited),
         ("too many calls, said with 403", refused(403, &[971]), Class::RateLimited),

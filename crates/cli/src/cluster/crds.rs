@@ -4,11 +4,15 @@
 //! same status forever. The check uses the discovery and OpenAPI endpoints, which every authenticated user can read.
 //! Extra fields in a newer CRD are fine.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use kinds::names;
 use kube::Client;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::Value;
+use serde_json::value::RawValue;
 
 use super::error::ClusterError;
 use super::preflight::{is_kubernetes, timed_request};
@@ -50,14 +54,42 @@ impl fmt::Display for OutdatedCrd {
 /// Returns the outdated CRDs. Checks that need discovery or OpenAPI data are skipped if the server does not provide it.
 pub(crate) async fn outdated(client: &Client, server: &str) -> Vec<OutdatedCrd> {
     let resources = get(client, server, &format!("/apis/{}", names::API_VERSION)).await;
-    let described = get(client, server, &format!("/openapi/v3/apis/{}", names::API_VERSION)).await;
+    let described: Option<Document> =
+        get(client, server, &format!("/openapi/v3/apis/{}", names::API_VERSION)).await;
     let ours = kinds::CRDS.iter().filter_map(|crd| serde_json::from_str::<Value>(crd).ok());
-    ours.filter_map(|crd| gap(&crd, resources.as_ref(), described.as_ref())).collect()
+    let check = |crd: Value| {
+        let theirs = described.as_ref().and_then(|document| document.schema(&crd["spec"]["names"]["kind"]));
+        gap(&crd, resources.as_ref(), theirs.as_ref())
+    };
+    ours.filter_map(check).collect()
+}
+
+/// The OpenAPI document of kflare's API group. Parsed as a whole, it would be the operator's peak of memory, so its
+/// schemas stay text until one is needed.
+#[derive(Deserialize)]
+struct Document {
+    components: Components,
+}
+
+#[derive(Deserialize)]
+struct Components {
+    schemas: BTreeMap<String, Box<RawValue>>,
+}
+
+impl Document {
+    fn schema(&self, kind: &Value) -> Option<Value> {
+        let is_named = |name: &str| name.rsplit('.').next() == kind.as_str();
+        let named = self.components.schemas.iter().filter(|(name, _)| is_named(name));
+        named.filter_map(|(_, schema)| serde_json::from_str(schema.get()).ok()).find(|schema: &Value| {
+            let kinds = schema["x-kubernetes-group-version-kind"].as_array();
+            kinds.into_iter().flatten().any(|name| name["group"] == names::GROUP && name["kind"] == *kind)
+        })
+    }
 }
 
 /// Explains why no CRD was found: they are not installed, they have another API version, or this is not Kubernetes.
 pub(crate) async fn absent(client: &Client, server: &str, missing: Vec<String>) -> ClusterError {
-    let found = get(client, server, &format!("/apis/{}", names::GROUP)).await;
+    let found: Option<Value> = get(client, server, &format!("/apis/{}", names::GROUP)).await;
     if found.is_none()
         && let Err(cause) = is_kubernetes(client).await
     {
@@ -73,7 +105,7 @@ pub(crate) async fn absent(client: &Client, server: &str, missing: Vec<String>) 
     }
 }
 
-async fn get(client: &Client, server: &str, path: &str) -> Option<Value> {
+async fn get<T: DeserializeOwned>(client: &Client, server: &str, path: &str) -> Option<T> {
     let request = http::Request::get(path).body(Vec::new()).ok()?;
     match timed_request(server, path.to_owned(), client.request(request)).await {
         Ok(found) => Some(found),
@@ -86,9 +118,9 @@ async fn get(client: &Client, server: &str, path: &str) -> Option<Value> {
 
 /// Compares one built-in CRD with the cluster's. Returns `None` if it is up to date, or if it is not installed at all,
 /// which the preflight check reports.
-fn gap(ours: &Value, resources: Option<&Value>, described: Option<&Value>) -> Option<OutdatedCrd> {
+fn gap(ours: &Value, resources: Option<&Value>, theirs: Option<&Value>) -> Option<OutdatedCrd> {
     let word = |pointer: &str| ours.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
-    let (kind, plural) = (word("/spec/names/kind"), word("/spec/names/plural"));
+    let plural = word("/spec/names/plural");
     let mut missing = Vec::new();
     if let Some(resources) = resources.and_then(|list| list["resources"].as_array()) {
         let has = |name: &str| resources.iter().any(|resource| resource["name"] == name);
@@ -97,7 +129,7 @@ fn gap(ours: &Value, resources: Option<&Value>, described: Option<&Value>) -> Op
         }
     }
     let mut is_fatal = !missing.is_empty();
-    if let Some(theirs) = described.and_then(|document| schema(document, kind)) {
+    if let Some(theirs) = theirs {
         let ours = &ours["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
         for part in ["spec", "status"] {
             let known = missing.len();
@@ -110,15 +142,6 @@ fn gap(ours: &Value, resources: Option<&Value>, described: Option<&Value>) -> Op
         missing,
         is_fatal,
     })
-}
-
-/// Finds the schema of `kind` in the OpenAPI document of its group and version.
-fn schema<'d>(document: &'d Value, kind: &str) -> Option<&'d Value> {
-    let is_kind = |schema: &&Value| {
-        let named = schema["x-kubernetes-group-version-kind"].as_array();
-        named.into_iter().flatten().any(|name| name["group"] == names::GROUP && name["kind"] == kind)
-    };
-    document["components"]["schemas"].as_object()?.values().find(is_kind)
 }
 
 /// Appends to `missing` the field paths and enum values that the built-in schema has and the cluster's schema lacks.

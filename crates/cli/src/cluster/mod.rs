@@ -10,6 +10,7 @@ mod preflight;
 
 use std::path::Path;
 
+use http::header::{HeaderValue, USER_AGENT};
 use hyper_util::client::proxy::matcher::Matcher;
 use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::{Client, Config};
@@ -27,6 +28,7 @@ pub(crate) async fn connect(
 ) -> Result<(Client, String), ClusterError> {
     let mut config = configuration(kubeconfig, context).await?;
     config.default_retry = false;
+    config.headers.push((USER_AGENT, HeaderValue::from_static(operator::cloudflare::AGENT)));
     let server = address(&config.cluster_url);
     match Client::try_from(config) {
         Ok(client) => Ok((client, server)),

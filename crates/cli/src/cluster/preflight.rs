@@ -4,13 +4,15 @@
 
 use std::time::Duration;
 
-use k8s_openapi::api::core::v1::{Namespace, Secret, Service};
-use k8s_openapi::api::networking::v1::{Ingress, IngressClass};
+use k8s_openapi::api::core::v1::{Namespace, Secret};
 use kinds::Kind;
 use kube::Client;
-use kube::api::{Api, DynamicObject, ListParams};
+use kube::api::{Api, ApiResource, ListParams};
 use kube::core::Status;
-use operator::cache::object::api_resource;
+use operator::Config;
+use operator::cache::object::Object;
+use operator::ingress::{Watched, watched_resource};
+use operator::watch::scope;
 
 use super::error::ClusterError;
 use super::{crds, optional};
@@ -44,17 +46,16 @@ pub(crate) struct Installed {
     pub(crate) forbidden: Vec<&'static Kind>,
 }
 
-/// Lists one object of each of kflare's kinds, one Secret and one Namespace.
+/// Lists one object of each of kflare's kinds, one Secret and one Namespace, wherever the operator will watch them.
 ///
 /// Missing CRDs are an error only if all are missing. During an uninstall, one CRD may already be deleted while
 /// resources of another kind still need the operator.
-pub(crate) async fn check(client: &Client, server: &str) -> Result<Installed, ClusterError> {
+pub(crate) async fn check(client: &Client, server: &str, config: &Config) -> Result<Installed, ClusterError> {
     let mut installed = Installed { kinds: kinds::KINDS.to_vec(), ..Installed::default() };
     for kind in kinds::KINDS {
-        let api: Api<DynamicObject> = Api::all_with(client.clone(), &api_resource(kind));
         let name = optional::crd_name(kind);
-        match timed_request(server, name.clone(), api.list_metadata(&one())).await {
-            Ok(_) => continue,
+        match list_one(server, &name, scope::kind_apis(client, kind, &config.scope.namespaces)).await {
+            Ok(()) => continue,
             Err(error) if optional::is_not_installed(client, kind, &error).await => {
                 installed.kinds.retain(|other| !optional::needs(other.name, kind));
             }
@@ -71,23 +72,31 @@ pub(crate) async fn check(client: &Client, server: &str) -> Result<Installed, Cl
     if installed.missing.len() == kinds::KINDS.len() {
         return Err(crds::absent(client, server, installed.missing).await);
     }
-    // List metadata only, never the data of Secrets.
-    drop(
-        timed_request(server, "secrets".to_owned(), Api::<Secret>::all(client.clone()).list_metadata(&one()))
-            .await?,
-    );
+    let namespaces = config.scope.for_secrets(&config.settings.secret_namespaces);
+    list_one(server, "secrets", scope::apis(client, &ApiResource::erase::<Secret>(&()), namespaces)).await?;
     let namespaces = Api::<Namespace>::all(client.clone());
     timed_request(server, "namespaces".to_owned(), namespaces.list_metadata(&one())).await.map(|_| installed)
 }
 
 /// Checks that Ingresses, IngressClasses and Services can be listed.
-pub(crate) async fn check_ingresses(client: &Client, server: &str) -> Result<(), ClusterError> {
-    let ingresses = Api::<Ingress>::all(client.clone());
-    drop(timed_request(server, "ingresses".to_owned(), ingresses.list_metadata(&one())).await?);
-    let classes = Api::<IngressClass>::all(client.clone());
-    drop(timed_request(server, "ingressclasses".to_owned(), classes.list_metadata(&one())).await?);
-    let services = Api::<Service>::all(client.clone());
-    timed_request(server, "services".to_owned(), services.list_metadata(&one())).await.map(drop)
+pub(crate) async fn check_ingresses(
+    client: &Client,
+    server: &str,
+    config: &Config,
+) -> Result<(), ClusterError> {
+    for of in [Watched::Ingress, Watched::Class, Watched::Service] {
+        let apis = scope::ingress_apis(client, of, &config.scope.namespaces);
+        list_one(server, &watched_resource(of).plural, apis).await?;
+    }
+    Ok(())
+}
+
+/// Lists the metadata of one object from each API. The data of a Secret is never read.
+async fn list_one(server: &str, name: &str, apis: Vec<Api<Object>>) -> Result<(), ClusterError> {
+    for api in apis {
+        drop(timed_request(server, name.to_owned(), api.list_metadata(&one())).await?);
+    }
+    Ok(())
 }
 
 /// Checks that the Lease's namespace exists. Without it, kflare could never become leader and would write nothing.
@@ -175,6 +184,7 @@ mod tests {
     use harness::world::{Options, World};
 
     use super::*;
+    use crate::cluster::optional::tests::unscoped;
 
     /// Returns the error message and the suggested fix for a status code.
     fn said(code: u16) -> (String, String) {
@@ -191,7 +201,7 @@ mod tests {
                 let name = format!("{}.{}", kind.plural, kinds::names::GROUP);
                 world.kubernetes.delete("CustomResourceDefinition", None, &name).unwrap();
             }
-            check(&world.ways().0, "http://x").await.map(|installed| installed.missing)
+            check(&world.ways().0, "http://x", &unscoped()).await.map(|installed| installed.missing)
         });
         looked.unwrap()
     }
@@ -243,7 +253,8 @@ mod tests {
                 .body(kube::client::Body::from(body.as_bytes().to_vec()));
             answer.map_err(tower::BoxError::from)
         });
-        let looked = simulate(async { check(&Client::new(service, "default"), "http://x").await });
+        let looked =
+            simulate(async { check(&Client::new(service, "default"), "http://x", &unscoped()).await });
         let error = looked.unwrap().unwrap_err();
         (error.to_string(), error.next().unwrap_or_default())
     }

@@ -92,7 +92,7 @@ fn metrics_secure_is_off_by_default_and_takes_go_booleans() {
 fn wrong_values_say_what_is_right() {
     let cases = [
         ("kflare run --drift-check-interval 5", "write for example 5s or 5m"),
-        ("kflare run --reconcile-timeout 0", "must be greater than zero"),
+        ("kflare run --cloudflared-token-interval 0", "must be greater than zero"),
         ("kflare run --default-deletion-policy keep", "[possible values: delete, retain]"),
         ("kflare run --log-level loud", "use off, error, warn"),
         ("kflare run --metrics-bind-adress :1", "--metrics-bind-address"),

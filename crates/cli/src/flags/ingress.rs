@@ -139,6 +139,8 @@ impl IngressArguments {
             controller_class: self.controller_class.clone(),
             flags,
             namespace: namespace.to_owned(),
+            lease: kinds::names::LEASE,
+            observes_only: false,
             cluster_domain: self.cluster_domain.clone(),
             comments,
             adopts_configuration: self.adopt_tunnel_configuration,

@@ -5,3 +5,5 @@ pub mod deletion_policy;
 pub mod duration;
 pub(crate) mod ingress;
 pub mod log_format;
+pub mod scope;
+pub(crate) mod selector;

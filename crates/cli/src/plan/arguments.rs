@@ -7,6 +7,7 @@ use clap::{Args, ValueEnum};
 
 use crate::flags::deletion_policy::DeletionPolicy;
 use crate::flags::ingress::IngressArguments;
+use crate::flags::scope::LeaseArguments;
 
 /// Arguments of `kflare plan`.
 #[derive(Args, Debug)]
@@ -88,6 +89,10 @@ pub struct PlanArguments {
     /// Also show API requests and unchanged resources
     #[arg(long, short, env = "KFLARE_VERBOSE", value_parser = BoolishValueParser::new())]
     pub verbose: bool,
+
+    /// The name of the operator's Lease.
+    #[command(flatten)]
+    pub lease: LeaseArguments,
 
     /// The Ingress flags, shared with `kflare run`.
     #[command(flatten)]

@@ -34,6 +34,8 @@ pub(super) enum Action {
     Assume(String),
     /// Let the resource be deleted, but keep its Cloudflare object.
     Release,
+    /// Give the Cloudflare object to the resource with this name.
+    HandOver(String),
     /// Delete the entry point with this ID, which has no rules left.
     DeleteEntryPoint(String),
     /// Add the finalizer that protects this token Secret from deletion.
@@ -323,8 +325,8 @@ fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &Overlay) {
         Write::DeleteEntryPoint(id) => Action::DeleteEntryPoint(id.clone()),
         // Covered by the delete that it prepares.
         Write::BeforeDelete(..) => return,
-        Write::Issue => Action::Issue(secret(act)),
-        Write::Withdraw => Action::Withdraw(secret(act)),
+        Write::Issue => Action::Issue(patched(act)),
+        Write::Withdraw => Action::Withdraw(patched(act)),
         Write::Protect => protection(act),
         Write::Prepare => match label(act, part).filter(|_| adopts(act)) {
             Some(id) if overlay.assumed.contains(&part.member) => Action::Assume(id),
@@ -337,15 +339,18 @@ fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &Overlay) {
         },
         Write::Release if deleted => Action::Metadata(marks(act)),
         Write::Release => Action::Release,
-        Write::UpdateAnnotations | Write::AnnotateDeleting => Action::Metadata(marks(act)),
+        Write::HandOver => Action::HandOver(patched(act)),
+        Write::UpdateAnnotations | Write::AnnotateDeleting | Write::Observe(_) => {
+            Action::Metadata(marks(act))
+        }
     };
     if !actions.contains(&deed) {
         actions.push(deed);
     }
 }
 
-/// The namespace and name of the Secret that an act writes.
-fn secret(act: &Act) -> String {
+/// The namespace and name of the Kubernetes object that an act writes.
+fn patched(act: &Act) -> String {
     match &act.request {
         Request::Kubernetes(patch) => patch.key.to_string(),
         Request::Cloudflare { .. } => String::new(),

@@ -7,11 +7,12 @@ use jiff::Timestamp;
 use kinds::names::DELETION_POLICY;
 use kinds::names::ingress::{CONFIGURATION_KIND, FINALIZER, PARAMETERS_KIND};
 use kinds::{Key, Kind, Resource};
-use kube::{Api, Client};
+use kube::Client;
 use operator::Config;
 use operator::cache::object::Object;
 use operator::ingress::{DefaultTunnelAccess, IngressConfig, Watched, names_tunnels, watched_resource};
 use operator::preview::{Extent, IngressObjects};
+use operator::watch::scope::{self, EVERYWHERE};
 use plan::MemberId;
 use plan::ingress::class::{ClassNames, Classes, of_class};
 use plan::ingress::objects::{Ingress, IngressClass};
@@ -47,24 +48,24 @@ pub(super) fn is_asked_for(manifests: &[Manifest]) -> bool {
 pub(super) struct Live(Named<Object>);
 
 impl Live {
-    /// Lists them in all namespaces.
+    /// Lists them in these namespaces, or in all if there are none.
     ///
     /// # Errors
     /// Returns a [`ClusterError`] if a list request fails.
     pub(super) async fn read(
         client: &Client,
         server: &str,
+        namespaces: &BTreeSet<String>,
         handle: &ProgressHandle,
     ) -> Result<Self, ClusterError> {
         let mut live = Self::default();
         for of in Watched::ALL {
             let resource = watched_resource(of);
-            let api: Api<Object> = Api::all_with(client.clone(), &resource);
             let name = match resource.group.as_str() {
                 "" => resource.plural.clone(),
                 group => format!("{}.{group}", resource.plural),
             };
-            for object in list(&api, server, &name).await? {
+            for object in list(&scope::ingress_apis(client, of, namespaces), server, &name).await? {
                 let key = Resource::from(object.clone()).key();
                 live.0.insert((of.kind(), key), object);
             }
@@ -349,7 +350,8 @@ impl IngressInputs {
         let Some(inventory) = inventory else {
             return Ok(Self { live: Some(Live::default()), extent, ..Self::default() });
         };
-        match Live::read(&inventory.client, &inventory.server, &ProgressHandle::default()).await {
+        match Live::read(&inventory.client, &inventory.server, &EVERYWHERE, &ProgressHandle::default()).await
+        {
             Ok(live) => Ok(Self { live: Some(live), extent, ..Self::default() }),
             Err(error @ (ClusterError::ReadOnlyForbidden { .. } | ClusterError::MissingCrds(_))) => {
                 let unread =

@@ -10,6 +10,7 @@ use kube::Client;
 use kube::api::{Api, ApiResource, DynamicObject, ListParams};
 use kube::core::ObjectList;
 use operator::cache::object::{self, Object};
+use operator::watch::scope::{self, EVERYWHERE};
 use plan::MemberId;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -60,32 +61,34 @@ impl Inventory {
         server: String,
         handle: &ProgressHandle,
     ) -> Result<Self, ClusterError> {
-        Self::read_with(client, server, handle, false).await
+        Self::read_with(client, server, &EVERYWHERE, handle, false).await
     }
 
-    /// Like [`Self::read`], but accepts a cluster without kflare's CRDs, because Ingresses work without them.
+    /// Like [`Self::read`], but accepts a cluster without kflare's CRDs, because Ingresses work without them. Reads
+    /// only the `watched` namespaces, or all if there are none.
     ///
     /// # Errors
     /// Returns a [`ClusterError`] if the cluster cannot be read.
     pub(super) async fn read_for_ingresses(
         client: Client,
         server: String,
+        watched: &BTreeSet<String>,
         handle: &ProgressHandle,
     ) -> Result<Self, ClusterError> {
-        Self::read_with(client, server, handle, true).await
+        Self::read_with(client, server, watched, handle, true).await
     }
 
     async fn read_with(
         client: Client,
         server: String,
+        watched: &BTreeSet<String>,
         handle: &ProgressHandle,
         may_lack: bool,
     ) -> Result<Self, ClusterError> {
         let (mut objects, mut missing, mut unlisted) = (BTreeMap::new(), Vec::new(), Vec::new());
         for kind in kinds::KINDS {
-            let api: Api<Object> = Api::all_with(client.clone(), &object::api_resource(kind));
             let name = optional::crd_name(kind);
-            let found = match list(&api, &server, &name).await {
+            let found = match list(&scope::kind_apis(&client, kind, watched), &server, &name).await {
                 Ok(found) => found,
                 Err(error) if optional::is_not_installed(&client, kind, &error).await => {
                     let error = ClusterError::MissingCrds(vec![name]);
@@ -121,7 +124,7 @@ impl Inventory {
         objects.retain(|member, _| !unlisted.iter().any(|it| optional::needs(member.kind, it.kind)));
         let older = crds::outdated(&client, &server).await;
         let api: Api<v1::Namespace> = Api::all(client.clone());
-        let namespaces = list(&api, &server, "namespaces").await?;
+        let namespaces = list(&[api], &server, "namespaces").await?;
         let terminating =
             namespaces.iter().filter(|namespace| namespace.metadata.deletion_timestamp.is_some());
         let terminating = terminating.filter_map(|namespace| namespace.metadata.name.clone()).collect();
@@ -171,20 +174,23 @@ impl Inventory {
 ///
 /// # Errors
 /// Returns a [`ClusterError`] if a request fails or the list has too many pages.
-pub(super) async fn list<K>(api: &Api<K>, server: &str, name: &str) -> Result<Vec<K>, ClusterError>
+pub(super) async fn list<K>(apis: &[Api<K>], server: &str, name: &str) -> Result<Vec<K>, ClusterError>
 where
     K: Clone + DeserializeOwned + std::fmt::Debug,
 {
     let mut all = Vec::new();
-    let mut params = ListParams::default().limit(PAGE);
-    for _ in 0..PAGES_MAX {
-        let page = timed_request(server, name.to_owned(), api.list(&params)).await;
-        let page: ObjectList<K> = page.map_err(ClusterError::for_read_only)?;
-        all.extend(page.items);
-        match page.metadata.continue_.filter(|token| !token.is_empty()) {
-            Some(token) => params = params.continue_token(&token),
-            None => return Ok(all),
+    'apis: for api in apis {
+        let mut params = ListParams::default().limit(PAGE);
+        for _ in 0..PAGES_MAX {
+            let page = timed_request(server, name.to_owned(), api.list(&params)).await;
+            let page: ObjectList<K> = page.map_err(ClusterError::for_read_only)?;
+            all.extend(page.items);
+            match page.metadata.continue_.filter(|token| !token.is_empty()) {
+                Some(token) => params = params.continue_token(&token),
+                None => continue 'apis,
+            }
         }
+        return Err(ClusterError::Endless(name.to_owned()));
     }
-    Err(ClusterError::Endless(name.to_owned()))
+    Ok(all)
 }

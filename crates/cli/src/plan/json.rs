@@ -97,6 +97,7 @@ fn action(deed: &Action, object: &Finding) -> Value {
         Action::Claim(id) => with_id("claim", id),
         Action::Assume(id) => with_id("assume", id),
         Action::Release => json!({ "action": "release" }),
+        Action::HandOver(successor) => json!({ "action": "hand-over", "successor": successor }),
         Action::DeleteEntryPoint(id) => json!({ "action": "delete-entry-point", "id": shown(id) }),
         Action::Protect(secret) => json!({ "action": "protect", "secret": secret }),
         Action::Unprotect(secret) => json!({ "action": "unprotect", "secret": secret }),

@@ -60,7 +60,7 @@ pub(crate) async fn leaving(
 ) -> Result<Leftovers, ClusterError> {
     let laid = covered(cluster, config, coverage).await?.leaving(now, keeps_records);
     let mut world = match coverage {
-        Coverage::AllTunnels => resources(cluster).await?,
+        Coverage::AllTunnels => resources(cluster, config).await?,
         Coverage::DefaultTunnel => World { complete: true, ..World::default() },
     };
     let tunnels = world.objects.iter().filter(|(kind, _)| kind.name == PARAMETERS_KIND);
@@ -91,7 +91,10 @@ async fn covered(
     config: &Config,
     coverage: Coverage,
 ) -> Result<Overlaid, ClusterError> {
-    let all = Overlaid::over(Live::read(cluster.client, cluster.server, &ProgressHandle::default()).await?);
+    let all = Overlaid::over(
+        Live::read(cluster.client, cluster.server, &config.scope.namespaces, &ProgressHandle::default())
+            .await?,
+    );
     Ok(match (coverage, &config.ingress) {
         (Coverage::DefaultTunnel, Some(ingress)) => all.of_default_tunnel(ingress),
         _ => all,
@@ -99,10 +102,11 @@ async fn covered(
 }
 
 /// Reads the cluster's kflare resources, which define the tunnels and may own DNS records.
-async fn resources(cluster: Cluster<'_>) -> Result<World, ClusterError> {
+async fn resources(cluster: Cluster<'_>, config: &Config) -> Result<World, ClusterError> {
     let (client, server) = (cluster.client.clone(), cluster.server.to_owned());
     let Inventory { objects, namespaces, .. } =
-        Inventory::read_for_ingresses(client, server, &ProgressHandle::default()).await?;
+        Inventory::read_for_ingresses(client, server, &config.scope.namespaces, &ProgressHandle::default())
+            .await?;
     let known =
         objects.into_iter().filter_map(|(member, object)| Some((kinds::kind(member.kind)?, object.into())));
     Ok(World { objects: known.collect(), namespaces, complete: true, ..World::default() })

@@ -36,6 +36,7 @@ use jiff::Timestamp;
 use kinds::Key;
 use operator::preview::{Extent, IngressObjects, Scope, World, preview};
 use operator::telemetry::log;
+use operator::watch::scope::EVERYWHERE;
 use operator::{Config, Transport};
 use plan::MemberId;
 
@@ -106,7 +107,8 @@ fn exit_code(findings: &Findings) -> ExitCode {
 async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<Findings> {
     let manifests = manifest::read(&arguments.filename)?;
     let is_about_ingresses = ingress_objects::is_asked_for(&manifests) || !arguments.url.is_empty();
-    let ingress = arguments.ingress.dry_run_config(&arguments.operator_namespace, is_about_ingresses)?;
+    let mut ingress = arguments.ingress.dry_run_config(&arguments.operator_namespace, is_about_ingresses)?;
+    ingress.lease = arguments.lease.leader_election_id;
     let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
     let inventory = if arguments.no_cluster {
         None
@@ -154,7 +156,7 @@ async fn inventory(
     let ours = manifests.iter().filter(|manifest| is_ours(manifest));
     let kinds: BTreeSet<&str> = ours.filter_map(|manifest| manifest.object["kind"].as_str()).collect();
     match ingress_objects::is_asked_for(manifests) && kinds.is_empty() {
-        true => Inventory::read_for_ingresses(client, server, handle).await,
+        true => Inventory::read_for_ingresses(client, server, &EVERYWHERE, handle).await,
         false => Inventory::read(client, server, handle).await?.covering(&kinds),
     }
 }

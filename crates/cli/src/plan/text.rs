@@ -146,6 +146,9 @@ fn lines(deed: &Action, object: &Finding) -> Vec<String> {
             )]
         }
         Action::Release => vec!["will be deleted from Kubernetes and retained in Cloudflare".to_owned()],
+        Action::HandOver(successor) => {
+            vec![format!("will hand its Cloudflare object over to {}", harmless(successor))]
+        }
         Action::DeleteEntryPoint(_) => {
             vec!["will delete the phase's empty ruleset, which restores Cloudflare's default".to_owned()]
         }

@@ -3,6 +3,7 @@
 //! The flags of the Go kflare keep their names, so its manifests keep working. Rarely used flags set `hide_short_help`,
 //! which leaves them out of `-h` but not out of `--help`.
 
+use std::num::NonZeroU16;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -15,6 +16,7 @@ use crate::flags::deletion_policy::DeletionPolicy;
 use crate::flags::duration;
 use crate::flags::ingress::IngressArguments;
 use crate::flags::log_format::LogFormat;
+use crate::flags::scope::{ScopeArguments, namespace};
 
 const LOGGING: &str = "Logging";
 
@@ -36,7 +38,7 @@ pub struct RunArguments {
 
     /// Namespace of the leader election Lease
     ///
-    /// The Lease is named `a634e97e.kflare.dev`. The default is the Pod's namespace or, outside a cluster, the
+    /// The default is the Pod's namespace or, outside a cluster, the
     /// namespace of the kubeconfig context. Use the same namespace for all replicas in a cluster. Replicas with
     /// different namespaces each become leader and write at the same time.
     #[arg(long, env = "NAMESPACE", value_name = "NAME", value_parser = namespace)]
@@ -78,9 +80,37 @@ pub struct RunArguments {
 
     /// Time limit for one reconcile
     ///
-    /// Time spent waiting for the Cloudflare rate limit does not count.
-    #[arg(long, hide_short_help = true, env = "RECONCILE_TIMEOUT", value_name = "DURATION", default_value = "5m", value_parser = positive)]
+    /// Time spent waiting for the Cloudflare rate limit does not count. 0 means no limit.
+    #[arg(long, hide_short_help = true, env = "RECONCILE_TIMEOUT", value_name = "DURATION", default_value = "5m", value_parser = duration::parse)]
     pub reconcile_timeout: Duration,
+
+    /// Maximum number of concurrent reconciles of one kind
+    ///
+    /// One reconcile can cover many resources, such as all DNSRecords of a zone. By default, eight reconciles of any
+    /// kinds run at once.
+    #[arg(long, hide_short_help = true, env = "MAX_CONCURRENT_RECONCILES", value_name = "COUNT")]
+    pub max_concurrent_reconciles: Option<NonZeroU16>,
+
+    /// Time that a deleted resource's Cloudflare object waits for a successor
+    ///
+    /// If a resource with another name and the same spec is created in this time, it takes over the object. A successor
+    /// that already exists needs no wait.
+    #[arg(long, hide_short_help = true, env = "RENAME_GRACE_PERIOD", value_name = "DURATION", default_value = "0", value_parser = duration::parse)]
+    pub rename_grace_period: Duration,
+
+    /// Time between checks of each CloudflareAccount's token, or 0 to disable them
+    #[arg(long, hide_short_help = true, env = "TOKEN_CHECK_INTERVAL", value_name = "DURATION", default_value = "1h", value_parser = duration::parse)]
+    pub token_check_interval: Duration,
+
+    /// How long before a token expires each check warns, or 0 for no warning
+    #[arg(long, hide_short_help = true, env = "TOKEN_EXPIRY_WARNING", value_name = "DURATION", default_value = "336h", value_parser = duration::parse)]
+    pub token_expiry_warning: Duration,
+
+    /// Maximum number of Cloudflare API calls per token in five minutes, or 0 for no limit
+    ///
+    /// Cloudflare allows 1200 for all tools of a user together. A CloudflareAccount's spec.rateLimit overrides the flag.
+    #[arg(long, hide_short_help = true, env = "CLOUDFLARE_RATE_LIMIT", value_name = "CALLS", default_value_t = cf_api::limits::OWN_LIMIT)]
+    pub cloudflare_rate_limit: u64,
 
     /// Factor that shortens the operator's delays, for tests. Delays that ownership checks rely on are not shortened
     #[arg(long, hide = true, value_name = "FACTOR", default_value = "1", value_parser = factor)]
@@ -104,14 +134,26 @@ pub struct RunArguments {
     ///
     /// One of error, warn, info, debug and trace, or a zap verbosity: 0 is info, 1 and 2 are debug, and higher is
     /// trace.
-    #[arg(long, short = 'v', alias = "zap-log-level", env = "LOG_LEVEL", value_name = "LEVEL", default_value = "info", help_heading = LOGGING)]
+    #[arg(long, short = 'v', alias = "zap-log-level", env = "LOG_LEVEL", value_name = "LEVEL", default_value = "info", default_value_if("zap_devel", "true", "debug"), help_heading = LOGGING)]
     pub log_level: Level,
 
     /// Log format
     ///
     /// `console` is an alias for `text`.
-    #[arg(long, alias = "zap-encoder", env = "LOG_FORMAT", value_name = "FORMAT", default_value = "json", help_heading = LOGGING)]
+    #[arg(long, alias = "zap-encoder", env = "LOG_FORMAT", value_name = "FORMAT", default_value = "json", default_value_if("zap_devel", "true", "text"), help_heading = LOGGING)]
     pub log_format: LogFormat,
+
+    /// Log as text at the debug level, unless other flags say otherwise
+    #[arg(long, hide = true, env = "ZAP_DEVEL", value_name = "BOOL", num_args = 0..=1, require_equals = true, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
+    pub zap_devel: bool,
+
+    /// Format of timestamps in the log: epoch, millis or nanos for numbers, otherwise RFC 3339
+    #[arg(long, hide = true, env = "ZAP_TIME_ENCODING", value_name = "FORMAT")]
+    pub zap_time_encoding: Option<String>,
+
+    /// The flags that limit what the operator reads and changes.
+    #[command(flatten)]
+    pub scope: ScopeArguments,
 
     /// The Ingress flags.
     #[command(flatten)]
@@ -138,17 +180,9 @@ pub struct IgnoredFlags {
     #[arg(long, hide = true, env = "ENABLE_HTTP2", value_name = "BOOL", num_args = 0..=1, require_equals = true, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
     pub enable_http2: bool,
 
-    /// Ignored: use --log-format and --log-level
-    #[arg(long, hide = true, env = "ZAP_DEVEL", value_name = "BOOL", num_args = 0..=1, require_equals = true, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
-    pub zap_devel: bool,
-
     /// Ignored: errors are logged with their causes
     #[arg(long, hide = true, env = "ZAP_STACKTRACE_LEVEL", value_name = "LEVEL")]
     pub zap_stacktrace_level: Option<String>,
-
-    /// Ignored: timestamps use RFC 3339
-    #[arg(long, hide = true, env = "ZAP_TIME_ENCODING", value_name = "FORMAT")]
-    pub zap_time_encoding: Option<String>,
 }
 
 impl IgnoredFlags {
@@ -157,9 +191,10 @@ impl IgnoredFlags {
     pub fn notices(&self) -> Vec<&'static str> {
         let notices = [
             (self.enable_http2, "--enable-http2 is ignored: the endpoints use HTTP/1.1"),
-            (self.zap_devel, "--zap-devel is ignored: use --log-format and --log-level"),
-            (self.zap_stacktrace_level.is_some(), "--zap-stacktrace-level is ignored"),
-            (self.zap_time_encoding.is_some(), "--zap-time-encoding is ignored: timestamps use RFC 3339"),
+            (
+                self.zap_stacktrace_level.is_some(),
+                "--zap-stacktrace-level is ignored: errors are logged with their causes",
+            ),
         ];
         notices.into_iter().filter(|(is_set, _)| *is_set).map(|(_, notice)| notice).collect()
     }
@@ -179,23 +214,6 @@ pub(crate) fn positive(text: &str) -> Result<Duration, String> {
 fn factor(text: &str) -> Result<f64, String> {
     let fits = |factor: &f64| *factor > 0.0 && *factor <= 1.0;
     text.parse().ok().filter(fits).ok_or_else(|| "the factor must be greater than 0 and at most 1".to_owned())
-}
-
-/// The maximum length of a namespace name, which is a DNS-1123 label.
-const LABEL_MAX: usize = 63;
-
-/// Validates a namespace name. An empty value is accepted and means unset, because Helm charts often pass one.
-fn namespace(text: &str) -> Result<String, String> {
-    let fits = |c: u8| c.is_ascii_lowercase() || c.is_ascii_digit() || c == b'-';
-    let is_label =
-        text.len() <= LABEL_MAX && text.bytes().all(fits) && !text.starts_with('-') && !text.ends_with('-');
-    if is_label {
-        Ok(text.to_owned())
-    } else {
-        Err("a namespace name must have at most 63 characters from a-z, 0-9 and -, and must start and end with a \
-             letter or digit, for example kflare-system"
-            .to_owned())
-    }
 }
 
 const EXAMPLES: &str = "\

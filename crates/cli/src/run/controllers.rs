@@ -27,8 +27,6 @@ pub enum Controller {
 pub struct EnabledControllers {
     /// The custom resource kinds to reconcile.
     pub kinds: &'static [&'static Kind],
-    /// The installed kinds that may not be listed.
-    pub unlisted: Vec<&'static Kind>,
     /// The configuration of the Ingress controller, if it is enabled.
     pub ingress: Option<IngressConfig>,
 }
@@ -45,7 +43,7 @@ impl EnabledControllers {
             if asked.len() > 1 {
                 bail!("--controllers: none cannot be combined with a controller");
             }
-            return Ok(Self { kinds: &[], unlisted: Vec::new(), ingress: None });
+            return Ok(Self { kinds: &[], ingress: None });
         }
         if runs(Controller::Connector) && !runs(Controller::Ingress) {
             bail!(
@@ -74,7 +72,7 @@ impl EnabledControllers {
             ),
             Some(_) | None => {}
         }
-        Ok(Self { kinds, unlisted: Vec::new(), ingress })
+        Ok(Self { kinds, ingress })
     }
 }
 

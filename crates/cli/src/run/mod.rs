@@ -4,22 +4,23 @@
 //! gracefully on a signal. Reconciliation itself is in the `operator` crate.
 
 mod arguments;
+mod config;
 mod connector;
 mod controllers;
 mod metrics;
 mod preflight;
 
 use std::process::ExitCode;
-use std::sync::Arc;
 
 use anyhow::{Context, anyhow};
 use operator::telemetry::log;
-use operator::{Config, LeaderConfig, Operator, health};
+use operator::{Operator, health};
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 
 pub use self::arguments::{IgnoredFlags, RunArguments};
+use self::config::config;
 pub use self::connector::ConnectorArguments;
 pub use self::controllers::{Controller, EnabledControllers};
 pub use self::metrics::MetricsArguments;
@@ -45,7 +46,8 @@ const INTERRUPTED: u8 = 130;
 /// # Errors
 /// Fails if the operator cannot start or loses the Lease.
 pub fn execute(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
-    log::begin(arguments.log_level, arguments.log_format.into());
+    let time = arguments.zap_time_encoding.as_deref().map(log::Time::of_zap).unwrap_or_default();
+    log::begin_with(arguments.log_level, arguments.log_format.into(), time);
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(WORKERS).enable_all().build();
     let runtime = runtime.context("cannot start the runtime")?;
     let outcome = runtime.block_on(run(arguments));
@@ -82,26 +84,25 @@ async fn operate(arguments: &RunArguments, ends: &mut ShutdownSignals) -> anyhow
     let (kubeconfig, context) = (arguments.kubeconfig.as_deref(), arguments.context.as_deref());
     let (client, server) = cluster::connect(kubeconfig, context).await?;
     let namespace = lease_namespace(arguments, client.default_namespace(), environment::is_in_pod());
-    let mut duties = EnabledControllers::of(arguments, &namespace)?;
+    let mut config = config(arguments, &namespace)?;
     tracing::info!(server = %terminal::harmless(&server), "running preflight checks");
     tokio::select! {
-        looked = preflight::check(&client, &server, &namespace, &mut duties) => looked?,
+        looked = preflight::check(&client, &server, &namespace, &mut config) => looked?,
         signal = ends.next() => {
             tracing::info!(signal, "stopped during preflight checks");
             return Ok(Some(ExitCode::SUCCESS));
         }
     }
-    let kinds = duties.kinds;
-    let config = config(arguments, namespace, duties);
     tracing::info!(
         version = env!("CARGO_PKG_VERSION"),
         commit = option_env!("KFLARE_BUILD_COMMIT"),
         server = %terminal::harmless(&server),
         cloudflare = %terminal::harmless(&arguments.cloudflare_api_url),
         lease = config.leader.as_ref().map(|leader| format!("{}/{}", leader.namespace, leader.name)),
+        observe_only = config.settings.observes_only.then_some(true),
         "starting"
     );
-    let operator = Operator::start(client.clone(), cloudflare, config);
+    let operator = Operator::start(client.clone(), cloudflare, config.clone());
     let (end, ended) = watch::channel(false);
     let mut endpoints = JoinSet::new();
     if let Some(metrics) = metrics {
@@ -126,7 +127,7 @@ async fn operate(arguments: &RunArguments, ends: &mut ShutdownSignals) -> anyhow
             end.send_replace(true);
             Ok(Some(code))
         }
-        () = preflight::kind_added(&client, &server, kinds) => {
+        () = preflight::kind_added(&client, &server, &config) => {
             tracing::info!("a missing CRD was installed; restarting to reconcile its kind");
             let code = tokio::select! {
                 () = operator.shutdown() => None,
@@ -170,24 +171,6 @@ async fn shut_down(operator: Operator, ends: &mut ShutdownSignals) -> ExitCode {
     }
 }
 
-fn config(arguments: &RunArguments, namespace: String, duties: EnabledControllers) -> Config {
-    let random = environment::random_number();
-    let host = ["POD_NAME", "HOSTNAME"]
-        .iter()
-        .find_map(|name| std::env::var(name).ok().filter(|host| !host.is_empty()));
-    let identity = format!("{}_{random:016x}", host.unwrap_or_else(|| "kflare".to_owned()));
-    let mut config = Config::new(Arc::new(operator::clock::now));
-    config.seed = random;
-    config.timings = config.timings.scaled(arguments.timings_factor);
-    config.drift_check_interval = Some(arguments.drift_check_interval).filter(|interval| !interval.is_zero());
-    config.default_deletion = arguments.default_deletion_policy.into();
-    config.reconcile_timeout = arguments.reconcile_timeout;
-    (config.kinds, config.ingress) = (duties.kinds, duties.ingress);
-    config.unlisted = duties.unlisted;
-    config.leader = Some(LeaderConfig { namespace, name: kinds::names::LEASE, identity });
-    config
-}
-
 async fn listen(address: &str, flag: &str) -> anyhow::Result<Option<TcpListener>> {
     health::listen(address)
         .await
@@ -211,6 +194,7 @@ async fn log_failure(serving: impl Future<Output = std::io::Result<()>>) {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
     use std::sync::atomic::{AtomicBool, Ordering};
 
     use clap::Parser;

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use kinds::Kind;
 use kube::Client;
+use operator::Config;
 use operator::watch::missing_crd::is_absent_from_discovery;
 
-use super::EnabledControllers;
 use crate::cluster::crds::OutdatedCrd;
 use crate::cluster::{self, ClusterError, Installed};
 
@@ -14,26 +14,26 @@ use crate::cluster::{self, ClusterError, Installed};
 const CRD_POLL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Runs the preflight checks for the enabled controllers. Problems that do not prevent a start are logged as warnings.
-/// Removes the kinds that are not installed from `duties`.
+/// Removes the kinds that are not installed from `config`.
 pub(super) async fn check(
     client: &Client,
     server: &str,
     namespace: &str,
-    duties: &mut EnabledControllers,
+    config: &mut Config,
 ) -> Result<(), ClusterError> {
-    if !duties.kinds.is_empty() {
+    if !config.kinds.is_empty() {
         // The operator borrows the list for as long as it runs. It is leaked once, and again only if a CRD is added.
-        let installed = check_crds(client, server).await?;
-        (duties.kinds, duties.unlisted) = (installed.kinds.leak(), installed.forbidden);
+        let installed = check_crds(client, server, config).await?;
+        (config.kinds, config.unlisted) = (installed.kinds.leak(), installed.forbidden);
     }
-    if duties.ingress.is_some() {
-        cluster::check_ingresses(client, server).await?;
+    if config.ingress.is_some() {
+        cluster::check_ingresses(client, server, config).await?;
     }
     cluster::check_namespace(client, server, namespace).await
 }
 
-async fn check_crds(client: &Client, server: &str) -> Result<Installed, ClusterError> {
-    let installed = cluster::check(client, server).await?;
+async fn check_crds(client: &Client, server: &str, config: &Config) -> Result<Installed, ClusterError> {
+    let installed = cluster::check(client, server, config).await?;
     let Installed { missing, forbidden, .. } = &installed;
     if !forbidden.is_empty() {
         tracing::warn!(
@@ -64,7 +64,8 @@ async fn check_crds(client: &Client, server: &str) -> Result<Installed, ClusterE
 }
 
 /// Completes when a kind that was left out at the start can be reconciled.
-pub(super) async fn kind_added(client: &Client, server: &str, running: &[&'static Kind]) {
+pub(super) async fn kind_added(client: &Client, server: &str, config: &Config) {
+    let running = config.kinds;
     let is_left_out = |kind: &&&Kind| running.iter().all(|other| other.name != kind.name);
     let left_out: Vec<_> = kinds::KINDS.iter().filter(is_left_out).collect();
     if running.is_empty() || left_out.is_empty() {
@@ -78,7 +79,10 @@ pub(super) async fn kind_added(client: &Client, server: &str, running: &[&'stati
         if !absences.is_ok_and(|absences| absences.contains(&false)) {
             continue;
         }
-        if cluster::check(client, server).await.is_ok_and(|installed| installed.kinds.len() > running.len()) {
+        if cluster::check(client, server, config)
+            .await
+            .is_ok_and(|installed| installed.kinds.len() > running.len())
+        {
             return;
         }
     }
@@ -91,7 +95,7 @@ mod tests {
     use tokio::time::timeout;
 
     use super::*;
-    use crate::cluster::optional::tests::{denying_optional_kinds, uninstall_optional_kinds};
+    use crate::cluster::optional::tests::{denying_optional_kinds, uninstall_optional_kinds, unscoped};
 
     #[test]
     fn a_crd_that_is_installed_later_is_noticed_once_it_may_be_listed() {
@@ -99,7 +103,8 @@ mod tests {
             let world = World::new(Options::default()).unwrap();
             let (client, denied) = (world.ways().0, denying_optional_kinds(&world));
             uninstall_optional_kinds(&world);
-            let running = check_crds(&client, "http://x").await.unwrap().kinds;
+            let mut running = unscoped();
+            running.kinds = check_crds(&client, "http://x", &running).await.unwrap().kinds.leak();
             let is_noticed = async |client| {
                 timeout(CRD_POLL_INTERVAL * 3, kind_added(client, "http://x", &running)).await.is_ok()
             };

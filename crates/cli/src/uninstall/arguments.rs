@@ -6,6 +6,7 @@ use clap::Args;
 use clap::builder::BoolishValueParser;
 
 use crate::flags::ingress::IngressArguments;
+use crate::flags::scope::ScopeArguments;
 
 /// Arguments of `kflare uninstall`.
 #[derive(Args, Debug)]
@@ -54,6 +55,10 @@ pub struct UninstallArguments {
     /// Base URL of the Cloudflare API
     #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL)]
     pub cloudflare_api_url: String,
+
+    /// The scope of the operator, as for `kflare run`.
+    #[command(flatten)]
+    pub scope: ScopeArguments,
 
     /// The Ingress flags, shared with `kflare run`.
     #[command(flatten)]

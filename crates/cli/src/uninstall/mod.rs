@@ -57,6 +57,7 @@ async fn uninstall(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
     let mut config = Config::new(Arc::new(operator::clock::now));
     config.seed = environment::random_number();
     config.ingress = Some(arguments.ingress.config(&arguments.namespace, None)?);
+    arguments.scope.apply(&mut config);
     let job = Uninstall {
         client,
         server,
@@ -163,8 +164,23 @@ struct Uninstall {
 }
 
 impl Uninstall {
-    /// Without custom resources, only a token in the flags gives access to the default tunnel.
+    fn lease(&self) -> &'static str {
+        self.config.ingress.as_ref().map_or(kinds::names::LEASE, |ingress| ingress.lease)
+    }
+
     fn check_coverage(&self) -> anyhow::Result<()> {
+        if self.config.settings.observes_only {
+            bail!(
+                "uninstall writes to Cloudflare, which --observe-only forbids; an operator that only observed leaves nothing to remove"
+            );
+        }
+        if self.coverage == Coverage::AllTunnels && !self.config.scope.selector.is_null() {
+            bail!(
+                "uninstall cannot tell the cloudflared of operators apart by --watch-selector; pass \
+                 --default-tunnel-only, or delete this operator's IngressClasses while it runs"
+            );
+        }
+        // Without custom resources, only a token in the flags gives access to the default tunnel.
         let flags = self.config.ingress.as_ref().and_then(|ingress| ingress.flags.as_ref());
         let has_token = flags.is_some_and(|flags| matches!(flags.access, DefaultTunnelAccess::Given { .. }));
         if self.coverage == Coverage::DefaultTunnel && !has_token {
@@ -187,7 +203,7 @@ impl Uninstall {
     /// Lists the cloudflared objects of the covered Tunnels, and those of the default tunnel.
     async fn connectors(&self) -> anyhow::Result<(Vec<ConnectorObject>, Vec<ConnectorObject>)> {
         let (of_tunnels, secret) = match self.coverage {
-            Coverage::AllTunnels => (connectors_of_tunnels(&self.client).await?, None),
+            Coverage::AllTunnels => (connectors_of_tunnels(&self.client, &self.config).await?, None),
             Coverage::DefaultTunnel => (Vec::new(), Some(connector::SECRET)),
         };
         Ok((of_tunnels, default_tunnel_connector(&self.client, &self.namespace, secret).await?))
@@ -248,7 +264,7 @@ impl Uninstall {
         let foreign = routes.tunnels.iter().find(is_foreign)?;
         let (noted, name) = match &foreign.object {
             Some(object) => (format!("Tunnel {object}"), &foreign.tunnel.name),
-            None => (format!("Lease {}/{}", self.namespace, kinds::names::LEASE), &foreign.tunnel.name),
+            None => (format!("Lease {}/{}", self.namespace, self.lease()), &foreign.tunnel.name),
         };
         Some(format!(
             "the uninstall was stopped: neither a DNS record nor {noted} shows that kflare manages the rules of tunnel \
@@ -260,7 +276,7 @@ impl Uninstall {
     /// Acquires the Leases, removes everything, and returns the Ingresses that were left in place.
     async fn carry_out(&self) -> anyhow::Result<Vec<Key>> {
         let identity = format!("kflare-uninstall_{:016x}", self.config.seed);
-        let leader = LeaderConfig { namespace: self.namespace.clone(), name: kinds::names::LEASE, identity };
+        let leader = LeaderConfig { namespace: self.namespace.clone(), name: self.lease(), identity };
         let (client, cloudflare) = (self.client.clone(), self.cloudflare.clone());
         let leaving = Uninstaller::begin(client, cloudflare, self.config.clone(), leader).await?;
         let done = self.rounds(&leaving).await;

@@ -21,7 +21,7 @@ fn refusal(ingress: &Value) -> Option<String> {
 
 #[test]
 fn the_schema_refuses_a_rule_for_everything_and_says_the_fix() {
-    for catches_all in [json!({}), json!({ "hostname": "*" }), json!({ "hostname": "", "path": "" })] {
+    for catches_all in [json!({}), json!({ "hostname": "", "path": "" })] {
         let mut rule = catches_all;
         rule["service"] = json!("http://web:80");
         let said = refusal(&json!([rule])).unwrap_or_default();
@@ -29,6 +29,24 @@ fn the_schema_refuses_a_rule_for_everything_and_says_the_fix() {
         assert!(said.contains("hostname: a rule needs a hostname or a path"), "{rule}: {said}");
     }
     assert!(refusal(&json!([])).is_some(), "a configuration has a rule");
+}
+
+#[test]
+fn a_hostname_that_can_never_match_is_refused_with_its_cause() {
+    let said = |hostname: &str| refusal(&json!([{ "hostname": hostname, "service": "http://web:80" }]));
+    for hostname in ["app.example.com.", "*.Example.com", "*"] {
+        assert_eq!(said(hostname), None, "{hostname}");
+    }
+    let refused = [
+        "https://app.example.com",
+        "app.example.com:443",
+        "app.example.com/api",
+        "app.*.example.com",
+        "app example.com",
+    ];
+    let causes = refused
+        .map(|hostname| said(hostname).expect(hostname).rsplit("hostname: ").next().map(str::to_owned));
+    assert_eq!(std::collections::BTreeSet::from(causes.clone()).len(), refused.len(), "{causes:?}");
 }
 
 #[test]

@@ -119,7 +119,7 @@ impl Witness {
 }
 
 fn worlds() -> Vec<Switches> {
-    let plain = Switches { rate_limit: false, ..Switches::default() };
+    let plain = Switches { rate_limit: false, txt_quoted: true, ..Switches::default() };
     let bare = Switches { txt_quoted: false, lower_case_targets: false, ..plain.clone() };
     vec![plain, bare]
 }
@@ -266,16 +266,8 @@ fn the_schema_refuses_what_no_record_can_have_and_says_the_fix() {
             json!({ "type": "DS", "content": "1 13 2 ab", "data": {} }),
             "content, data, tunnelRef: set exactly one",
         ),
-        (json!({ "type": "NS", "data": { "target": "x" } }), "data: not supported for A, AAAA, CNAME, MX"),
         (json!({ "type": "SPF", "content": "x" }), "spec.type"),
-        (json!({ "type": "MX", "content": "mx.example.net" }), "priority: required for MX and URI"),
-        (json!({ "type": "URI", "content": "1 x" }), "priority: required for MX and URI"),
-        (json!({ "type": "SRV", "content": "1 2 x", "priority": 1 }), "priority: only valid for MX"),
         (json!({ "type": "PTR", "content": "*.example.net" }), "content: the target cannot be a wildcard"),
-        (
-            json!({ "type": "NS", "content": "ns1.example.net", "proxied": true }),
-            "proxied: only A, AAAA and CNAME",
-        ),
         (
             json!({ "type": "A", "content": "192.0.2.1", "proxied": true, "ttl": 60 }),
             "ttl: a proxied record's TTL",

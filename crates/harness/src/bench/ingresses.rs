@@ -77,11 +77,11 @@ fn ingress(number: usize, path: &str) -> Value {
     })
 }
 
-fn objects() -> impl Iterator<Item = Value> {
-    [class(), service()].into_iter().chain((0..INGRESSES).map(|number| ingress(number, "/")))
+pub(super) fn objects(count: usize) -> impl Iterator<Item = Value> {
+    [class(), service()].into_iter().chain((0..count).map(|number| ingress(number, "/")))
 }
 
-fn add_zones(cloudflare: &Cloudflare) {
+pub(super) fn add_zones(cloudflare: &Cloudflare) {
     for zone in 0..ZONES {
         let id = cloudflare.add_zone(ACCOUNT_ID, &format!("zone{zone}.example"), Plan::Enterprise);
         cloudflare.activate_zone(&id);
@@ -91,7 +91,7 @@ fn add_zones(cloudflare: &Cloudflare) {
 /// Measures all rows. `restarted` says what a restart with the records alone costs.
 pub(super) async fn measure(place: &Environment, restarted: &Sample) -> Result<Vec<Row>, BenchError> {
     add_zones(&place.cloudflare);
-    place.apply(objects().collect()).await?;
+    place.apply(objects(INGRESSES).collect()).await?;
     let (before, puts) = (place.counts()?, asked(place, "PUT", RULES));
     let mut running = Running::serving(place, None).await?;
     let took = running.rest(place, running.since, Done::Ingresses(INGRESSES)).await?;
@@ -114,7 +114,7 @@ async fn idle() -> Result<Row, BenchError> {
     let options = Options { empty: true, ingress, drift_interval: Some(IDLE_INTERVAL), ..Options::default() };
     let mut world = World::new(options)?;
     add_zones(&world.cloudflare);
-    objects().try_for_each(|object| world.kubernetes.apply(object).map(drop))?;
+    objects(INGRESSES).try_for_each(|object| world.kubernetes.apply(object).map(drop))?;
     world.start();
     // The first checks still look for the tunnel.
     world.advance(3 * IDLE_INTERVAL).await;

@@ -12,6 +12,7 @@ mod objects;
 mod process;
 mod rows;
 mod rules;
+mod scale;
 mod table;
 mod workload;
 
@@ -153,6 +154,9 @@ async fn measured(
     }
     if is_sandbox && order.wants(&["binary"]) {
         table.rows.push(rows::binary()?);
+    }
+    if order.rows.iter().any(|row| row == scale::NAME) {
+        table.rows.extend(scale::measure(order.server, tell).await?);
     }
     let place = Environment::new(order.server).await?.enterprise();
     table.server = place.name().await;

@@ -65,6 +65,7 @@ impl Running {
             owned: false,
             own_hosts: false,
             domains: String::new(),
+            operator: crate::world::Flags::default(),
             resources: true,
             log: place.log(),
         };

@@ -41,6 +41,7 @@ pub const ROWS: &[&str] = &[
     "config-maps",
     "binary",
     "curve",
+    "scale",
 ];
 
 /// Small zones, and records in each: the quota of a Free zone.

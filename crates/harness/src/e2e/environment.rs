@@ -68,6 +68,7 @@ impl RealEnvironment {
             owned: options.owned,
             own_hosts: options.own_hosts,
             domains: options.domains.clone(),
+            operator: options.operator.clone(),
             resources: options.resources,
             log,
         };

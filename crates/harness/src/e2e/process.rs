@@ -11,7 +11,7 @@ use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout};
 
 use super::cluster::LOOK;
-use crate::world::{ACCOUNT, ACCOUNT_ID, DefaultTunnelFlags, OWNER, SECRET_NAMESPACE, TOKEN, TUNNEL};
+use crate::world::{ACCOUNT, ACCOUNT_ID, DefaultTunnelFlags, Flags, OWNER, SECRET_NAMESPACE, TOKEN, TUNNEL};
 
 /// How long a process may take until it leads: a killed predecessor's Lease has to end first.
 pub(super) const LEADS_MAX: Duration = Duration::from_secs(60);
@@ -41,6 +41,7 @@ pub(crate) struct ProcessOptions {
     pub(crate) owned: bool,
     pub(crate) own_hosts: bool,
     pub(crate) domains: String,
+    pub(crate) operator: Flags,
     pub(crate) resources: bool,
     pub(crate) log: PathBuf,
 }
@@ -125,6 +126,7 @@ impl Process {
         }
         command.args(["--host-ownership", if orders.own_hosts { "namespace" } else { "shared" }]);
         command.args(["--domain-filter", &orders.domains]);
+        command.args(orders.operator.arguments(orders.factor));
         if orders.owned {
             command.args(["--controller-deployment-name", OWNER]);
         }

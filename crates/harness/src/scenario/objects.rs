@@ -109,16 +109,23 @@ fn found(api: &Cloudflare, selector: &ObjectSelector) -> Result<Vec<CloudObject>
 
 /// The ID of the first object with this key.
 pub(super) fn id_of(api: &Cloudflare, product: &str, key: &str) -> Result<String, String> {
-    let wanted = resolved(product, key)?;
-    let object = api.objects_of(product).into_iter().find(|object| object.key == wanted);
-    object.map(|object| object.id).ok_or_else(|| format!("{product} {key} not found in Cloudflare"))
+    first(api, product, key).map(|object| object.id)
 }
 
-/// Replaces every string of the form `@PRODUCT/KEY` with the ID of that object.
-fn with_ids(api: &Cloudflare, value: &Value) -> Result<Value, String> {
+fn first(api: &Cloudflare, product: &str, key: &str) -> Result<CloudObject, String> {
+    let wanted = resolved(product, key)?;
+    let object = api.objects_of(product).into_iter().find(|object| object.key == wanted);
+    object.ok_or_else(|| format!("{product} {key} not found in Cloudflare"))
+}
+
+/// Replaces every string of the form `@PRODUCT/KEY` with the ID of that object, and `@PRODUCT/KEY#FIELD` with that field.
+pub(super) fn with_ids(api: &Cloudflare, value: &Value) -> Result<Value, String> {
     match value {
         Value::String(text) => match text.strip_prefix('@').and_then(|rest| rest.split_once('/')) {
-            Some((product, key)) if PRODUCTS.contains(&product) => id_of(api, product, key).map(Value::from),
+            Some((product, key)) if PRODUCTS.contains(&product) => match key.split_once('#') {
+                Some((key, field)) => first(api, product, key).map(|object| object.json[field].clone()),
+                None => id_of(api, product, key).map(Value::from),
+            },
             _ => Ok(value.clone()),
         },
         Value::Array(items) => items.iter().map(|item| with_ids(api, item)).collect(),

@@ -33,8 +33,12 @@ pub(super) async fn at_once<S: Environment>(runner: &mut Runner<S>, command: &Co
         Command::ApplyInline(object) => world.apply(object.clone()).await,
         Command::Delete(object) if object.name == "*" => delete_all(world, object).await,
         Command::Delete(object) => world.delete(object).await,
-        Command::Patch(object, patch) => world.patch(object, patch.clone()).await,
-        Command::PatchStatus(object, patch) => world.patch_status(object, patch.clone()).await,
+        Command::Patch(object, patch) => {
+            world.patch(object, objects::with_ids(world.cloudflare(), patch)?).await
+        }
+        Command::PatchStatus(object, patch) => {
+            world.patch_status(object, objects::with_ids(world.cloudflare(), patch)?).await
+        }
         Command::Point(object, pointing, record) => {
             let patch = pointed(world.cloudflare(), pointing, record)?;
             world.patch(object, patch).await

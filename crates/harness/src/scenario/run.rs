@@ -124,6 +124,7 @@ pub(crate) fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failur
         pending: setup.pending,
         own_hosts: setup.own_hosts,
         domains: setup.domains.clone(),
+        operator: setup.operator.clone(),
         resources: setup.resources,
         history: mode.history,
         portions: mode.portions,

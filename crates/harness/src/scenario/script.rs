@@ -7,6 +7,7 @@ use std::time::Duration;
 use sandbox::fault::Fault;
 use serde_json::Value;
 
+use crate::world::Flags;
 use crate::world::{CrashPoint, DefaultTunnelFlags, ResourceType, Side};
 
 /// A parsed scenario.
@@ -76,6 +77,8 @@ pub struct Setup {
     pub own_hosts: bool,
     /// The value of `--domain-filter`.
     pub domains: String,
+    /// The operator's other flags.
+    pub operator: Flags,
     /// kflare's own kinds are kept as their objects say.
     pub resources: bool,
     /// The scenario is run again with a crash at each write; off where it orders its own.
@@ -100,6 +103,7 @@ impl Default for Setup {
             pending: false,
             own_hosts: false,
             domains: String::new(),
+            operator: Flags::default(),
             resources: true,
             sweep: true,
             switches: BTreeMap::new(),

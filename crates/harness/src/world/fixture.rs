@@ -73,6 +73,8 @@ pub struct Options {
     pub own_hosts: bool,
     /// The value of `--domain-filter`.
     pub domains: String,
+    /// The operator's other flags.
+    pub operator: super::Flags,
     /// The operator keeps kflare's own kinds; without, it serves Ingresses alone.
     pub resources: bool,
     /// Kubernetes keeps every version of every object.
@@ -121,6 +123,7 @@ impl Default for Options {
             pending: false,
             own_hosts: false,
             domains: String::new(),
+            operator: super::Flags::default(),
             resources: true,
             history: false,
             owners: false,

@@ -3,6 +3,7 @@
 
 mod catalog;
 pub(crate) mod fixture;
+mod flags;
 mod gate;
 mod settle;
 pub(crate) mod wiring;
@@ -21,6 +22,7 @@ pub use self::fixture::{
     ACCOUNT, ACCOUNT_ID, ACCOUNT_NAME, DefaultTunnelFlags, OWNER, Options, SECRET_NAME, SECRET_NAMESPACE,
     TOKEN, TOKEN_KEY, TUNNEL,
 };
+pub use self::flags::Flags;
 pub use self::gate::{CrashPoint, CrashSide, Gate, Side, Writes};
 pub use self::settle::Settled;
 

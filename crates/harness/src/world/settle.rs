@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use operator::Leadership;
 
+use operator::watch::scope::Scope;
+
 use super::{Gate, Replica, World, Writes};
 
 /// Time between two looks. Small against every pause of the operator, so that a look never misses that work is due;
@@ -102,11 +104,19 @@ impl World {
 
     /// A watch that was cut or hangs delivers late: until it has, its news are due.
     fn has_seen_all(&self, cache: &operator::cache::Cache) -> bool {
+        let scope = &cache.scope;
         cache.kinds().all(|kind| {
             let mut count = 0;
             let has_seen = self.kubernetes.all(kind.name, |object| {
-                count += 1;
                 let text = |field: &str| object["metadata"][field].as_str().unwrap_or_default();
+                let is_watched = || {
+                    serde_json::from_value(object.clone())
+                        .is_ok_and(|resource| scope.includes(kind, &resource))
+                };
+                if *scope != Scope::default() && !(scope.has_namespace(text("namespace")) && is_watched()) {
+                    return true;
+                }
+                count += 1;
                 let member = plan::MemberId::new(kind, kinds::Key::new(text("namespace"), text("name")));
                 cache.version(&member) == Some(text("resourceVersion"))
             });

@@ -50,6 +50,7 @@ pub(crate) fn config(options: &Options, clock: &Clock, number: u32) -> Config {
     config.timings = config.timings.scaled(options.factor);
     config.drift_check_interval = options.drift_interval.map(|interval| interval.mul_f64(options.factor));
     config.portions = options.portions;
+    options.operator.apply(&mut config, options.factor);
     if options.retain {
         config.default_deletion = Deletion::Retain;
     }
@@ -79,6 +80,8 @@ fn ingress(template: &str, options: &Options) -> IngressConfig {
         controller_class: names::CONTROLLER.to_owned(),
         flags: access.map(|access| DefaultTunnel { name: TUNNEL.to_owned(), access }),
         namespace: SECRET_NAMESPACE.to_owned(),
+        lease: kinds::names::LEASE,
+        observes_only: false,
         cluster_domain: "cluster.local".to_owned(),
         comments: Template::read(template).ok().flatten(),
         adopts_configuration: false,

@@ -27,7 +27,7 @@ fn shown(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     let fits = match field.type_ {
         Type::String | Type::Integer | Type::Boolean => true,
         Type::List => is_of_texts(),
-        Type::Object | Type::Map | Type::Free => false,
+        Type::Object | Type::Map | Type::Free | Type::Any => false,
     };
     if field.wire.is_some() && !fits {
         return Err(misplaced(
@@ -142,7 +142,7 @@ fn has_type(field: &Field, value: &Value) -> bool {
         Type::String => value.is_string(),
         Type::Integer => value.is_i64(),
         Type::Boolean => value.is_boolean(),
-        Type::Object | Type::List | Type::Map | Type::Free => false,
+        Type::Object | Type::List | Type::Map | Type::Free | Type::Any => false,
     }
 }
 

@@ -65,6 +65,11 @@ fn references(kind: &Kind, kinds: &[Kind]) -> Result<(), TableError> {
             return Err(TableError::Misplaced { file, place, extra: "optional", fix });
         }
         spec_path(kind, &place, &format!("/{}/name", reference.field))?;
+        if let Some(grants) = &reference.grants {
+            spec_path(kind, &place, &format!("/{}/namespace", reference.field))?;
+            let mut targets = kinds.iter().filter(|other| other.table.kind == reference.kind);
+            targets.try_for_each(|target| spec_path(target, &place, &format!("/{grants}/hostnames")))?;
+        }
     }
     Ok(())
 }

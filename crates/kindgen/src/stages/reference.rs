@@ -161,6 +161,7 @@ fn describe(field: &Field) -> String {
         Type::Boolean => "boolean".to_owned(),
         Type::Object => "object".to_owned(),
         Type::Free => "free-form object".to_owned(),
+        Type::Any => "any".to_owned(),
         Type::Map => format!("map of {}", item()),
         Type::List if field.list == Some(ListType::Set) => format!("set of {}", item()),
         Type::List => format!("list of {}", item()),
@@ -189,7 +190,7 @@ fn plural(item: &Field) -> String {
         Type::String => "strings".to_owned(),
         Type::Integer => "integers".to_owned(),
         Type::Boolean => "booleans".to_owned(),
-        Type::Object | Type::Free => "objects".to_owned(),
+        Type::Object | Type::Free | Type::Any => "objects".to_owned(),
         Type::List | Type::Map => "lists".to_owned(),
     }
 }
@@ -296,7 +297,8 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
         let references = holder.table.references.iter();
         names.extend(references.flat_map(|reference| {
             let mismatch = reference.same_account.then_some("AccountMismatch");
-            [Some(reference.not_found.as_str()), Some(reference.not_ready.as_str()), mismatch]
+            let refusal = reference.grants.as_ref().map(|_| "ZoneReferenceNotAllowed");
+            [Some(reference.not_found.as_str()), Some(reference.not_ready.as_str()), mismatch, refusal]
                 .into_iter()
                 .flatten()
         }));
@@ -310,7 +312,11 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     names.extend(operations.map(|operation| operation.reason.as_str()));
     names.extend(kind.table.issued.iter().map(|issued| issued.conflict.as_str()));
     if kind.table.lifecycle == Lifecycle::Managed {
+        names.push(if kind.table.original_reasons { "NamespaceNotAllowed" } else { "AccountNotAllowed" });
+        names.extend((!kind.table.original_reasons).then_some("RateLimited"));
         names.extend(shared.managed.iter().map(String::as_str));
+    } else {
+        names.push("InvalidAllowedNamespaces");
     }
     if kind.table.adopts() {
         names.extend(shared.adoption.iter().map(String::as_str));

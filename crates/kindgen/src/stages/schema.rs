@@ -124,7 +124,9 @@ fn object(fields: &[Field]) -> Map<String, Value> {
     // A field's own `self == oldSelf` is not evaluated when the field is added or removed.
     for field in fields.iter().filter(|field| field.immutable && !field.required && field.default.is_none()) {
         let name = &field.name;
-        let rule = format!("has(self.{name}) == has(oldSelf.{name})");
+        // `namespace` is a reserved word in CEL.
+        let escaped = if name == "namespace" { "__namespace__" } else { name };
+        let rule = format!("has(self.{escaped}) == has(oldSelf.{escaped})");
         let message = format!("{name}: is immutable; delete and recreate the resource to add or remove it");
         rules(&mut schema, &[Rule { rule, message }]);
     }
@@ -143,7 +145,7 @@ fn property(field: &Field, name: &str) -> Value {
             schema.insert(name.to_owned(), value);
         }
     };
-    set("type", Some(json!(type_name(field.type_))));
+    set("type", type_name(field.type_).map(|name| json!(name)));
     set("description", (!field.doc.trim().is_empty()).then(|| json!(paragraphs(&field.doc))));
     set("default", field.default.as_ref().map(|default| json!(default)));
     set("enum", (!field.values.is_empty()).then(|| json!(field.values)));
@@ -169,7 +171,7 @@ fn property(field: &Field, name: &str) -> Value {
             set("x-kubernetes-list-type", Some(json!(list)));
         }
         Type::Map => set("additionalProperties", Some(item())),
-        Type::Free => set("x-kubernetes-preserve-unknown-fields", Some(json!(true))),
+        Type::Free | Type::Any => set("x-kubernetes-preserve-unknown-fields", Some(json!(true))),
         Type::String | Type::Integer | Type::Boolean | Type::Object => {}
     }
     if field.immutable {
@@ -185,13 +187,14 @@ fn property(field: &Field, name: &str) -> Value {
     Value::Object(schema)
 }
 
-fn type_name(type_: Type) -> &'static str {
+fn type_name(type_: Type) -> Option<&'static str> {
     match type_ {
-        Type::String => "string",
-        Type::Integer => "integer",
-        Type::Boolean => "boolean",
-        Type::Object | Type::Map | Type::Free => "object",
-        Type::List => "array",
+        Type::String => Some("string"),
+        Type::Integer => Some("integer"),
+        Type::Boolean => Some("boolean"),
+        Type::Object | Type::Map | Type::Free => Some("object"),
+        Type::List => Some("array"),
+        Type::Any => None,
     }
 }
 

@@ -23,6 +23,8 @@ pub enum Type {
     Map,
     /// An object of which the schema knows nothing.
     Free,
+    /// Any JSON value.
+    Any,
 }
 
 /// How a list merges and compares.
@@ -159,6 +161,9 @@ pub struct OwnCall {
     pub permission: String,
     /// What a new object has before the call.
     pub initial: Value,
+    /// Whether the first change from `initial` is a POST.
+    #[serde(default)]
+    pub first_by_post: bool,
     /// Set if the field is a list that is read from the same path.
     pub read: Option<OwnRead>,
     /// Set if the write is asynchronous.

@@ -40,6 +40,9 @@ pub struct Table {
     pub grouping: Grouping,
     /// The reason of `Ready=True`.
     pub ready: String,
+    /// Whether the kind reports `NamespaceNotAllowed` and `APIError` where later kinds have more specific reasons.
+    #[serde(default)]
+    pub original_reasons: bool,
     /// Whether the kind has a module in `kinds::hooks`. Otherwise its hooks follow from the table.
     #[serde(default)]
     pub hooks: bool,
@@ -159,6 +162,8 @@ pub struct Reference {
     /// Whether the target's deletion waits until nothing references it.
     #[serde(default = "yes")]
     pub blocks_deletion: bool,
+    /// The target's spec field that admits other namespaces. Without it, the reference cannot leave its namespace.
+    pub grants: Option<String>,
     /// The reason while the object does not exist.
     pub not_found: String,
     /// The reason while the object is not Ready.

@@ -20,6 +20,7 @@ pub(crate) static KIND: Kind = Kind {
         optional: false,
         same_account: false,
         blocks_deletion: true,
+        grants: None,
         not_found: Reason::ShelfMissing,
         not_ready: Reason::ShelfMissing,
     }],
@@ -121,6 +122,7 @@ pub(crate) static KIND: Kind = Kind {
                 body: "/value",
                 permission: Permission { name: "Grades: Edit", on: GrantedOn::Account },
                 initial: "1",
+                first_by_post: false,
                 read: None,
                 operation: None,
             }),
@@ -160,5 +162,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     status: &[StatusField { status: "/widgetID", wire: "/id", shape: Shape::Text }],
     ready: Reason::Fine,
+    original_reasons: false,
     hooks: crate::hooks::derived::derived_hooks!(KIND),
 };

@@ -65,5 +65,6 @@ pub(crate) static KIND: Kind = Kind {
     fields: &[],
     status: &[],
     ready: Reason::Fine,
+    original_reasons: false,
     hooks: crate::hooks::derived::derived_hooks!(KIND),
 };

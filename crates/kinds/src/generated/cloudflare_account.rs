@@ -1,4 +1,4 @@
-// Generated from kinds/cloudflare_account.toml (sha256 47fa77cd8baf390ba2fec6705a17400c62994b8d3f46ffbe7d82418ae33f4e7b) by kindgen, do not edit.
+// Generated from kinds/cloudflare_account.toml (sha256 1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen, do not edit.
 //! The metadata of CloudflareAccount.
 
 use crate::Reason;
@@ -65,5 +65,6 @@ pub(crate) static KIND: Kind = Kind {
     fields: &[],
     status: &[StatusField { status: "/accountName", wire: "/name", shape: Shape::Text }],
     ready: Reason::Validated,
+    original_reasons: true,
     hooks: crate::hooks::cloudflare_account::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/dns_record.toml (sha256 e55830c37c443d0640596e6854429eab1d0124b46c462717ccdbcd1e56584c0c) by kindgen, do not edit.
+// Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966) by kindgen, do not edit.
 //! The metadata of DNSRecord.
 
 use crate::Reason;
@@ -21,6 +21,7 @@ pub(crate) static KIND: Kind = Kind {
             optional: false,
             same_account: false,
             blocks_deletion: true,
+            grants: Some("allowedReferences"),
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
         },
@@ -31,6 +32,7 @@ pub(crate) static KIND: Kind = Kind {
             optional: true,
             same_account: true,
             blocks_deletion: true,
+            grants: None,
             not_found: Reason::TunnelNotFound,
             not_ready: Reason::TunnelNotReady,
         },
@@ -79,7 +81,14 @@ pub(crate) static KIND: Kind = Kind {
         conflict: Reason::RecordConflict,
         fixed_key: false,
     },
-    errors: &[],
+    errors: &[ErrorRule {
+        on: &[Call::Create, Call::Update],
+        status: None,
+        code: Some(9003),
+        reason: Reason::TerminalError,
+        advice: Some("the proxy cannot reach a private or reserved address: set spec.proxied to false, or use a public address"),
+        recheck: None,
+    }],
     deletion_warning: None,
     list_name: None,
     permissions: Permissions {
@@ -169,7 +178,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "priority",
             wire: "/priority",
-            unset: WhenUnset::Required,
+            unset: WhenUnset::Kept,
             immutable: false,
             own_call: None,
             sent: Sent::Always,
@@ -224,7 +233,11 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/zoneID", wire: "{parent}", shape: Shape::Text },
         StatusField { status: "/name", wire: "/name", shape: Shape::Text },
         StatusField { status: "/proxiable", wire: "/proxiable", shape: Shape::Flag },
+        StatusField { status: "/cloudflareMetadata/recordID", wire: "/id", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/zoneID", wire: "{parent}", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/proxiable", wire: "/proxiable", shape: Shape::Flag },
     ],
     ready: Reason::Synced,
+    original_reasons: true,
     hooks: crate::hooks::dns_record::HOOKS,
 };

@@ -20,6 +20,7 @@ pub(crate) static KIND: Kind = Kind {
         optional: false,
         same_account: false,
         blocks_deletion: true,
+        grants: None,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
     }],
@@ -128,6 +129,7 @@ pub(crate) static KIND: Kind = Kind {
                 body: "",
                 permission: Permission { name: "Account Filter Lists: Edit", on: GrantedOn::Account },
                 initial: "[]",
+                first_by_post: false,
                 read: Some(OwnRead { page_size: Some(500), at: "", count: Some("/num_items") }),
                 operation: Some(Operation {
                     path: "/accounts/{parent}/rules/lists/bulk_operations/{id}",
@@ -149,5 +151,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/numItems", wire: "/num_items", shape: Shape::Number },
     ],
     ready: Reason::Synced,
+    original_reasons: false,
     hooks: crate::hooks::ip_list::HOOKS,
 };

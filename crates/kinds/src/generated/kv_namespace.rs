@@ -20,6 +20,7 @@ pub(crate) static KIND: Kind = Kind {
         optional: false,
         same_account: false,
         blocks_deletion: true,
+        grants: None,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
     }],
@@ -88,5 +89,6 @@ pub(crate) static KIND: Kind = Kind {
     }],
     status: &[StatusField { status: "/cloudflareMetadata/namespaceID", wire: "/id", shape: Shape::Text }],
     ready: Reason::Synced,
+    original_reasons: false,
     hooks: crate::hooks::derived::derived_hooks!(KIND),
 };

@@ -20,6 +20,7 @@ pub(crate) static KIND: Kind = Kind {
         optional: false,
         same_account: false,
         blocks_deletion: true,
+        grants: None,
         not_found: Reason::ZoneNotFound,
         not_ready: Reason::ZoneNotReady,
     }],
@@ -96,5 +97,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     status: &[StatusField { status: "/cloudflareMetadata/zoneID", wire: "/id", shape: Shape::Text }],
     ready: Reason::Synced,
+    original_reasons: false,
     hooks: crate::hooks::managed_transform::HOOKS,
 };

@@ -20,6 +20,7 @@ pub(crate) static KIND: Kind = Kind {
         optional: false,
         same_account: false,
         blocks_deletion: true,
+        grants: None,
         not_found: Reason::ZoneNotFound,
         not_ready: Reason::ZoneNotReady,
     }],
@@ -156,5 +157,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/version", wire: "/version", shape: Shape::Text },
     ],
     ready: Reason::Synced,
+    original_reasons: false,
     hooks: crate::hooks::rule::rule_hooks!(KIND),
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel.toml (sha256 6252a835729f5b00a3a2394b8fe8f62b285ca428e78206f188390d7147907505) by kindgen, do not edit.
+// Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1) by kindgen, do not edit.
 //! The metadata of Tunnel.
 
 use crate::Reason;
@@ -20,6 +20,7 @@ pub(crate) static KIND: Kind = Kind {
         optional: false,
         same_account: false,
         blocks_deletion: true,
+        grants: None,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
     }],
@@ -58,7 +59,7 @@ pub(crate) static KIND: Kind = Kind {
         wire: "/id",
         format: IdFormat::Opaque,
         key: &["name"],
-        renames: false,
+        renames: true,
         created: "/created_at",
         status: "/tunnelID",
         spec: None,
@@ -86,7 +87,7 @@ pub(crate) static KIND: Kind = Kind {
         name: "name",
         wire: "/name",
         unset: WhenUnset::Required,
-        immutable: true,
+        immutable: false,
         own_call: None,
         sent: Sent::Always,
         wire_in: None,
@@ -98,7 +99,10 @@ pub(crate) static KIND: Kind = Kind {
     status: &[
         StatusField { status: "/tunnelID", wire: "/id", shape: Shape::Text },
         StatusField { status: "/status", wire: "/status", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/tunnelID", wire: "/id", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/status", wire: "/status", shape: Shape::Text },
     ],
     ready: Reason::Synced,
+    original_reasons: true,
     hooks: crate::hooks::tunnel::HOOKS,
 };

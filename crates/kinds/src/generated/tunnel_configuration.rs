@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel_configuration.toml (sha256 1211f69682a2e57eefe4efbb548023646de33f9f8ee2ba00eb3a1dd9b2153876) by kindgen, do not edit.
+// Generated from kinds/tunnel_configuration.toml (sha256 6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen, do not edit.
 //! The metadata of TunnelConfiguration.
 
 use crate::Reason;
@@ -20,6 +20,7 @@ pub(crate) static KIND: Kind = Kind {
         optional: false,
         same_account: false,
         blocks_deletion: true,
+        grants: None,
         not_found: Reason::TunnelNotFound,
         not_ready: Reason::TunnelNotReady,
     }],
@@ -85,7 +86,10 @@ pub(crate) static KIND: Kind = Kind {
     status: &[
         StatusField { status: "/tunnelID", wire: "/tunnel_id", shape: Shape::Text },
         StatusField { status: "/version", wire: "/version", shape: Shape::Number },
+        StatusField { status: "/cloudflareMetadata/tunnelID", wire: "/tunnel_id", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/version", wire: "/version", shape: Shape::Number },
     ],
     ready: Reason::Synced,
+    original_reasons: true,
     hooks: crate::hooks::tunnel_configuration::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/worker_route.toml (sha256 2e64507cd5e73baa1a64772a2f9436759e0f2267430472df7989325358ac7e96) by kindgen, do not edit.
+// Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
 //! The metadata of WorkerRoute.
 
 use crate::Reason;
@@ -21,6 +21,7 @@ pub(crate) static KIND: Kind = Kind {
             optional: false,
             same_account: false,
             blocks_deletion: true,
+            grants: Some("allowedReferences"),
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
         },
@@ -31,6 +32,7 @@ pub(crate) static KIND: Kind = Kind {
             optional: true,
             same_account: true,
             blocks_deletion: false,
+            grants: None,
             not_found: Reason::WorkerScriptNotFound,
             not_ready: Reason::WorkerScriptNotReady,
         },
@@ -137,5 +139,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/script", wire: "/script", shape: Shape::Text },
     ],
     ready: Reason::Synced,
-    hooks: crate::hooks::derived::derived_hooks!(KIND),
+    original_reasons: false,
+    hooks: crate::hooks::worker_route::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/zone.toml (sha256 7648e5d611f12aa81fbd0fc16614db1b1fd36c82dcfb91196dd8772f260cd502) by kindgen, do not edit.
+// Generated from kinds/zone.toml (sha256 3e149e5da10eaf858f50662bfe44088b930c8f445f3959c861ca0a0f8b61cead) by kindgen, do not edit.
 //! The metadata of Zone.
 
 use crate::Reason;
@@ -20,6 +20,7 @@ pub(crate) static KIND: Kind = Kind {
         optional: false,
         same_account: false,
         blocks_deletion: true,
+        grants: None,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
     }],
@@ -90,6 +91,7 @@ pub(crate) static KIND: Kind = Kind {
                 body: "/rate_plan/id",
                 permission: Permission { name: "Billing: Edit", on: GrantedOn::Account },
                 initial: "\"free\"",
+                first_by_post: true,
                 read: None,
                 operation: None,
             }),
@@ -126,5 +128,6 @@ pub(crate) static KIND: Kind = Kind {
         StatusField { status: "/cloudflareMetadata/status", wire: "/status", shape: Shape::Text },
     ],
     ready: Reason::Synced,
+    original_reasons: true,
     hooks: crate::hooks::zone::HOOKS,
 };

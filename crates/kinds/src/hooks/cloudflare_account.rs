@@ -10,9 +10,19 @@ use crate::table::{Hooks, Parents, SpecError};
 /// The hooks for CloudflareAccount.
 pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, ..Hooks::NONE };
 
+/// The length of every Cloudflare account ID.
+const ID_DIGITS: usize = 32;
+
 // This body is never sent. It exists so that the key derived from the spec equals the account's key.
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
-    Ok(json!({ "id": json_field::text(spec, "accountID") }))
+    let id = json_field::text(spec, "accountID");
+    if id.len() != ID_DIGITS || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
+        let problem = format!(
+            "must be {ID_DIGITS} lowercase hexadecimal digits; copy it from the account's overview page in the dashboard"
+        );
+        return Err(json_field::invalid("accountID", problem));
+    }
+    Ok(json!({ "id": id }))
 }
 
 fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
+use super::domain_name;
 use super::json_field::{count, invalid, present, text};
 use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
 use crate::table::{Hooks, Parents, SpecError};
@@ -30,11 +31,23 @@ const FLAGS: [&str; 5] =
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     let rules = spec.get("ingress").and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
     let last = json!({ "service": text(spec, "defaultService") });
-    let rules: Vec<Value> = rules.iter().map(as_written).chain([last]).collect();
+    let mut rules: Vec<Value> = rules.iter().map(as_written).collect();
+    if let Some(index) = rules.iter().rev().skip(1).rposition(is_catch_all) {
+        let problem =
+            "matches every request, so the rules after it are never used; move it to the end, or add a path";
+        return Err(invalid(&format!("ingress[{}].hostname", rules.len() - 2 - index), problem));
+    }
+    // cloudflared rejects a configuration with a rule after the catch-all rule.
+    rules.extend((!rules.last().is_some_and(is_catch_all)).then_some(last));
     Ok(json!({ "config": { "ingress": rules } }))
 }
 
-/// Copies a rule without its null and empty fields.
+fn is_catch_all(rule: &Value) -> bool {
+    rule["hostname"] == "*" && rule.get("path").is_none()
+}
+
+/// Copies a rule without its null and empty fields. cloudflared compares hostnames as text, and requests have them in
+/// lower case, in punycode and without a trailing dot.
 fn as_written(rule: &Value) -> Value {
     let says_something = |value: &Value| match value {
         Value::Null => false,
@@ -43,7 +56,11 @@ fn as_written(rule: &Value) -> Value {
         _ => true,
     };
     let members = rule.as_object().into_iter().flatten().filter(|(_, value)| says_something(value));
-    Value::Object(members.map(|(name, value)| (name.clone(), value.clone())).collect())
+    let written = |(name, value): (&String, &Value)| match (name.as_str(), value) {
+        ("hostname", Value::String(host)) => (name.clone(), json!(domain_name::canonical(host))),
+        _ => (name.clone(), value.clone()),
+    };
+    Value::Object(members.map(written).collect())
 }
 
 // Only fields that a spec can set are compared. Cloudflare and the dashboard add empty fields and settings that are
@@ -56,7 +73,7 @@ fn canonical(wire: &Value, parents: &Parents<'_>) -> Value {
 
 fn tunnel<'v>(wire: &'v Value, parents: &Parents<'v>) -> &'v str {
     match (text(wire, "tunnel_id"), parents.get(TUNNEL)) {
-        ("", Some(tunnel)) => text(&tunnel.status, "tunnelID"),
+        ("", Some(tunnel)) => tunnel.status_str("/tunnelID").unwrap_or_default(),
         (named, _) => named,
     }
 }
@@ -221,15 +238,16 @@ mod tests {
             refusal(json!([{ "hostname": "a.example.com", "service": "http://a:80" }]), "http_status:404"),
             None
         );
-        for catches_all in
-            [json!({ "service": "http://a:80" }), json!({ "hostname": "*", "service": "http://a:80" })]
-        {
-            let said = refusal(
-                json!([catches_all, { "hostname": "b.example.com", "service": "http://b:80" }]),
-                "http_status:404",
-            );
-            assert!(said.as_deref().is_some_and(|said| said.starts_with("spec.ingress[0]: ")), "{said:?}");
-        }
+        let (all, one) = (
+            json!({ "hostname": "*", "service": "http://a:80" }),
+            json!({ "hostname": "b.example.com", "service": "http://b:80" }),
+        );
+        let said = refusal(json!([{ "service": "http://a:80" }, one]), "http_status:404");
+        assert!(said.as_deref().is_some_and(|said| said.starts_with("spec.ingress[0]: ")), "{said:?}");
+        let first = body(&json!({ "ingress": [all, one, one] }), &Parents::new()).unwrap_err();
+        assert_eq!(first.field, "ingress[0].hostname");
+        let last = of(json!({ "ingress": [one, all], "defaultService": "http_status:404" }));
+        assert_eq!(last["config"]["ingress"], json!([one, all]));
     }
 
     #[test]

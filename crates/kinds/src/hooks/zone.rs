@@ -11,7 +11,8 @@ use super::json_field::{self, invalid};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for Zone. Cloudflare rejects a second zone with the same name in any account (error 1061).
-pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, unusable, recheck, ..Hooks::NONE };
+pub static HOOKS: Hooks =
+    Hooks { body, canonical, key, loose_key: key, unusable, recheck, is_pending, ..Hooks::NONE };
 
 /// Cloudflare's default zone type.
 const TYPE_DEFAULT: &str = "full";
@@ -40,6 +41,11 @@ fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
 
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
     BTreeMap::from([("name", json_field::text(canonical, "name").to_owned())])
+}
+
+/// A paid plan starts when the zone becomes active, and a downgrade at the end of the billing period.
+fn is_pending(field: &str, wanted: &Value, wire: &Value) -> bool {
+    field == "plan" && wire.pointer("/plan_pending/legacy_id") == Some(wanted)
 }
 
 /// A zone is unusable if its domain has moved to other name servers or the zone is being removed.

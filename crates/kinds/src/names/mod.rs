@@ -18,6 +18,8 @@ pub const TOKEN_PROTECTION_FINALIZER: &str = "kflare.dev/token-protection";
 
 /// Annotation that pauses reconciliation of a resource when set to `"true"`.
 pub const PAUSED: &str = "kflare.dev/paused";
+/// Annotation that makes kflare only read and compare a resource's Cloudflare object: `manage` or `observe`.
+pub const MANAGEMENT_POLICY: &str = "kflare.dev/management-policy";
 /// Annotation that allows adopting an existing Cloudflare object: `adopt` or `adopt-or-create`.
 pub const ADOPTION_POLICY: &str = "kflare.dev/adoption-policy";
 /// Annotation with the ID of the Cloudflare object to adopt, for when several objects match.
@@ -42,6 +44,7 @@ pub const TUNNEL_TAKEN: &str = "kflare.dev/tunnel-taken";
 /// All annotations: first those that users set, then those that kflare sets.
 pub const ANNOTATIONS: &[&str] = &[
     PAUSED,
+    MANAGEMENT_POLICY,
     ADOPTION_POLICY,
     ADOPT_ID,
     ADOPTED,
@@ -87,7 +90,7 @@ pub const READY: &str = "Ready";
 /// The condition type that is present only while a failure needs the user's action. kstatus, which Flux and Helm use,
 /// reports such a resource as failed.
 pub const STALLED: &str = "Stalled";
-/// Name of the leader election Lease.
+/// Default name of the leader election Lease.
 pub const LEASE: &str = "a634e97e.kflare.dev";
 
 #[cfg(test)]

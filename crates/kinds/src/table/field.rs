@@ -117,6 +117,8 @@ pub struct OwnCall {
     pub permission: Permission,
     /// The field's JSON value in a new object. The create request cannot set it.
     pub initial: &'static str,
+    /// Whether the first change from `initial` creates something, such as a subscription, and is therefore a POST.
+    pub first_by_post: bool,
     /// Set if the field is a list that the object does not show, and that a GET of `path` returns.
     pub read: Option<OwnRead>,
     /// Set if the write is asynchronous.

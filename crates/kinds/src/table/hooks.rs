@@ -55,6 +55,14 @@ pub struct Hooks {
     pub awaits: fn(canonical: &Value) -> Option<&'static str>,
     /// Returns a validation error if Cloudflare or cloudflared would reject the object, so that no API call is made.
     pub refused: fn(canonical: &Value, parents: &Parents<'_>) -> Option<SpecError>,
+    /// Returns a validation error if a create needs something that an existing object can do without.
+    pub uncreatable: fn(body: &Value) -> Option<SpecError>,
+    /// Returns a message if the spec's defaults would harm this existing object, so that it must not be adopted.
+    pub unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String>,
+    /// Whether Cloudflare has accepted the wanted value of a field, but applies it later.
+    pub is_pending: fn(field: &str, wanted: &Value, wire: &Value) -> bool,
+    /// For a kind with [`super::Reference::grants`]: returns the normalized hostname of a spec or a Cloudflare object.
+    pub host: fn(object: &Value, parent: &Resource) -> Option<String>,
     /// Returns a warning about a spec that is valid and is still applied. The warning names the field.
     pub remark: fn(spec: &Value) -> Option<String>,
     /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
@@ -82,6 +90,10 @@ impl Hooks {
         recheck: |_| None,
         awaits: |_| None,
         refused: |_, _| None,
+        uncreatable: |_| None,
+        unsafe_to_adopt: |_, _| None,
+        is_pending: |_, _, _| false,
+        host: |_, _| None,
         remark: |_| None,
         incompatible: |_| None,
         upload: |_, _, _| Ok(Upload::default()),

@@ -176,6 +176,8 @@ pub struct Kind {
     pub status: &'static [StatusField],
     /// The reason of `Ready=True`.
     pub ready: Reason,
+    /// Whether the kind keeps the reasons that it was first released with. See [`Self::reported`].
+    pub original_reasons: bool,
     /// Kind-specific logic.
     pub hooks: Hooks,
 }
@@ -257,7 +259,40 @@ impl Kind {
         }
         let labelled =
             self.identity.label.and_then(|label| resource.label(label)).filter(|id| !id.is_empty());
-        labelled.or_else(|| resource.status_str(self.identity.status))
+        // The Go kflare may have recorded an upload by its time alone.
+        let uploaded = || self.uploaded_at(resource).and_then(|_| self.name_id(resource));
+        labelled.or_else(|| resource.status_str(self.identity.status)).or_else(uploaded)
+    }
+
+    /// The modification time of the resource's last upload, from its status.
+    #[must_use]
+    pub fn uploaded_at<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
+        let route = self.routes.upload?;
+        resource.status_str(self.status.iter().find(|field| field.wire == route.modified)?.status)
+    }
+
+    /// The name under which this kind reports a reason. The first five kinds were released with reasons that differ from
+    /// the Go kflare's, and users' alerts depend on both.
+    #[must_use]
+    pub const fn reported(&self, reason: Reason) -> Reason {
+        match (reason, self.original_reasons) {
+            (Reason::NamespaceNotAllowed, false) => Reason::AccountNotAllowed,
+            (Reason::RateLimited, true) => Reason::APIError,
+            _ => reason,
+        }
+    }
+
+    /// Whether resources of any kind can reference this one.
+    #[must_use]
+    pub fn is_referenced(&self) -> bool {
+        crate::KINDS.iter().any(|other| other.references.iter().any(|reference| reference.kind == self.name))
+    }
+
+    /// Whether a deleted resource gives its object to another resource that describes the same one. Switches are
+    /// excluded, because those that the successor does not list would stay on.
+    #[must_use]
+    pub const fn hands_over(&self) -> bool {
+        self.identity.claims && !matches!(self.routes.whole, Some(Singleton::Switches))
     }
 
     /// The Cloudflare ID that dependent resources use. Prefers the status, which only kflare writes, over the label, so

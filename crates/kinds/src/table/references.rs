@@ -24,6 +24,8 @@ pub struct Reference {
     pub same_account: bool,
     /// Whether the deletion of the referenced resource waits until nothing references it.
     pub blocks_deletion: bool,
+    /// The target's spec field that admits other namespaces. If set, the reference may have a `namespace`.
+    pub grants: Option<&'static str>,
     /// The reason reported while the referenced resource does not exist.
     pub not_found: Reason,
     /// The reason reported while the referenced resource is not Ready or has no ID.
@@ -41,6 +43,19 @@ pub struct SecretReference {
     pub verify: &'static str,
     /// JSON pointer to the status field that records which Secret has kflare's finalizer, as `namespace/name`.
     pub protected_status: &'static str,
+}
+
+impl SecretReference {
+    /// The Secret that has kflare's finalizer according to the status. The Go kflare stored it as an object.
+    #[must_use]
+    pub fn protected(&self, resource: &Resource) -> Option<Key> {
+        let stored = resource.status.pointer(self.protected_status)?;
+        let (namespace, name) = match stored.as_str() {
+            Some(text) => text.split_once('/')?,
+            None => (stored["namespace"].as_str()?, stored["name"].as_str()?),
+        };
+        Some(Key::new(namespace, name))
+    }
 }
 
 /// A Secret that kflare maintains for each resource, holding a credential that Cloudflare issues, such as a tunnel
@@ -130,7 +145,15 @@ impl Reference {
     /// the resource that it names.
     pub fn targets(&self, resource: &Resource) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
         let is_cluster_wide = crate::kind(self.kind).is_some_and(|kind| kind.scope == Scope::Cluster);
-        named(&resource.spec, self.field, if is_cluster_wide { "" } else { &resource.metadata.namespace })
+        let namespace = self.other_namespace(resource).unwrap_or(&resource.metadata.namespace);
+        named(&resource.spec, self.field, if is_cluster_wide { "" } else { namespace })
+    }
+
+    /// Returns the target's namespace if it is not the resource's own.
+    #[must_use]
+    pub fn other_namespace<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
+        let namespace = self.grants.and_then(|_| resource.spec[self.field]["namespace"].as_str());
+        namespace.filter(|namespace| !namespace.is_empty() && *namespace != resource.metadata.namespace)
     }
 }
 

@@ -71,15 +71,16 @@ impl Cache {
         census
     }
 
-    /// Returns the name of each account, and where its API token is stored.
+    /// Returns each account, and where its API token is stored.
     #[must_use]
-    pub fn account_tokens(&self) -> Vec<(String, CredId)> {
+    pub fn account_tokens(&self) -> Vec<(Resource, CredId)> {
         let mut accounts = Vec::new();
         for store in self.stores.values() {
             let Some(secret) = &store.kind.secret else { continue };
-            accounts.extend(store.rows.keys().filter_map(|key| {
-                let (secret, entry) = object::token_place(secret, self.get(store.kind.name, key).found()?)?;
-                Some((key.name.clone(), CredId::new(&secret, &entry)))
+            accounts.extend(store.rows.values().filter_map(|row| {
+                let account: Resource = serde_json::from_slice(&row.bytes).ok()?;
+                let (secret, entry) = object::token_place(secret, &account)?;
+                Some((account, CredId::new(&secret, &entry)))
             }));
         }
         accounts

@@ -2,21 +2,26 @@
 //! Updates return a [`Change`], which [`crate::queue::routing`] maps to the members that must be reconciled.
 
 pub mod census;
+mod claims;
 mod inputs;
 pub mod object;
 mod row;
 mod rules;
+mod unwatched;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use plan::MemberId;
 use plan::model::create_intent::CreateIntent;
-use plan::model::snapshot::{Claim, Lookup};
+use plan::model::settings::Settings;
+use plan::model::snapshot::Lookup;
 
 use self::inputs::InUse;
 use self::row::Row;
+use crate::watch::scope::Scope;
 pub use plan::model::version::{Source, is_newer};
 
 /// The properties of an object that affect other objects.
@@ -67,6 +72,14 @@ struct Store {
 pub struct Cache {
     /// Installed kinds that may not be listed, so that their objects are unknown.
     pub(crate) unlisted: Vec<&'static Kind>,
+    /// The part of the cluster that is cached.
+    pub scope: Scope,
+    /// The flags that apply to every resource.
+    pub(crate) settings: Arc<Settings>,
+    /// The watched resources that the scope excludes, each with its token Secrets.
+    unwatched: BTreeMap<MemberId, Box<[Key]>>,
+    /// The members whose writes keep timing out. Each is a unit of its own, so that it does not delay its neighbours.
+    pub(crate) isolated: BTreeSet<MemberId>,
     stores: BTreeMap<&'static str, Store>,
     children: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,
     /// The subset of `children` that is not Ready.
@@ -132,6 +145,7 @@ impl Cache {
         let member = MemberId { kind: kind.name, key };
         let after = Some(row.seen.clone());
         let (secrets, config_maps) = (row.secrets.clone(), row.config_maps.clone());
+        self.forget_unwatched(&member);
         let before = self.remove_row(&member);
         self.insert_row(&member, row);
         let left = before.iter().flat_map(|before| &before.secrets).filter(|key| !secrets.contains(*key));
@@ -159,6 +173,7 @@ impl Cache {
         }
         let member = MemberId { kind: kind.name, key: key.clone() };
         let before = self.remove_row(&member)?;
+        self.isolated.remove(&member);
         before.secrets.iter().for_each(|secret| self.secrets.unused(secret, &member));
         before.config_maps.iter().for_each(|key| self.config_maps.unused(key, &member));
         Some(Change { member, foreign: true, before: Some(before.seen), after: None })
@@ -287,45 +302,6 @@ impl Cache {
         })
     }
 
-    /// Returns the resources that claim each of these external IDs. Claims of a resource whose parent is deleted are
-    /// ignored.
-    #[must_use]
-    pub fn claims<'i>(
-        &self,
-        kind: &'static str,
-        ids: impl IntoIterator<Item = &'i str>,
-    ) -> BTreeMap<String, Vec<Claim>> {
-        let Some(store) = self.stores.get(kind) else { return BTreeMap::new() };
-        let claim = |id: &str, key: &Key| {
-            let row = store.rows.get(key).filter(|row| self.parents_exist(store.kind, row))?;
-            let member = MemberId { kind, key: key.clone() };
-            Some(Claim { member, recorded: row.recorded.as_deref() == Some(id), created: row.created })
-        };
-        let of_id = |id: &'i str| {
-            let first = (Box::from(id), Key::default());
-            let claims = store.claims.range(first..).take_while(|(claimed, _)| **claimed == *id);
-            let claims: Vec<Claim> = claims.filter_map(|(_, key)| claim(id, key)).collect();
-            (!claims.is_empty()).then(|| (id.to_owned(), claims))
-        };
-        ids.into_iter().filter_map(of_id).collect()
-    }
-
-    /// Returns the IDs of the Cloudflare objects that resources of this kind represent.
-    #[must_use]
-    pub fn external_ids(&self, kind: &str) -> BTreeSet<&str> {
-        let rows = self.stores.get(kind).into_iter().flat_map(|store| store.rows.values());
-        rows.filter_map(|row| row.external.as_deref()).collect()
-    }
-
-    fn parents_exist(&self, kind: &Kind, row: &Row) -> bool {
-        let Some(parent) = kind.parent() else { return true };
-        let named = row.seen.references.iter().find(|(kind, _)| *kind == parent.kind);
-        // If the parent's kind has not been listed yet, assume that the parent exists.
-        named.is_none_or(|(kind, key)| {
-            self.stores.get(kind).is_none_or(|store| !store.synced || store.rows.contains_key(key))
-        })
-    }
-
     /// Records a namespace's labels, or `None` if it was deleted. Returns true if they changed.
     pub fn namespace(&mut self, name: &str, labels: Option<BTreeMap<String, String>>) -> bool {
         match labels {
@@ -348,6 +324,12 @@ impl Cache {
             self.namespaces.remove(name);
         }
         gone
+    }
+
+    /// The labels of all namespaces.
+    #[must_use]
+    pub const fn namespaces(&self) -> &BTreeMap<String, BTreeMap<String, String>> {
+        &self.namespaces
     }
 
     /// The labels of a namespace.

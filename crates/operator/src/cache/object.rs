@@ -126,13 +126,6 @@ pub fn token_place(reference: &SecretReference, resource: &Resource) -> Option<(
     Some((Key::new(namespace, field("name")?), field("key").unwrap_or(reference.default_key).to_owned()))
 }
 
-/// Returns the Secret that, according to the status, has kflare's token protection finalizer.
-#[must_use]
-pub fn protected_secret(reference: &SecretReference, resource: &Resource) -> Option<Key> {
-    let (namespace, name) = resource.status_str(reference.protected_status)?.split_once('/')?;
-    Some(Key::new(namespace, name))
-}
-
 /// Hashes the fields whose change triggers a reconcile of the object itself. Comparing this hash with the expected one
 /// filters out the watch events for kflare's own writes.
 #[must_use]
@@ -154,7 +147,9 @@ pub fn visible(kind: &Kind, resource: &Resource) -> u64 {
     // Where the name is the ID, only the creation time shows that the object was recreated, without its children.
     let created = kind.status.iter().find(|field| field.wire == kind.identity.created);
     let object = (kind.shown_id(resource), created.and_then(|field| resource.status_str(field.status)));
-    digest(&(uid, generation, resource.is_deleting(), resource.ready(), object, bounds))
+    // Observed children go on while their parent has drifted.
+    let state = (resource.ready(), resource.has_reason(Reason::DriftDetected));
+    digest(&(uid, generation, resource.is_deleting(), state, object, bounds))
 }
 
 /// Hashes the immutable spec fields of a resource: its name, and its type if it has one.
@@ -167,13 +162,12 @@ pub fn wants(kind: &Kind, resource: &Resource) -> u64 {
     digest(&wanted)
 }
 
-/// Returns true if the status reports a conflicting Cloudflare object, or that there is none to adopt. Changes that
-/// other resources make in Cloudflare can resolve either.
+/// Returns true if the status reports a conflicting Cloudflare object, that there is none to adopt, or that the object
+/// awaits a successor. Another resource with the same name can resolve each.
 #[must_use]
 pub fn is_blocked_by_cloudflare(kind: &Kind, resource: &Resource) -> bool {
-    let reason = resource.condition().and_then(|condition| condition.get("reason")).and_then(Value::as_str);
-    let odds = [kind.identity.conflict, Reason::AlreadyExists, Reason::NotFound];
-    odds.iter().any(|odds| reason == Some(odds.name()))
+    let odds = [kind.identity.conflict, Reason::AlreadyExists, Reason::NotFound, Reason::AwaitingSuccessor];
+    odds.into_iter().any(|odds| resource.has_reason(odds))
 }
 
 /// Returns `base` with `patch`, a JSON merge patch of the whole object, applied.

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
-use kinds::{Key, Kind, Resource, table};
+use kinds::{Key, Kind, Resource, names, table};
 use plan::model::create_intent::CreateIntent;
+use plan::model::policy;
 
 use super::ObjectSummary;
 use super::census::Readiness;
@@ -29,6 +30,8 @@ pub(super) struct Row {
     pub(super) external: Option<Box<str>>,
     /// The phase, if the object is a rule.
     pub(super) phase: Option<&'static str>,
+    /// Whether the object has its kind's ID label.
+    pub(super) is_labelled: bool,
     pub(super) ready: bool,
     pub(super) readiness: Readiness,
     /// Whether the object is being deleted.
@@ -50,7 +53,7 @@ impl Row {
     pub(super) fn of(kind: &'static Kind, resource: &Resource) -> Option<Self> {
         let secrets = kind.secret.iter().flat_map(|secret| {
             let token = object::token_place(secret, resource).map(|(key, _)| key);
-            token.into_iter().chain(object::protected_secret(secret, resource))
+            token.into_iter().chain(secret.protected(resource))
         });
         let issued = kind.issued.iter().flat_map(|issued| {
             [Some(issued.wanted(resource)), issued.recorded(resource)].into_iter().flatten()
@@ -62,8 +65,15 @@ impl Row {
         let secrets = secrets.chain(issued).chain(inputs(table::Source::Secret));
         let ready = resource.ready() == Some("True");
         let external = kind.shown_id(resource).map(Box::from);
-        let claim = kind.external_id(resource).filter(|_| kind.identity.spec.is_none()).map(Box::from);
         let is_unlabelled = kind.identity.label.is_some_and(|label| resource.label(label).is_none());
+        // An observed resource records the object in its status without keeping others from managing it.
+        let only_observes = kind.identity.claims
+            && is_unlabelled
+            && policy::forbids_writes(resource.annotation(names::MANAGEMENT_POLICY));
+        let claim = kind
+            .external_id(resource)
+            .filter(|_| kind.identity.spec.is_none() && !only_observes)
+            .map(Box::from);
         Some(Self {
             bytes: serde_json::to_vec(resource).ok()?.into(),
             uid: resource.metadata.uid.as_str().into(),
@@ -85,6 +95,7 @@ impl Row {
             secrets: secrets.collect::<BTreeSet<_>>().into_iter().collect(),
             config_maps: inputs(table::Source::ConfigMap).collect(),
             external,
+            is_labelled: !is_unlabelled,
             ready,
             readiness: Readiness::of(resource),
             going: resource.is_deleting(),

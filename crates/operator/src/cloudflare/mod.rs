@@ -3,39 +3,38 @@
 //! Each token has a request budget, a client-side rate limit that is shared by all reconciles. The client never
 //! retries; `plan` decides whether a request is safe to repeat.
 
+pub mod budgets;
 pub mod transport;
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use cf_api::budget::{Budget, Class, Decision};
+use cf_api::budget::{Class, Decision};
 use cf_api::envelope::{self, ApiResponse, ListResponse, RateLimit};
 use cf_api::error::{self, ApiError, TransportFailure};
-use cf_api::ip_limit::IpRateLimiter;
 use cf_api::request::Request;
-use cf_api::token::{Fingerprint, Secret};
+use cf_api::token::Secret;
 use http::HeaderMap;
 use http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, HeaderValue, USER_AGENT};
 use jiff::Timestamp;
 use plan::CredId;
-use tokio::sync::Semaphore;
 use tokio::time::Instant;
 use tower::ServiceExt;
 
+use self::budgets::{Budgets, Token, lock};
 use self::transport::{Transport, TransportError};
 use crate::clock::Clock;
 use crate::credentials::entropy::Entropy;
 use crate::leader::Lease;
-use crate::limits::{MAX_CONCURRENT_CALLS, SNAPSHOT_WAIT_MAX, TOKEN_IDLE_EXPIRY};
+use crate::limits::SNAPSHOT_WAIT_MAX;
 use crate::telemetry::error_chain::ErrorChain;
 use crate::telemetry::metrics::{Deferral, Metrics};
 use crate::timings::deadline::ReconcileTimer;
 
-/// The `User-Agent` header. Cloudflare asks clients to identify themselves.
-const AGENT: &str = concat!("kflare/", env!("CARGO_PKG_VERSION"));
+/// The `User-Agent` header, for Cloudflare and Kubernetes.
+pub const AGENT: &str = concat!("kflare/", env!("CARGO_PKG_VERSION"));
 
 /// An error from a Cloudflare request.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
@@ -74,15 +73,8 @@ pub struct Cloudflare {
     request_timeout: Duration,
     lease: Lease,
     entropy: Entropy,
-    began: Instant,
-    tokens: Mutex<BTreeMap<Fingerprint, Arc<Token>>>,
-    pace: Mutex<IpRateLimiter>,
-}
-
-struct Token {
-    budget: Arc<Mutex<Budget>>,
-    in_flight: Semaphore,
-    used: Mutex<Instant>,
+    budgets: Arc<Budgets>,
+    is_read_only: bool,
 }
 
 impl Cloudflare {
@@ -95,9 +87,20 @@ impl Cloudflare {
         request_timeout: Duration,
         lease: Lease,
     ) -> Self {
-        let (began, tokens, pace) = (Instant::now(), Mutex::default(), Mutex::default());
-        let entropy = Entropy::default();
-        Self { transport, clock, metrics, request_timeout, lease, entropy, began, tokens, pace }
+        let (entropy, budgets) = (Entropy::default(), Arc::default());
+        Self { transport, clock, metrics, request_timeout, lease, entropy, budgets, is_read_only: false }
+    }
+
+    /// Replaces the request budgets with ones that other clients share.
+    #[must_use]
+    pub fn with_budgets(self, budgets: Arc<Budgets>) -> Self {
+        Self { budgets, ..self }
+    }
+
+    /// Makes the client refuse every write. It backs up `plan`, which plans none under `--observe-only`.
+    #[must_use]
+    pub fn read_only(self, is_read_only: bool) -> Self {
+        Self { is_read_only, ..self }
     }
 
     /// Replaces the source of the random secrets that are generated when a request is sent.
@@ -140,10 +143,10 @@ impl Cloudflare {
         terms: CallOptions<'_>,
         parse: impl Fn(u16, &HeaderMap, &[u8], Timestamp) -> Result<T, ApiError>,
     ) -> Result<T, CallError> {
-        let message =
-            self.message(secret, request).ok_or(CallError::NoAnswer(TransportFailure::Malformed))?;
-        let token = self.token(secret);
-        self.metrics.rate_limit.uses(terms.cred, &token.budget, self.began);
+        let message = self.message(secret, request).filter(|_| !(self.is_read_only && request.is_write()));
+        let message = message.ok_or(CallError::NoAnswer(TransportFailure::Malformed))?;
+        let token = self.budgets.token(secret, terms.cred);
+        self.metrics.rate_limit.uses(terms.cred, &token.budget, self.budgets.began);
         let _place = self.acquire_slot_and_budget(&token, terms).await.map_err(CallError::NoAnswer)?;
         if !self.lease.may_send() {
             return Err(CallError::NoAnswer(TransportFailure::NotLeader));
@@ -209,39 +212,6 @@ impl Cloudflare {
         message.body(body).ok()
     }
 
-    fn token(&self, secret: &Secret) -> Arc<Token> {
-        let now = Instant::now();
-        let mut tokens = lock(&self.tokens);
-        let fingerprint = secret.fingerprint();
-        if let Some(token) = tokens.get(&fingerprint) {
-            *lock(&token.used) = now;
-            return Arc::clone(token);
-        }
-        tokens
-            .retain(|_, token| Arc::strong_count(token) > 1 || now - *lock(&token.used) < TOKEN_IDLE_EXPIRY);
-        let token = Arc::new(Token {
-            budget: Arc::new(Mutex::new(Budget::new(self.began.elapsed()))),
-            in_flight: Semaphore::new(MAX_CONCURRENT_CALLS),
-            used: Mutex::new(now),
-        });
-        tokens.insert(fingerprint, Arc::clone(&token));
-        token
-    }
-
-    /// Checks the per-IP rate limit and the token's budget. If both allow the request, charges it to both.
-    fn try_charge(&self, token: &Token, class: Class) -> Decision {
-        let now = self.began.elapsed();
-        let mut pace = lock(&self.pace);
-        if let Some(at) = pace.wait_until(now) {
-            return Decision::WaitUntil(at);
-        }
-        let decision = lock(&token.budget).ask(class, now);
-        if decision == Decision::Go {
-            pace.went(now);
-        }
-        decision
-    }
-
     /// Waits for a concurrency slot and for budget. The slot is acquired first, so that a request is sent as soon as it
     /// is charged. It is released while waiting for budget, so that a throttled drift check does not delay a user's
     /// edit.
@@ -273,7 +243,7 @@ impl Cloudflare {
             if is_late() {
                 return Err(TransportFailure::BudgetExhausted);
             }
-            match self.try_charge(token, terms.class) {
+            match self.budgets.try_charge(token, terms.class) {
                 Decision::Go => {
                     if throttled {
                         self.metrics.throttled(began.elapsed());
@@ -289,7 +259,7 @@ impl Cloudflare {
                     // it.
                     let _waiting = terms.time.waiting();
                     // Sleep at least a millisecond, tokio's timer resolution, to avoid a busy loop.
-                    let at = (self.began + at).max(Instant::now() + Duration::from_millis(1));
+                    let at = (self.budgets.began + at).max(Instant::now() + Duration::from_millis(1));
                     tokio::time::sleep_until(deadline.map_or(at, |deadline| at.min(deadline))).await;
                 }
             }
@@ -297,7 +267,7 @@ impl Cloudflare {
     }
 
     fn count_deferral(&self, token: &Token, terms: CallOptions<'_>) {
-        let is_held = lock(&token.budget).is_held(terms.class, self.began.elapsed());
+        let is_held = lock(&token.budget).is_held(terms.class, self.budgets.began.elapsed());
         self.metrics.rate_limit.deferred(terms.cred, if is_held { Deferral::Hold } else { Deferral::Budget });
     }
 
@@ -308,7 +278,7 @@ impl Cloudflare {
         ratelimit: Option<RateLimit>,
         error: Option<&ApiError>,
     ) {
-        let now = self.began.elapsed();
+        let now = self.budgets.began.elapsed();
         let mut budget = lock(&token.budget);
         budget.answered(ratelimit, now);
         if let Some(error) = error.filter(|error| error.class() == error::Class::RateLimited) {
@@ -329,11 +299,6 @@ fn without_secrets(token: &Secret, request: &Request, body: &[u8]) -> Option<Vec
     }
 }
 
-/// Locks a mutex, ignoring poisoning. The reconcile that panicked reports the bug, and the counters remain usable.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 /// Completes at `deadline`, or never if there is none.
 async fn sleep_until_deadline(deadline: Option<Instant>) {
     match deadline {
@@ -347,8 +312,13 @@ async fn sleep_until_deadline(deadline: Option<Instant>) {
 fn log_request(request: &Request, status: u16, took: Duration, error: Option<&ApiError>) {
     let (method, route) = (request.method.as_str(), request.route);
     let millis = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
-    // "Not found" is a normal result for many reads, so it is not a warning.
-    if let Some(error) = error.filter(|error| request.is_write() || error.class() != error::Class::NotFound) {
+    // "Not found" is a normal result for many reads, and an older account token is first tried as a user's.
+    let is_normal = |error: &&ApiError| match error.class() {
+        error::Class::NotFound => !request.is_write(),
+        error::Class::Unauthorized => route.starts_with("/user/"),
+        _ => false,
+    };
+    if let Some(error) = error.filter(|error| !is_normal(error)) {
         let ray = error.ray.as_deref();
         tracing::warn!(method, route, status, millis, ray, %error, "Cloudflare rejected the request");
     } else if request.is_write() {

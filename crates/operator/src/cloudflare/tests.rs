@@ -1,6 +1,8 @@
 //! Tests of the Cloudflare client's deadlines and rate limits. A request is never sent after its deadline, however long
 //! it waited for a concurrency slot.
 
+use std::sync::Mutex;
+
 use cf_api::limits::ADDRESS_LIMIT;
 use cf_api::request::Method;
 use http::{Request as HttpRequest, Response};
@@ -11,7 +13,7 @@ use tower::util::BoxCloneSyncService;
 
 use super::*;
 use crate::cloudflare::transport::TransportError;
-use crate::limits::MAX_CONCURRENT_CALLS;
+use crate::limits::{MAX_CONCURRENT_CALLS, TOKEN_IDLE_EXPIRY};
 use crate::timings::deadline::Parked;
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -166,5 +168,9 @@ async fn a_token_that_was_replaced_is_forgotten() {
         call_with(&token(number), &cloudflare, Method::Get, &time, None).await.unwrap();
         tokio::time::sleep(TOKEN_IDLE_EXPIRY / 2).await;
     }
-    assert_eq!(lock(&cloudflare.tokens).len(), 2, "the last one, and one that was in use a moment ago");
+    assert_eq!(
+        lock(&cloudflare.budgets.tokens).len(),
+        2,
+        "the last one, and one that was in use a moment ago"
+    );
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use k8s_openapi::ByteString;
 use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::core::v1::Secret;
+use kinds::names::connector;
 use kinds::names::ingress::PARAMETERS_KIND;
-use kinds::names::{LEASE, connector};
 use kinds::{Key, Resource};
 use kube::Api;
 use kube::api::ListParams;
@@ -29,6 +29,7 @@ use crate::credentials::{Tokens, flag_token};
 use crate::limits::KUBERNETES_PAGE;
 use crate::reconcile::gather::{self, AccessSource};
 use crate::telemetry::metrics::Operation;
+use crate::watch::scope::ingress_apis;
 
 impl ReconcileContext<'_> {
     pub(super) async fn read(&mut self, query: Query) -> Answer {
@@ -123,7 +124,8 @@ impl ReconcileContext<'_> {
             ClusterQuery::IsCacheCurrent(at) => json!(self.is_cache_current(at).await?),
             ClusterQuery::Lease => {
                 let api: Api<Lease> = Api::namespaced(client, namespace);
-                let lease = with_kubernetes_timeout(self, "read the Lease", api.get_opt(LEASE)).await?;
+                let lease =
+                    with_kubernetes_timeout(self, "read the Lease", api.get_opt(self.config.lease)).await?;
                 json!(lease.map(|lease| lease.metadata.annotations.unwrap_or_default()))
             }
             ClusterQuery::StrrlTunnel => {
@@ -164,12 +166,18 @@ impl ReconcileContext<'_> {
     }
 
     async fn versions(&self, of: Watched) -> Result<BTreeMap<Key, String>, ReconcileError> {
-        let api: Api<Object> = Api::all_with(self.context.sender.kubernetes.clone(), &watched_resource(of));
+        let client = &self.context.sender.kubernetes;
+        let apis = ingress_apis(client, of, &self.context.shared.lock().cache.scope.namespaces);
         let version = |one| {
             let one = Resource::from(one);
             (one.key(), one.metadata.resource_version)
         };
-        self.list(&api, &format!("list objects of kind {}", of.kind()), version).await
+        let mut versions = BTreeMap::new();
+        for api in apis {
+            versions
+                .append(&mut self.list(&api, &format!("list objects of kind {}", of.kind()), version).await?);
+        }
+        Ok(versions)
     }
 
     /// Lists all pages, and keeps only what `keep` returns for each object.

@@ -6,6 +6,7 @@
 mod connector;
 mod context;
 mod gather;
+pub(crate) mod observer;
 pub mod predecessor;
 #[cfg(test)]
 mod tests;

@@ -26,6 +26,8 @@ fn config(flags: bool) -> IngressConfig {
         controller_class: CONTROLLER.to_owned(),
         flags: flags.then(|| DefaultTunnel { name: "edge".to_owned(), access }),
         namespace: "kflare-system".to_owned(),
+        lease: kinds::names::LEASE,
+        observes_only: false,
         cluster_domain: "cluster.local".to_owned(),
         comments: None,
         adopts_configuration: false,

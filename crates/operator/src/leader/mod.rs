@@ -27,6 +27,7 @@ use tokio::time::{Instant, timeout};
 
 use crate::clock::Clock;
 use crate::telemetry::error_chain::ErrorChain;
+use crate::telemetry::escape::harmless;
 use crate::telemetry::metrics::Metrics;
 use crate::timings::{Timings, jitter};
 
@@ -126,6 +127,8 @@ pub struct Candidate {
     written: Option<LeaseObject>,
     /// Whether a write by this process may have made it the holder, and no other holder has been observed since.
     may_be_holder: bool,
+    /// The other holder that was last logged.
+    logged_holder: Option<String>,
 }
 
 /// The outcome of an attempt to acquire or renew the Lease.
@@ -179,6 +182,7 @@ impl Candidate {
             observed: None,
             written: None,
             may_be_holder: false,
+            logged_holder: None,
         }
     }
 
@@ -222,6 +226,8 @@ impl Candidate {
     /// deadline, which leaves the rest of the lease duration as a safety margin.
     async fn attempt(&mut self, limit: Duration) -> Attempt {
         let began = Instant::now();
+        // As in client-go, a request that hangs must leave time for another attempt.
+        let limit = limit.min(self.timings.lease_renew_deadline / 2);
         let tried = match timeout(limit, self.acquire_or_renew()).await {
             Ok(tried) => tried,
             Err(_) => Err(TryError::Timeout),
@@ -269,6 +275,11 @@ impl Candidate {
         // A holder that was set or cleared by a manual edit counts as neither acquired nor released.
         let (is_ours, is_released) = (self.may_be_holder, is_released(&spec));
         if !is_ours && !is_released && !self.has_expired(&spec) {
+            if self.logged_holder.replace(holder.clone()).as_ref() != Some(&holder) {
+                let (lease, holder) =
+                    (format!("{}/{}", self.config.namespace, self.config.name), harmless(&holder));
+                tracing::info!(lease, holder = &*holder, "another process holds the Lease; standing by");
+            }
             return Err(TryError::Held);
         }
         if is_ours {

@@ -210,7 +210,7 @@ impl Run {
             *now = Instant::now().max(*now);
             state.queue.advance(*now);
             while slices.len() < self.concurrency
-                && let Some(mut slice) = next_slice(&mut state, self.later, *now)
+                && let Some(mut slice) = next_slice(&mut state, self.later, usize::MAX, *now)
             {
                 if !self.includes_unit(&slice.unit, &mut state) || !reconciles.is_within_limit(&slice) {
                     let members = slice.members.into_keys();
@@ -246,6 +246,7 @@ impl Run {
 /// Builds the shared state, with the caches filled as if every kind had been listed.
 fn shared(world: World, config: &Config) -> Arc<Shared> {
     let mut cache = Cache::new(kinds::KINDS);
+    cache.settings = Arc::clone(&config.settings);
     let mut held: BTreeMap<&str, BTreeSet<Key>> = BTreeMap::new();
     for (kind, resource) in &world.objects {
         cache.apply(kind, resource, Source::List);
@@ -304,7 +305,8 @@ pub(crate) fn sender(
 ) -> Sender {
     let timings = &config.timings;
     let (clock, timeout) = (Arc::clone(&config.clock), timings.cloudflare_request);
-    let cloudflare = Cloudflare::new(transport, clock, Arc::clone(metrics), timeout, lease.clone());
+    let cloudflare = Cloudflare::new(transport, clock, Arc::clone(metrics), timeout, lease.clone())
+        .with_budgets(Arc::clone(&config.budgets));
     let kubernetes_timeout = timings.kubernetes_request;
     let kubernetes = bounded(kubernetes, kubernetes_timeout, Arc::clone(metrics));
     Sender { cloudflare, kubernetes, kubernetes_timeout, lease }

@@ -5,6 +5,7 @@
 //! caller plans the writes, including their proof of ownership. Connector objects are selected by label and deleted
 //! with a UID precondition.
 
+use crate::watch::scope;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -228,21 +229,30 @@ pub async fn default_tunnel_connector(
     Ok(found)
 }
 
-/// Lists the connector objects of all Tunnels: those with the Tunnel label and the connector name suffix.
+/// Lists the connector objects of Tunnels in the operator's namespaces: those with the Tunnel label
+/// and the connector name suffix.
 ///
 /// # Errors
 /// [`UninstallError::Failed`].
-pub async fn connectors_of_tunnels(kube: &Client) -> Result<Vec<ConnectorObject>, UninstallError> {
+pub async fn connectors_of_tunnels(
+    kube: &Client,
+    config: &Config,
+) -> Result<Vec<ConnectorObject>, UninstallError> {
     let mut found = Vec::new();
     for target in [Target::Deployment, Target::Budget, Target::Secret] {
-        let api = Api::all_with(kube.clone(), &api_resource(target));
-        let named =
-            labelled(api, target, names::TUNNEL_LABEL, None).await?.into_iter().filter_map(|object| {
-                let name = object.key.name.strip_suffix(connector::SUFFIX)?;
-                let tunnel = Some(Key::new(object.key.namespace.clone(), name));
-                Some(ConnectorObject { tunnel, ..object })
-            });
-        found.extend(named);
+        let namespaces = match target {
+            Target::Secret => config.scope.for_secrets(&config.settings.secret_namespaces),
+            _ => &config.scope.namespaces,
+        };
+        for api in scope::apis(kube, &api_resource(target), namespaces) {
+            let named =
+                labelled(api, target, names::TUNNEL_LABEL, None).await?.into_iter().filter_map(|object| {
+                    let name = object.key.name.strip_suffix(connector::SUFFIX)?;
+                    let tunnel = Some(Key::new(object.key.namespace.clone(), name));
+                    Some(ConnectorObject { tunnel, ..object })
+                });
+            found.extend(named);
+        }
     }
     Ok(found)
 }

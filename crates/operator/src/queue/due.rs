@@ -65,6 +65,8 @@ pub enum Requeue {
     Resync,
     /// After this delay.
     After(Duration, Class),
+    /// After this delay, which Cloudflare's rate limit asks for.
+    Throttled(Duration),
     /// With exponential backoff, but no sooner than the given delay.
     Fault(Option<Duration>),
     /// Immediately.
@@ -85,6 +87,7 @@ impl Requeue {
             NextCheck::Wait | NextCheck::Event => Self::OnChange,
             NextCheck::Resync => Self::Resync,
             NextCheck::After(after, class) => Self::After(timings.pause(after), class),
+            NextCheck::Throttled(after) => Self::Throttled(after),
             NextCheck::Fault(not_before) => Self::Fault(not_before),
             NextCheck::Now(class) => Self::Now(class),
             NextCheck::Unchanged => Self::Unchanged,

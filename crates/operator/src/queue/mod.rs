@@ -10,6 +10,7 @@
 //! - Ready units run in order of budget class, then first in, first out. A timer never postpones a member that is due.
 
 mod due;
+mod entries;
 pub mod routing;
 mod schedule;
 
@@ -21,42 +22,13 @@ use plan::{MemberId, UnitKey};
 use tokio::time::Instant;
 
 pub use self::due::{Depth, Due, Requeue, RequeueCause, Slice};
+use self::entries::{MemberState, Timer, Unit, is_batched, place_of};
 use self::schedule::{Schedule, Schedules};
 use crate::limits::{SCHEDULES_SLACK, SLICE_FULL, SLICE_MAX};
 use crate::timings::{Timings, doubled};
 
 /// Jitter of backoffs, so that members that failed together are not all retried at once.
 const BACKOFF_SPREAD: f64 = 0.1;
-
-#[derive(Debug, Default)]
-struct Unit {
-    due: BTreeMap<MemberId, Due>,
-    /// Members that are due but must wait for another member's reconcile to finish.
-    held: BTreeMap<MemberId, Due>,
-    ready: Option<(Class, u64)>,
-    running: BTreeSet<MemberId>,
-    is_running: bool,
-    /// The start time of the last reconcile.
-    began: Option<Instant>,
-    /// The end of the batching delay. The unit does not run earlier unless a full batch is due.
-    hold_until: Option<Instant>,
-    hold_off: Option<Duration>,
-    hold_timer: Option<(Instant, u64)>,
-}
-
-#[derive(Clone, Debug)]
-enum Timer {
-    Unit(UnitKey),
-    Member(MemberId, UnitKey, Class, RequeueCause),
-}
-
-#[derive(Debug, Default)]
-struct MemberState {
-    failures: u32,
-    /// The number of units in which the member is due. More than one while it moves between units.
-    due: u32,
-    timer: Option<(Instant, u64)>,
-}
 
 /// The work queue.
 #[derive(Debug)]
@@ -160,7 +132,13 @@ impl Queue {
     /// Dequeues the next unit that can run and marks it as running. The slice has at most [`SLICE_MAX`] members, chosen
     /// by budget class and then by waiting time.
     pub fn take(&mut self) -> Option<Slice> {
-        while let Some((_, key)) = self.ready.pop_first() {
+        self.take_where(|_| true)
+    }
+
+    /// Like [`Self::take`], but skips the units that `may_run` rejects. They keep their place.
+    pub fn take_where(&mut self, may_run: impl Fn(&UnitKey) -> bool) -> Option<Slice> {
+        loop {
+            let (_, key) = self.ready.extract_if(.., |_, key| may_run(key)).next()?;
             let Some(unit) = self.units.get_mut(&key) else { continue };
             unit.ready = None;
             if let Some(waiting) = place_of(&key).and_then(|place| self.places.get_mut(&place)) {
@@ -201,7 +179,6 @@ impl Queue {
             }
             return Some(Slice { unit: key, members, complete: false });
         }
-        None
     }
 
     /// Records the start of a unit's reconcile. Its next drift check and resync are scheduled from this time.
@@ -418,6 +395,7 @@ impl Queue {
             Requeue::Resync => (self.schedule_of(unit, now).resync, Class::Drift, RequeueCause::Resync),
             Requeue::OnChange => (now + self.timings.wait_poll, Class::Retry, RequeueCause::Wait),
             Requeue::After(delay, class) => (now + delay, class, RequeueCause::Wait),
+            Requeue::Throttled(delay) => (now + delay, Class::Retry, RequeueCause::Retry),
             Requeue::Fault(not_before) => {
                 (now + self.backoff(&member, failures, not_before), Class::Retry, RequeueCause::Retry)
             }
@@ -480,19 +458,6 @@ impl Queue {
             self.units.remove(key);
         }
     }
-}
-
-/// Returns true for units that batch their changes: a list of records, the rules of a phase, or a document that is written as a whole.
-fn is_batched(unit: &UnitKey) -> bool {
-    match unit {
-        UnitKey::Object(_) => false,
-        UnitKey::Children { .. } | UnitKey::Phase { .. } => true,
-        UnitKey::Projection { of, .. } => of.beside().is_some(),
-    }
-}
-
-fn place_of(unit: &UnitKey) -> Option<(&'static str, String)> {
-    unit.exclusion_key().map(|(kind, place)| (kind, place.to_owned()))
 }
 
 #[cfg(test)]

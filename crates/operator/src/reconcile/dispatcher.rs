@@ -28,6 +28,8 @@ pub struct Dispatcher {
     pub context: Arc<Context>,
     /// The maximum number of concurrent reconciles, excluding those that are waiting for the rate-limit budget.
     pub concurrency: usize,
+    /// The maximum number of concurrent reconciles of one kind.
+    pub concurrency_per_kind: usize,
     /// How long to wait for the caches at startup and for running reconciles at shutdown.
     pub timings: Timings,
     /// The leader election Lease. Reconciles run only while this process holds it.
@@ -112,7 +114,12 @@ impl Dispatcher {
             if reconciles.len() >= self.concurrency.max(1) + parked {
                 break;
             }
-            let Some(slice) = next_slice(&mut state, self.timings.watch_backoff_first, now) else { break };
+            let (later, per_kind) =
+                (self.timings.watch_backoff_first, self.concurrency_per_kind.saturating_add(parked));
+            let Some(slice) = next_slice(&mut state, later, per_kind, now) else { break };
+            if let Some(kind) = limited_kind(&slice.unit) {
+                *state.running.entry(kind).or_default() += 1;
+            }
             reconciles.spawn(one(Arc::clone(&self.context), slice));
         }
         self.context.shared.metrics.queue(state.queue.ready(), 0, 0);
@@ -120,11 +127,25 @@ impl Dispatcher {
     }
 }
 
+/// Returns the kind whose concurrency limit a unit counts towards. A member outside its group does not count: it has no
+/// parent yet and makes no calls, or its writes hang and must not delay the group.
+fn limited_kind(unit: &UnitKey) -> Option<&'static str> {
+    match unit {
+        UnitKey::Object(member) => {
+            (kinds::kind(member.kind)?.grouping == Grouping::Object).then_some(member.kind)
+        }
+        UnitKey::Children { kind, .. } | UnitKey::Phase { kind, .. } => Some(kind),
+        UnitKey::Projection { .. } => None,
+    }
+}
+
 /// Returns the next slice that can run: the caches that it needs are synced, and none of its members is waiting for an
 /// ancestor to be reconciled. A slice whose caches are not synced is requeued after `later`.
-pub(crate) fn next_slice(state: &mut State, later: Duration, now: Instant) -> Option<Slice> {
+pub(crate) fn next_slice(state: &mut State, later: Duration, per_kind: usize, now: Instant) -> Option<Slice> {
     loop {
-        let mut slice = state.queue.take()?;
+        let running = |kind| state.running.get(kind).copied().unwrap_or_default();
+        let mut slice =
+            state.queue.take_where(|unit| limited_kind(unit).is_none_or(|kind| running(kind) < per_kind))?;
         let is_ready = match slice.unit {
             UnitKey::Projection { .. } => {
                 state.ingress.as_ref().is_some_and(|known| known.is_ready_to_reconcile(&state.cache))
@@ -201,6 +222,9 @@ async fn one(context: Arc<Context>, slice: Slice) {
     let retried = again.iter().filter(|(_, again)| matches!(again, Requeue::Fault(_))).count();
     let mut state = context.shared.lock();
     state.queue.finish(&slice.unit, again, Instant::now());
+    if let Some(running) = limited_kind(&slice.unit).and_then(|kind| state.running.get_mut(kind)) {
+        *running -= 1;
+    }
     metrics.queue(state.queue.ready(), 0, retried);
     drop(state);
     metrics.reconcile_ended(&running, ended);
@@ -213,7 +237,7 @@ fn ended(again: &[(plan::MemberId, Requeue)]) -> Ended {
         Ended::Error
     } else if any(|again| matches!(again, Requeue::Now(_))) {
         Ended::Requeue
-    } else if any(|again| matches!(again, Requeue::After(..) | Requeue::OnChange)) {
+    } else if any(|again| matches!(again, Requeue::After(..) | Requeue::Throttled(_) | Requeue::OnChange)) {
         Ended::RequeueAfter
     } else {
         Ended::Success

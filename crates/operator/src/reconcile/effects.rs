@@ -8,7 +8,7 @@ use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::audit::{self, ChangeRecord};
 use plan::ingress::index::account_kind;
-use plan::{Act, Event, MemberId, Outcome, Read, ReadResponse, Snapshot};
+use plan::{Act, Event, Member, MemberId, Outcome, Read, ReadResponse, Snapshot};
 
 use crate::cache::object;
 use crate::credentials::Tokens;
@@ -162,6 +162,21 @@ impl Context {
             Effects::Sent(status) => status.events.publish_builtin(of, object, event),
             Effects::DryRun(_) => {}
         }
+    }
+
+    /// Logs and publishes an Event about a member that is not tied to its status. Does nothing in a dry run.
+    pub(crate) fn notify(&self, member: &Member, event: &Event) {
+        let Effects::Sent(status) = &self.effects else { return };
+        let (kind, Key { namespace, name }) = (member.kind.name, member.object.key());
+        tracing::info!(
+            kind,
+            namespace,
+            name,
+            reason = event.reason.name(),
+            note = event.note,
+            "published Event"
+        );
+        status.events.publish(member.kind, &member.object, event);
     }
 
     /// Writes status updates, or simulates them in a dry run. Returns the error of each failed write.

@@ -39,8 +39,9 @@ use self::status::StatusUpdate;
 use crate::cache::object;
 use crate::credentials::Tokens;
 use crate::ingress;
-use crate::limits::MAX_CONCURRENT_SENDS;
+use crate::limits::{ISOLATED_AFTER, MAX_CONCURRENT_SENDS, SEND_CHUNK};
 use crate::queue::{Due, Requeue, Slice};
+use crate::state::State;
 use crate::timings::deadline::ReconcileTimer;
 
 /// Reconciles a slice (the due members of one unit) and returns when to requeue each member.
@@ -92,6 +93,8 @@ struct Reconcile<'c> {
     /// Members that are not part of the snapshot, and when to requeue them. They were found in sync, could not be read,
     /// or were deferred to the next reconcile.
     left: BTreeMap<MemberId, Requeue>,
+    /// True if members were deferred because one reconcile cannot hold them all.
+    has_backlog: bool,
     /// True if a write succeeded, so an immediate requeue may make further progress.
     moved: bool,
     /// True if a member has an error that only the user can fix.
@@ -123,7 +126,7 @@ impl<'c> Reconcile<'c> {
         let mut state = context.shared.lock();
         let snapshot = gather::begin(&mut state, slice, context.default_deletion, now);
         let (tokens, left) = (Tokens::new(), BTreeMap::new());
-        Self { context, snapshot, tokens, time, left, moved: false, is_terminal: false }
+        Self { context, snapshot, tokens, time, left, has_backlog: false, moved: false, is_terminal: false }
     }
 
     /// Copies the due members from the caches into the snapshot. A member whose cached copy cannot be read is requeued,
@@ -203,7 +206,15 @@ impl<'c> Reconcile<'c> {
         account.unwrap_or_default()
     }
 
+    /// Sends a stage in chunks, so that the responses to thousands of patches are not all held at once.
     async fn send(&mut self, acts: Vec<Act>) {
+        let mut acts = acts.into_iter().peekable();
+        while acts.peek().is_some() {
+            self.send_chunk(acts.by_ref().take(SEND_CHUNK).collect()).await;
+        }
+    }
+
+    async fn send_chunk(&mut self, acts: Vec<Act>) {
         let (context, snapshot, tokens, time) = (self.context, &self.snapshot, &self.tokens, &self.time);
         let sends = acts.into_iter().map(|act| {
             let class = class_of(&self.snapshot, &act);
@@ -252,6 +263,7 @@ impl<'c> Reconcile<'c> {
             self.context.shared.metrics.reconcile_timed_out(controller(&slice.unit));
             self.time_out();
         }
+        self.postpone_statuses();
         let mut reports = plan::report(&self.snapshot, self.now());
         self.is_terminal |= reports.iter().any(|(_, report)| report.reason == Some(Reason::TerminalError));
         if self.is_terminal {
@@ -259,8 +271,14 @@ impl<'c> Reconcile<'c> {
         }
         let status_updates = self.status_updates(&mut reports);
         let failed = self.context.write_statuses(status_updates).await;
+        for (id, report) in &reports {
+            if let Some((member, notice)) = self.snapshot.members.get(id).zip(report.notice.as_ref()) {
+                self.context.notify(member, notice);
+            }
+        }
         let mut state = self.context.shared.lock();
         let now = self.now();
+        self.isolate(&mut state, &reports);
         state.remember(&slice.unit, std::mem::take(&mut self.snapshot.memory), now);
         let mut again = Vec::with_capacity(slice.members.len());
         let is_gone =
@@ -285,6 +303,19 @@ impl<'c> Reconcile<'c> {
             again.push((id, next));
         }
         again
+    }
+
+    /// Makes a member whose write keeps timing out a unit of its own, so that its retries do not delay its neighbours.
+    /// It returns once it is in sync and every read shows its last write.
+    fn isolate(&self, state: &mut State, reports: &[(MemberId, Report)]) {
+        for (id, report) in reports {
+            let has_hung = self.snapshot.members.get(id).is_some_and(|member| member.progress.hung);
+            if has_hung && state.queue.failures(id) >= ISOLATED_AFTER && state.cache.contains(id) {
+                state.cache.isolated.insert(id.clone());
+            } else if report.next == NextCheck::Drift && self.snapshot.memory.written.is_empty() {
+                state.cache.isolated.remove(id);
+            }
+        }
     }
 
     /// Sets a timeout error on the members that were interrupted. Members that had finished keep their result.
@@ -346,7 +377,7 @@ pub(crate) fn note(context: &Context, act: &Act, outcome: &Outcome, expected: Op
     }
 }
 
-fn settle(state: &mut crate::state::State, id: &MemberId, member: &Member, report: &Report) -> Requeue {
+fn settle(state: &mut State, id: &MemberId, member: &Member, report: &Report) -> Requeue {
     let again = Requeue::of(report.next, state.queue.timings());
     if again == Requeue::Unchanged {
         return again;

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Reason};
 use plan::model::read::ReadTarget;
@@ -79,7 +80,18 @@ impl Reconcile<'_> {
 
     /// Defers members to the unit's next reconcile.
     fn defer_portion(&mut self, portion: &[(&MemberId, &Due)]) {
+        self.has_backlog = true;
         self.left.extend(portion.iter().map(|(id, due)| (MemberId::clone(id), Requeue::Now(due.class))));
+    }
+
+    /// Leaves the status of newly created objects to a later reconcile while a backlog waits. Statuses and their Events
+    /// are half of the Kubernetes writes, and would delay the next batch.
+    pub(super) fn postpone_statuses(&mut self) {
+        if !self.has_backlog || self.context.effects.overlay().is_some() {
+            return;
+        }
+        let done = self.snapshot.members.extract_if(.., |_, member| plan::lacks_only_status(member));
+        self.left.extend(done.map(|(id, _)| (id, Requeue::Now(Class::Retry))));
     }
 
     /// Adds a portion to the snapshot, together with its references and tokens from Kubernetes.

@@ -7,7 +7,7 @@ use std::time::Duration;
 use cf_api::budget::Class;
 use cf_api::dns::{self, BatchBody, BatchResponse, TokenKind};
 use cf_api::envelope::ApiResponse;
-use cf_api::error::{ApiError, TransportFailure};
+use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
 use cf_api::page::Pages;
 use cf_api::request::Request as Call;
 use cf_api::token::Secret;
@@ -97,13 +97,8 @@ impl Sender {
         let Some(secret) = tokens.get(&read.cred) else { return no_answer(TransportFailure::NoCredentials) };
         let answer = match read.paging {
             Some(paging) => self.list(secret, pages(read.request.clone(), paging), terms).await,
-            None => match request_of(read, secret, account) {
-                Some(request) => {
-                    let answer = self.cloudflare.call(secret, &request, terms).await;
-                    answer.map(|answer| ReadResponse::One(answer.result))
-                }
-                None => return no_answer(TransportFailure::Malformed),
-            },
+            None if read.what == ReadTarget::Verify => self.verify(secret, account, terms).await,
+            None => self.one(secret, &read.request, terms).await,
         };
         answer.unwrap_or_else(|error| {
             ReadResponse::Failed(match error {
@@ -111,6 +106,36 @@ impl Sender {
                 CallError::NoAnswer(cause) => ReadFault::Cause(cause),
             })
         })
+    }
+
+    async fn one(
+        &self,
+        secret: &Secret,
+        request: &Call,
+        terms: CallOptions<'_>,
+    ) -> Result<ReadResponse, CallError> {
+        self.cloudflare.call(secret, request, terms).await.map(|answer| ReadResponse::One(answer.result))
+    }
+
+    /// Verifies a token. Users' and accounts' tokens have different endpoints, and older tokens do not show their owner.
+    async fn verify(
+        &self,
+        secret: &Secret,
+        account: &str,
+        terms: CallOptions<'_>,
+    ) -> Result<ReadResponse, CallError> {
+        let at = |owner| async move {
+            let request =
+                dns::verify(owner, account).map_err(|_| CallError::NoAnswer(TransportFailure::Malformed))?;
+            self.one(secret, &request, terms).await
+        };
+        let is_refused = |answer: &Result<ReadResponse, CallError>| matches!(answer, Err(CallError::Api(error)) if !matches!(error.class(), ErrorClass::Transient | ErrorClass::RateLimited));
+        let first = at(secret.kind()).await;
+        if secret.kind() == TokenKind::Account || !is_refused(&first) {
+            return first;
+        }
+        let second = at(TokenKind::Account).await;
+        if is_refused(&second) { first } else { second }
     }
 
     async fn list(
@@ -333,14 +358,6 @@ pub(crate) fn post_params() -> PostParams {
 pub(crate) fn is_forbidden(error: &kube::Error) -> bool {
     let kube::Error::Api(status) = error else { return false };
     status.code == 403 && status.details.iter().all(|details| details.causes.is_empty())
-}
-
-/// Returns the request for a read. User tokens and account tokens are verified at different endpoints.
-fn request_of(read: &Read, secret: &Secret, account: &str) -> Option<Call> {
-    match (read.what, secret.kind()) {
-        (ReadTarget::Verify, TokenKind::Account) => dns::verify(TokenKind::Account, account).ok(),
-        _ => Some(read.request.clone()),
-    }
 }
 
 /// Matches the results of a batch to the act's parts, which are in Cloudflare's execution order.

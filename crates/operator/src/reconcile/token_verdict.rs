@@ -125,8 +125,14 @@ mod tests {
     }
 
     fn verdict_of(snapshot: &Snapshot, name: &str) -> TokenVerdict {
-        let report =
-            Report { status: None, event: None, reason: None, next: NextCheck::Drift, token_rejected: false };
+        let report = Report {
+            status: None,
+            event: None,
+            notice: None,
+            reason: None,
+            next: NextCheck::Drift,
+            token_rejected: false,
+        };
         verdict(&snapshot.members[&id(name)], &report)
     }
 

@@ -81,10 +81,14 @@ impl State {
         });
     }
 
+    fn active_index(&self) -> Option<&Index> {
+        self.ingress.as_ref().filter(|index| !index.is_passive())
+    }
+
     /// Describes the Ingresses or the connector that block a resource's deletion. Child resources are not included.
     #[must_use]
     pub fn dependents(&self, member: &MemberId) -> Vec<String> {
-        let Some(index) = &self.ingress else { return Vec::new() };
+        let Some(index) = self.active_index() else { return Vec::new() };
         let ingresses = index.dependents(member, &self.cache);
         let connector = self.connector_of(member).filter(|_| ingresses.is_empty());
         ingresses.into_iter().chain(connector).collect()
@@ -93,14 +97,14 @@ impl State {
     /// Describes the Ingresses or connectors that would break if the resource's Cloudflare object were deleted.
     #[must_use]
     pub fn tenants(&self, member: &MemberId) -> Vec<String> {
-        self.ingress.as_ref().map_or_else(Vec::new, |index| index.tenants(member, &self.cache))
+        self.active_index().map_or_else(Vec::new, |index| index.tenants(member, &self.cache))
     }
 
     /// Checks whether Ingresses already manage the tunnel configuration that this unit would write. If so, returns a
     /// description of them for the status message.
     #[must_use]
     pub fn rival(&self, unit: &UnitKey) -> Lookup<String> {
-        match (unit, &self.ingress) {
+        match (unit, self.active_index()) {
             (UnitKey::Children { kind: CONFIGURATION_KIND, parent }, Some(index)) => {
                 index.owner(parent, &self.cache)
             }

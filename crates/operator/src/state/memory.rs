@@ -98,10 +98,14 @@ impl Memories {
             memory.made.retain(|_, maker| exists(maker));
             memory.applied.retain(|member, _| exists(member));
             memory.quarantine.retain(|member, _| exists(member));
+            memory.failed_batches.retain(|member, _| exists(member));
         }
         forget_old(&mut memory, now);
         // `listed` is set only for units that list their objects, so other units can become empty.
-        let is_empty = memory.written.is_empty() && memory.quarantine.is_empty() && memory.listed.is_none();
+        let is_empty = memory.written.is_empty()
+            && memory.quarantine.is_empty()
+            && memory.failed_batches.is_empty()
+            && memory.listed.is_none();
         if is_empty && lost.is_none_or(|lost| lost.elapsed() >= plan::limits::READS_MAY_LAG) {
             self.units.remove(unit);
         } else {

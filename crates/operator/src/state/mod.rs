@@ -15,11 +15,13 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
+use plan::ingress::index::account_kind;
 use plan::{CredId, MemberId, Memory, UnitKey};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use crate::cache::{Cache, Change, Source};
+use crate::cloudflare::budgets::Budgets;
 use crate::credentials::rejected::{RejectedTokens, TokenVerdict};
 use crate::ingress;
 use crate::queue::{Queue, Requeue, routing};
@@ -36,6 +38,10 @@ pub struct State {
     pub ingress: Option<ingress::Index>,
     /// The fingerprints and the history of the connectors.
     pub(crate) connectors: ingress::Fingerprints,
+    /// The request budgets, whose limits follow the accounts.
+    pub(crate) budgets: Arc<Budgets>,
+    /// The number of running reconciles of each kind that count towards `--max-concurrent-reconciles`.
+    pub(crate) running: BTreeMap<&'static str, usize>,
     /// The origin of the time that the Ingress index works with.
     started: Instant,
     /// The time at which this process became leader. Writes from before it are not in any unit's memory.
@@ -73,6 +79,8 @@ impl Shared {
             queue,
             ingress,
             connectors: ingress::Fingerprints::default(),
+            budgets: Arc::default(),
+            running: BTreeMap::new(),
             started: Instant::now(),
             since: None,
             memories: Memories::default(),
@@ -103,8 +111,7 @@ impl Shared {
         self.metrics.due(&state.queue.depth(), state.is_synced());
         // Every replica has the same cache. Only the leader reports it, so that sums over all Pods are correct.
         let leads = state.since.is_some() && self.is_alive();
-        let scrape =
-            leads.then(|| Scrape { resources: state.cache.census(), accounts: state.cache.account_tokens() });
+        let scrape = leads.then(|| Scrape::of(&state.cache));
         drop(state);
         self.metrics.scrape(&scrape.unwrap_or_default())
     }
@@ -160,7 +167,13 @@ impl State {
 
     /// Applies a version of an object to the cache and enqueues the affected members.
     pub fn take(&mut self, kind: &'static Kind, resource: &Resource, source: Source) {
-        if let Some(change) = self.cache.apply(kind, resource, source) {
+        if !self.cache.scope.includes(kind, resource) {
+            let change = self.cache.delete(kind, &resource.key(), None);
+            change.iter().for_each(|change| self.route(change, true));
+            if self.cache.exclude(kind, resource) {
+                self.wake_children(kind, &resource.key());
+            }
+        } else if let Some(change) = self.cache.apply(kind, resource, source) {
             self.route(&change, source == Source::Own(None) || !matches!(source, Source::Own(_)));
         }
     }
@@ -169,13 +182,22 @@ impl State {
     pub fn take_deletion(&mut self, kind: &'static Kind, key: &Key, uid: Option<&str>) {
         if let Some(change) = self.cache.delete(kind, key, uid) {
             self.route(&change, true);
+        } else if self.cache.forget_unwatched(&MemberId::new(kind, key.clone())) {
+            self.wake_children(kind, key);
         }
+    }
+
+    fn wake_children(&mut self, kind: &'static Kind, key: &Key) {
+        self.wake_all(self.cache.children(kind.name, key).cloned().collect());
     }
 
     /// Completes a list of a kind. Cached objects that are not in `held` are treated as deleted.
     pub fn take_list(&mut self, kind: &'static Kind, held: &BTreeSet<Key>) {
         for change in self.cache.listed(kind, held) {
             self.route(&change, true);
+        }
+        for key in self.cache.unwatched_except(kind, held) {
+            self.take_deletion(kind, &key, None);
         }
         self.survey();
     }
@@ -362,6 +384,9 @@ impl State {
             self.memories.forget(&UnitKey::Object(change.member.clone()));
             let woken = self.rejected_tokens.leave(&change.member, None);
             self.retry(woken);
+        }
+        if change.member.kind == account_kind() {
+            self.budgets.set_accounts(&self.cache.account_tokens());
         }
         if ingress::names_tunnels(change.member.kind) {
             self.survey();

@@ -5,6 +5,8 @@ use std::str::FromStr;
 
 use tracing::Dispatch;
 use tracing_subscriber::EnvFilter;
+use tracing_subscriber::fmt::format::Writer;
+use tracing_subscriber::fmt::time::{FormatTime, SystemTime};
 use tracing_subscriber::util::SubscriberInitExt;
 
 use super::escape;
@@ -29,6 +31,45 @@ pub enum Format {
     Json,
     /// Human-readable text.
     Text,
+}
+
+/// The format of timestamps.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Time {
+    /// RFC 3339, in UTC.
+    #[default]
+    Text,
+    /// Seconds since 1970.
+    Seconds,
+    /// Milliseconds since 1970.
+    Millis,
+    /// Nanoseconds since 1970.
+    Nanos,
+}
+
+impl Time {
+    /// Reads the name of one of zap's time encoders. Its other encoders write a form of RFC 3339.
+    #[must_use]
+    pub fn of_zap(name: &str) -> Self {
+        match name {
+            "epoch" => Self::Seconds,
+            "millis" => Self::Millis,
+            "nano" | "nanos" => Self::Nanos,
+            _ => Self::Text,
+        }
+    }
+}
+
+impl FormatTime for Time {
+    fn format_time(&self, out: &mut Writer<'_>) -> std::fmt::Result {
+        let now = crate::clock::now();
+        match self {
+            Self::Text => SystemTime.format_time(out),
+            Self::Seconds => write!(out, "{}.{:06}", now.as_second(), now.subsec_microsecond()),
+            Self::Millis => write!(out, "{}", now.as_millisecond()),
+            Self::Nanos => write!(out, "{}", now.as_nanosecond()),
+        }
+    }
 }
 
 /// The log level.
@@ -97,8 +138,13 @@ impl Level {
 
 /// Installs the global logger, which writes to standard error. Later calls have no effect.
 pub fn begin(level: Level, format: Format) {
+    begin_with(level, format, Time::Text);
+}
+
+/// Like [`begin`], with a choice of timestamps.
+pub fn begin_with(level: Level, format: Format, time: Time) {
     // This fails if a logger is already installed, as in tests.
-    let _ = to(level, format, io::stderr).try_init();
+    let _ = logger(level, format, time, io::stderr).try_init();
 }
 
 /// Builds a logger that writes to the writers returned by `sink`.
@@ -107,7 +153,16 @@ pub fn to<S: Write + 'static>(
     format: Format,
     sink: impl Fn() -> S + Send + Sync + 'static,
 ) -> Dispatch {
-    let logs = tracing_subscriber::fmt().with_env_filter(level.filter());
+    logger(level, format, Time::Text, sink)
+}
+
+fn logger<S: Write + 'static>(
+    level: Level,
+    format: Format,
+    time: Time,
+    sink: impl Fn() -> S + Send + Sync + 'static,
+) -> Dispatch {
+    let logs = tracing_subscriber::fmt().with_timer(time).with_env_filter(level.filter());
     // With colours disabled, any control character in a line comes from untrusted input, so all are escaped.
     let logs = logs.with_ansi(false).with_writer(move || Escaping(sink()));
     match format {

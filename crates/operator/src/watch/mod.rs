@@ -2,4 +2,5 @@
 
 pub mod informer;
 pub mod missing_crd;
+pub mod scope;
 pub mod timeout;

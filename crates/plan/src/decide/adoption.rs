@@ -11,7 +11,8 @@ use serde_json::Value;
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::lifecycle::{conflict, ensure_no_conflict};
 use crate::decide::patches::adopt;
-use crate::model::context::{self, Context, Desired};
+use crate::decide::read_only;
+use crate::model::context::{Context, Desired};
 use crate::model::hold::Hold;
 use crate::model::policy::{self, Adoption};
 use crate::model::request::{full_key, is_below, is_id_of, loose_key};
@@ -72,6 +73,7 @@ pub(crate) fn take_over(
         return Err(Hold::new(member.kind.identity.conflict, why));
     }
     let adoption = policy::adoption(&member.object)?;
+    let adoption = if policy::is_observed(member) { Adoption::Adopt } else { adoption };
     let adopt_id = member.object.annotation(names::ADOPT_ID);
     if let Some(external) = adopt_id.filter(|external| !singleton::is_of(member, context, external)) {
         return Err(Hold::new(
@@ -94,6 +96,9 @@ pub(crate) fn take_over(
         let step = adopt_by_key(member, desired, &free, &key_of, adoption);
         step.map_err(|hold| mention_sharer(snapshot, id, member, &free, hold))?
     };
+    if step.is_none() && policy::is_observed(member) {
+        return Err(read_only::not_found(member, &desired.key));
+    }
     if step.is_none() && adoption == Adoption::Adopt {
         return Err(Hold::new(
             Reason::NotFound,
@@ -109,43 +114,6 @@ pub(crate) fn adopt_replacement(member: &Member, external: &str) -> Result<Step,
         Adoption::Never => Err(already_exists(member, external, Some("deleted and recreated".to_owned()))),
         Adoption::Adopt | Adoption::AdoptOrCreate => Ok(adopt(member, external)),
     }
-}
-
-/// Returns true if the spec gives the member's object another key, which must be looked up first.
-pub(crate) fn is_renaming(member: &Member, context: &Context<'_>, live: &Value) -> bool {
-    let differs = |desired: &Desired| loose_key(member, live, &context.parents) != desired.loose_key;
-    member.kind.identity.renames && context::desired(member, context).is_ok_and(differs)
-}
-
-/// Holds a rename while another object has the new key, so that no update is sent that Cloudflare would reject.
-pub(crate) fn check_rename(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-    live: &Value,
-) -> Result<Option<Step>, Hold> {
-    let found = match &member.found {
-        _ if !is_renaming(member, context, live) => return Ok(None),
-        Observed::Unread => return Ok(Some(Step::Reading)),
-        Observed::Failed(fault) => return Err(hold_from_fault(member, fault, "look up the new name")),
-        Observed::Seen(found, _) => found.as_slice(),
-        Observed::Absent(_) => &[],
-    };
-    let wire = member.kind.identity.wire;
-    let mut others = found.iter().filter(|object| object.pointer(wire) != live.pointer(wire));
-    let taken = others.find(|object| loose_key(member, object, &context.parents) == desired.loose_key);
-    let cause = match taken.and_then(|object| object.pointer(wire)?.as_str()) {
-        Some(other) => ensure_no_conflict(snapshot, id, other).map(|()| format!("its ID is {other}"))?,
-        None => match &member.progress.rename_rejected {
-            Some(error) => error.clone(),
-            None => return Ok(None),
-        },
-    };
-    let message =
-        format!("another object already has {}; delete it, or change the spec: {cause}", desired.key);
-    Err(Hold { may_clear: true, ..Hold::new(Reason::AlreadyExists, message) })
 }
 
 /// Rewrites an `AlreadyExists` message to name the resource that manages the object, for kinds whose resources may
@@ -218,7 +186,7 @@ fn adopt_named(
         Observed::Seen(live, _) => {
             let loose = loose_key(member, live, &context.parents);
             if loose == desired.loose_key {
-                return Ok(Some(adopt(member, external)));
+                return adopt_safely(member, live, external);
             }
             Err(Hold::new(
                 Reason::AdoptionMismatch,
@@ -286,7 +254,10 @@ fn adopt_by_key(
     let candidates = if exact.is_empty() { free.iter().filter_map(|o| id_of(o)).collect() } else { exact };
     match candidates.as_slice() {
         [] => Ok(None),
-        [one] => Ok(Some(adopt(member, one))),
+        [one] => {
+            let object = free.iter().find(|object| id_of(object).as_ref() == Some(one));
+            adopt_safely(member, object.copied().unwrap_or(&Value::Null), one)
+        }
         several => Err(Hold::new(
             Reason::AdoptionAmbiguous,
             format!(
@@ -295,6 +266,13 @@ fn adopt_by_key(
                 names::ADOPT_ID
             ),
         )),
+    }
+}
+
+fn adopt_safely(member: &Member, object: &Value, external: &str) -> Result<Option<Step>, Hold> {
+    match (member.kind.hooks.unsafe_to_adopt)(&member.object.spec, object) {
+        Some(why) => Err(Hold::new(Reason::AlreadyExists, why)),
+        None => Ok(Some(adopt(member, external))),
     }
 }
 

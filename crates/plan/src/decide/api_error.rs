@@ -145,6 +145,8 @@ fn needed(member: &Member, part: &Part) -> Option<Permission> {
         }
         Write::Prepare
         | Write::Claim
+        | Write::Observe(_)
+        | Write::HandOver
         | Write::UpdateAnnotations
         | Write::AnnotateDeleting
         | Write::Release
@@ -175,9 +177,8 @@ fn from_error(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> Hold
         Class::Unauthorized | Class::Forbidden => {
             Hold { retry_after: Some(limits::REJECTED_TOKEN_RECHECK), token_rejected: true, ..hold }
         }
-        Class::RateLimited | Class::Transient => {
-            Hold { reason: Reason::APIError, retry_after: error.retry_after, ..hold }
-        }
+        Class::RateLimited => Hold { reason: Reason::RateLimited, retry_after: error.retry_after, ..hold },
+        Class::Transient => Hold { reason: Reason::APIError, retry_after: error.retry_after, ..hold },
         Class::AlreadyExists => Hold { reason: Reason::AlreadyExists, ..hold },
         Class::NotFound | Class::Invalid => hold,
     }

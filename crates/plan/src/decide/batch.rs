@@ -1,9 +1,19 @@
 //! Splits writes into batches, and halves a rejected batch until the write that causes the rejection is alone.
 //!
 //! Cloudflare applies a batch as a whole and does not say which part it rejects. DNSRecords and the records of Ingress
-//! hosts both use this.
+//! hosts both use this. A batch that keeps failing with a server error is split too, into more pieces, because each
+//! attempt can take a minute.
 
-use cf_api::error::{ApiError, Class};
+use cf_api::error::{ApiError, Class, TransportFailure};
+use jiff::Timestamp;
+
+use crate::model::act::{Act, Outcome};
+use crate::model::progress::FailedBatch;
+use crate::model::snapshot::{Member, Memory, Snapshot};
+use crate::model::unit::MemberId;
+
+/// The statuses of a gateway that gave up waiting: the standard one, and Cloudflare's own.
+const GATEWAY_TIMEOUTS: [u16; 2] = [504, 524];
 
 /// Whether an error may be about one part of a batch, rather than the token, the zone, the rate limit or an outage.
 pub(crate) fn may_concern_one_part(error: &ApiError) -> bool {
@@ -26,4 +36,52 @@ pub(crate) fn take<T>(items: &mut Vec<T>, limit: usize, writes: impl Fn(&T) -> u
     });
     let count = fitting.count().max(1).min(items.len());
     items.drain(..count).collect()
+}
+
+/// Whether a write failed only after a long wait.
+pub(crate) fn has_hung(outcome: &Outcome) -> bool {
+    match outcome {
+        Outcome::Refused(error) => GATEWAY_TIMEOUTS.contains(&error.status),
+        Outcome::Unknown(cause) => matches!(cause, TransportFailure::Timeout | TransportFailure::Cancelled),
+        _ => false,
+    }
+}
+
+/// Records a batch that failed with a server error or without a response. It is split at once if it hung, and otherwise
+/// after its second failure.
+pub(crate) fn record_failure(snapshot: &mut Snapshot, act: &Act, outcome: &Outcome, now: Timestamp) {
+    let (size, has_hung) = (act.parts.len(), has_hung(outcome));
+    let is_server_error = matches!(outcome, Outcome::Refused(error) if error.status >= 500);
+    for part in act.parts.iter().filter(|_| has_hung || is_server_error && size > 1) {
+        let Some(member) = snapshot.members.get_mut(&part.member) else { continue };
+        if member.kind.routes.batch.is_none() {
+            continue;
+        }
+        member.progress.hung = size == 1;
+        let first = FailedBatch { generation: member.object.metadata.generation, size, splits: 1, at: now };
+        let failed = match failed(&snapshot.memory, &part.member, member) {
+            None => FailedBatch { splits: has_hung.into(), ..first },
+            Some(FailedBatch { splits: 0, .. }) => first,
+            Some(earlier) => FailedBatch { splits: 2, ..earlier },
+        };
+        snapshot.memory.failed_batches.insert(part.member.clone(), failed);
+    }
+}
+
+fn failed(memory: &Memory, id: &MemberId, member: &Member) -> Option<FailedBatch> {
+    memory
+        .failed_batches
+        .get(id)
+        .copied()
+        .filter(|failed| failed.generation == member.object.metadata.generation)
+}
+
+/// The most writes that may share a batch with a member whose batch failed. Two splits isolate any write. The second
+/// needs proof that other writes succeed, or an outage would turn every batch into single requests.
+pub(crate) fn limit_after_failure(memory: &Memory, id: &MemberId, member: &Member) -> usize {
+    match failed(memory, id, member) {
+        None | Some(FailedBatch { splits: 0, .. }) => usize::MAX,
+        Some(FailedBatch { splits: 2, at, .. }) if memory.succeeded > Some(at) => 1,
+        Some(FailedBatch { size, .. }) => size.isqrt(),
+    }
 }

@@ -1,7 +1,7 @@
 //! Chooses the next step for a resource that is being deleted.
 //!
-//! It waits for dependent resources, deletes or retains the Cloudflare object, and then removes the finalizer. Every
-//! planned delete carries a [`Proof`] that kflare owns the object.
+//! It waits for dependent resources, deletes, retains or hands over the Cloudflare object, and then removes the
+//! finalizer. Every planned delete carries a [`Proof`] that kflare owns the object.
 
 use cf_api::error::Class as ErrorClass;
 use jiff::Timestamp;
@@ -17,14 +17,14 @@ use crate::model::act::{Proof, Write};
 use crate::model::context::{self, Context, Teardown};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
-use crate::model::policy;
 use crate::model::request::is_id_of;
 use crate::model::snapshot::{Member, Observed, ReadFault, Snapshot, holder};
 use crate::model::step::Step;
 use crate::model::unit::MemberId;
+use crate::model::{access, policy};
 use crate::ownership::claim::proof_of;
 use crate::ownership::sharing::{self, DeletionOwner};
-use crate::ownership::{claim, protection};
+use crate::ownership::{claim, protection, successor};
 use crate::shape::{ruleset, upload};
 
 /// Returns the next step for a member that is being deleted.
@@ -37,11 +37,21 @@ pub(crate) fn step(
     if !member.object.has_finalizer() {
         return Ok(Step::Ended);
     }
+    policy::ensure_valid_management(member)?;
+    // A dependent whose spec has moved on to the successor cannot let go until the successor has the object.
+    if member.dependents.len() == member.former_dependents
+        && let Some(step) = successor::hand_over(snapshot, id, member)
+    {
+        return Ok(step);
+    }
     if !member.dependents.is_empty() {
         return Err(Hold::new(Reason::InUse, format!("waiting for {}", listed(&member.dependents))));
     }
     if member.kind.lifecycle == Lifecycle::Observed {
         return Ok(protection::unprotect(member)?.unwrap_or_else(|| release(member)));
+    }
+    if policy::is_observed(member) {
+        return Ok(release(member));
     }
     let context = match context::for_deletion(member) {
         Teardown::ParentGone => return Ok(release(member)),
@@ -60,6 +70,7 @@ pub(crate) fn step(
     if member.kind.routes.ruleset.is_some() {
         return ruleset::delete(snapshot, id, member, &context?, now);
     }
+    successor::ensure_grace_is_over(snapshot, id, member, now)?;
     let (owned, mark) = match named(member)? {
         IdSource::By(owned, mark) => (owned, mark),
         // If the read is impossible, for example because the token is missing, report that instead.
@@ -71,13 +82,35 @@ pub(crate) fn step(
     let context = context?;
     match (owned, mark) {
         (Some(external), _) if !member.progress.deleted => match &member.progress.hidden {
-            None => Ok(delete_owned(snapshot, id, member, &context, &external)),
+            None => match leaves_grant(member, &external)? {
+                Some(step) => Ok(step),
+                None => Ok(delete_owned(snapshot, id, member, &context, &external)),
+            },
             Some(hold) => hidden(member, &external, hold),
         },
         (owned, Some(mark)) if !is_last(member, &context, &mark, owned.as_deref()) => {
             delete_unrecorded(snapshot, id, member, &context, &mark, now)
         }
         _ => Ok(release(member)),
+    }
+}
+
+/// Keeps a member of a Zone in another namespace from deleting an object that is no longer at one of its hostnames.
+fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
+    if access::parent_namespace(member).is_none() {
+        return Ok(None);
+    }
+    match &member.live {
+        _ if member.external_id() != Some(external) || !is_id_of(member.kind, external) => {
+            Ok(Some(release(member)))
+        }
+        Observed::Unread => Ok(Some(Step::Reading)),
+        Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the object before deleting it")),
+        Observed::Absent(_) => Ok(None),
+        Observed::Seen(live, _) => match access::ensure_host_granted(member, live) {
+            Err(hold) if hold.reason == Reason::ZoneReferenceNotAllowed => Ok(Some(release(member))),
+            granted => granted.map(|()| None),
+        },
     }
 }
 

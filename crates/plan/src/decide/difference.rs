@@ -24,12 +24,12 @@ pub fn differences(
     live: &Value,
     parents: &Parents<'_>,
 ) -> Vec<FieldDiff> {
-    let live = (kind.hooks.canonical)(live, parents);
+    let canonical = (kind.hooks.canonical)(live, parents);
     let mut applied = resource.applied_fields();
     applied.extend(just_applied);
     let mut diffs = Vec::new();
     for field in kind.fields.iter().filter(|field| !field.write_only) {
-        let has = live.pointer(field.wire).cloned().unwrap_or_default();
+        let has = canonical.pointer(field.wire).cloned().unwrap_or_default();
         let is_set = is_set(resource, field.name);
         let wants = match field.unset {
             WhenUnset::Kept if !is_set => continue,
@@ -37,7 +37,7 @@ pub fn differences(
             WhenUnset::Unmanaged { clear } if !is_set => cleared(kind, field.wire, clear, parents),
             _ => desired.canonical.pointer(field.wire).cloned().unwrap_or_default(),
         };
-        if wants == has {
+        if wants == has || (kind.hooks.is_pending)(field.name, &wants, live) {
             continue;
         }
         let (from, to) =

@@ -9,26 +9,29 @@ use kinds::table::Lifecycle;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use crate::decide::adoption::{adopt_replacement, check_rename, recorded, take_over};
+use crate::decide::adoption::{adopt_replacement, recorded, take_over};
 use crate::decide::api_error::hold_from_fault;
 use crate::decide::difference::{create_body, differences, request_body};
-use crate::decide::patches::{claim, clear_create_intent, prepare, renew_create_intent};
+use crate::decide::patches::{
+    claim, clear_create_intent, lacks_parent_finalizer, observe, prepare, renew_create_intent,
+};
+use crate::decide::rename::check_rename;
 use crate::decide::update::{Target, ensure_update_applied};
-use crate::decide::{deletion, quota};
+use crate::decide::{account, deletion, quota, read_only};
 use crate::model::act::{Proof, Write};
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
-use crate::model::policy;
 use crate::model::request::{full_key, request};
-use crate::model::snapshot::{IntentOrigin, Member, Observed, Snapshot, holder};
+use crate::model::snapshot::{Claim, IntentOrigin, Labelled, Member, Observed, Snapshot, holder};
 use crate::model::step::{Planned, Step};
 use crate::model::unit::MemberId;
+use crate::model::{access, policy};
 use crate::observe::lag::{no_create_in_flight, recently_written};
 use crate::observe::read::{guarded, is_named};
 use crate::ownership::claim::{ensure_owned, named, proof_of};
 use crate::ownership::fingerprint::{fingerprint, fingerprint_of_create};
-use crate::ownership::{claim, issued_secret, protection, sharing};
+use crate::ownership::{claim, issued_secret, sharing};
 use crate::shape::{ruleset, singleton, sub_resource, switches, upload};
 
 /// Returns the next step for a member.
@@ -61,7 +64,9 @@ pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp)
     } else {
         apply(snapshot, id, member, now)
     };
-    next.unwrap_or_else(Step::Held)
+    let mut step = next.unwrap_or_else(Step::Held);
+    read_only::guard(member, &mut step);
+    step
 }
 
 /// Takes back this reconcile's creating annotation, for a create that had no effect. Otherwise it would delay the next
@@ -90,8 +95,9 @@ fn paused(member: &Member) -> Hold {
 
 fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) -> Result<Step, Hold> {
     if member.kind.lifecycle == Lifecycle::Observed {
-        return observed(member);
+        return account::step(member);
     }
+    policy::ensure_valid_management(member)?;
     let context = context::for_apply(member)?;
     singleton::ensure_may_manage(snapshot, member, &context)?;
     // A claim on a name also holds while its object is missing, or another resource could take the name over.
@@ -123,39 +129,22 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     acquire(snapshot, id, member, &context, desired, now)
 }
 
-/// Handles a read-only kind: adds the finalizer, protects the token Secret, then verifies the token and the object.
-fn observed(member: &Member) -> Result<Step, Hold> {
-    if !member.object.has_finalizer() {
-        return Ok(prepare(member, Vec::new(), None));
-    }
-    let context = context::for_apply(member)?;
-    if let Some(step) = protection::protect(member) {
-        return Ok(step);
-    }
-    protection::verified(member)?;
-    match &member.live {
-        Observed::Unread if member.kind.external_id(&member.object).is_none() => {
-            Err(Hold::new(Reason::InvalidSpec, format!("the spec does not set a {} ID", member.kind.name)))
-        }
-        Observed::Unread => Ok(Step::Reading),
-        Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the account")),
-        Observed::Absent(_) => Err(Hold::new(
-            Reason::TerminalError,
-            format!(
-                "{} not found in Cloudflare, or the token in Secret {} has no access to it",
-                member.kind.name, context.cred
-            ),
-        )),
-        Observed::Seen(..) => Ok(Step::Done),
-    }
-}
-
 /// Fails if another resource of the same kind holds the claim on `external`. Callers check this first, so that a
 /// conflict is reported ahead of other problems with the object.
 pub(crate) fn ensure_no_conflict(snapshot: &Snapshot, id: &MemberId, external: &str) -> Result<(), Hold> {
-    let claims = snapshot.members.get(id).is_some_and(|member| member.kind.identity.claims);
-    match snapshot.claims.get(external).and_then(|claims| holder(claims)) {
-        Some(other) if other != id && claims => Err(conflict(snapshot, id, other)),
+    let member = snapshot.members.get(id).filter(|member| member.kind.identity.claims);
+    let Some((member, claims)) = member.zip(snapshot.claims.get(external)) else { return Ok(()) };
+    // Resources that exchange their objects have new labels, while their statuses still record the old IDs.
+    let has_left = |claim: &Claim| {
+        claim.label == Labelled::Other
+            && claim.member.key.namespace == id.key.namespace
+            && member.label() == Some(external)
+            && member.object.status_str(member.kind.identity.status).is_some()
+    };
+    match holder(claims).filter(|other| *other != id) {
+        Some(other) if !claims.iter().any(|claim| claim.member == *other && has_left(claim)) => {
+            Err(conflict(snapshot, id, other))
+        }
         _ => Ok(()),
     }
 }
@@ -181,16 +170,20 @@ fn owned(
     now: Timestamp,
 ) -> Result<Step, Hold> {
     let desired = context::desired(member, context)?;
-    let label = member.kind.identity.label;
     ensure_owned(member, context, desired, live, external)?;
+    access::ensure_host_granted(member, live)?;
     if upload::is_replaced(member, live) {
         return adopt_replacement(member, external);
     }
-    let claimed = label.is_none_or(|label| member.object.label(label) == Some(external));
-    if !member.object.has_finalizer() || !claimed {
+    let is_observed = policy::is_observed(member);
+    let claimed = member.kind.identity.label.is_none() || member.label() == Some(external);
+    if is_observed {
+        if lacks_parent_finalizer(member) {
+            return Ok(observe(member, None, false));
+        }
+    } else if !member.object.has_finalizer() || !claimed {
         return Ok(claim(member, desired, external));
-    }
-    if let Some(step) = resolve_create_intent(snapshot, id, member, context, desired, external, now)? {
+    } else if let Some(step) = resolve_create_intent(snapshot, id, member, context, desired, external, now)? {
         return Ok(step);
     }
     if let Some(why) = (member.kind.hooks.unusable)(live) {
@@ -214,7 +207,7 @@ fn owned(
     let applied = snapshot.memory.applied.get(id).map_or(&[][..], Vec::as_slice);
     let diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
     if diffs.is_empty() {
-        return Ok(issued_secret::step(member)?.unwrap_or(Step::Done));
+        return Ok(if is_observed { None } else { issued_secret::step(member)? }.unwrap_or(Step::Done));
     }
     sharing::ensure_specs_agree(id, member, &diffs)?;
     ensure_update_applied(member, &diffs)?;
@@ -334,7 +327,9 @@ fn acquire(
     desired: &Desired,
     now: Timestamp,
 ) -> Result<Step, Hold> {
-    issued_secret::is_free(member)?;
+    if !policy::is_observed(member) {
+        issued_secret::is_free(member)?;
+    }
     let (candidates, began) = match &member.found {
         Observed::Seen(found, began) => (found.as_slice(), Some(*began)),
         Observed::Absent(began) => (&[][..], Some(*began)),
@@ -387,6 +382,9 @@ fn create(
 ) -> Result<Step, Hold> {
     if member.progress.marked.is_some() {
         return send_create(member, context, desired);
+    }
+    if let Some(missing) = (member.kind.hooks.uncreatable)(&desired.body) {
+        return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
     }
     let expected = fingerprint_of_create(member, context, desired);
     // Do not overwrite the annotation of an earlier create that produced, or may still produce, a different object. It

@@ -34,6 +34,9 @@ pub(crate) fn prepare(
 
 /// Builds the conditional patch that adopts an object: sets the ID label, the adopted annotation and the finalizer.
 pub(crate) fn adopt(member: &Member, external: &str) -> Step {
+    if policy::is_observed(member) {
+        return observe(member, Some(external), true);
+    }
     let mut body = json!({"metadata": {
         "resourceVersion": member.object.metadata.resource_version,
         "annotations": {names::ADOPTED: "true", names::CREATING: null},
@@ -50,6 +53,9 @@ pub(crate) fn adopt(member: &Member, external: &str) -> Step {
 /// Unless it also adds the finalizer, the patch is not conditional on `resourceVersion`, because kflare owns the object
 /// regardless of later edits. The UID keeps the patch from applying to a recreated resource of the same name.
 pub(crate) fn claim(member: &Member, desired: &Desired, external: &str) -> Step {
+    if policy::is_observed(member) {
+        return observe(member, Some(external), false);
+    }
     // Keep the creating annotation if an earlier attempt could still produce a duplicate. That is ruled out if
     // Cloudflare rejects duplicates, or if this reconcile sent the first attempt and got a response.
     let may_duplicate = !desired.rejects_duplicates && member.progress.marked != Some(IntentOrigin::First);
@@ -70,6 +76,30 @@ pub(crate) fn claim(member: &Member, desired: &Desired, external: &str) -> Step 
         add_finalizer(member, &mut body);
     }
     Step::Kubernetes(Write::Claim, patch(member, body))
+}
+
+/// Returns true for an observed member that others can reference and that lacks the finalizer. Its deletion must wait
+/// for them, or they could no longer delete their own objects.
+pub(crate) fn lacks_parent_finalizer(member: &Member) -> bool {
+    !member.object.has_finalizer() && member.kind.is_referenced()
+}
+
+/// Builds the conditional patch for an observed member that has found its object. It gets no ID label, because it does
+/// not claim the object.
+pub(crate) fn observe(member: &Member, external: Option<&str>, is_adopted: bool) -> Step {
+    let mut body = json!({"metadata": {"resourceVersion": member.object.metadata.resource_version}});
+    if lacks_parent_finalizer(member) {
+        add_finalizer(member, &mut body);
+    }
+    if is_adopted {
+        body["metadata"]["annotations"][names::ADOPTED] = json!("true");
+    }
+    // The label of an object that no longer exists would hide the ID in the status.
+    let is_outdated = external.is_some() && member.label().is_some_and(|label| Some(label) != external);
+    if let Some(label) = member.kind.identity.label.filter(|_| is_outdated) {
+        body["metadata"]["labels"][label] = Value::Null;
+    }
+    Step::Kubernetes(Write::Observe(external.map(str::to_owned)), patch(member, body))
 }
 
 /// Builds the patch that rewrites the creating annotation, to correct its expiry time.

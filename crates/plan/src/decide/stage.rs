@@ -12,8 +12,8 @@ use kinds::Kind;
 use kinds::table::Batch;
 use serde_json::{Map, Value, json};
 
-use crate::decide::batch;
 use crate::decide::lifecycle::step;
+use crate::decide::{batch, read_only};
 use crate::limits::UNBATCHED_CREATES_MAX;
 use crate::model::act::{Act, CredId, Decision, Part, Patch, Proof, Request, Write};
 use crate::model::create_intent::CreateIntent;
@@ -84,6 +84,7 @@ pub(crate) fn steps<'s>(
     let mut steps: Vec<_> =
         members.into_iter().map(|(id, member)| (id, member, step(snapshot, id, member, now))).collect();
     ruleset::arrange(snapshot, &mut steps);
+    steps.iter_mut().for_each(|(_, member, step)| read_only::guard(member, step));
     steps
 }
 
@@ -164,7 +165,12 @@ fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<Ready<'_>>) -> Vec<Act> {
         let quarantined = snapshot.memory.quarantine.get(*id) == Some(&member.object.metadata.generation);
         match batch_of(member.kind) {
             Some(batch) if planned.batchable && !quarantined => {
-                let limit = batch::limit((batch.limit)(plan_of(member)), member.progress.rejected_batch_size);
+                let most = (batch.limit)(plan_of(member)).min(batch::limit_after_failure(
+                    &snapshot.memory,
+                    id,
+                    member,
+                ));
+                let limit = batch::limit(most, member.progress.rejected_batch_size);
                 batches.entry((cred.clone(), limit)).or_default().push(ready);
             }
             _ => single.push(act(ready)),

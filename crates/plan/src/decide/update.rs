@@ -16,8 +16,18 @@ use crate::model::snapshot::Member;
 use crate::model::step::Planned;
 use crate::shape::singleton;
 
-/// Fails if a field that this reconcile has updated still differs, so that the update is not repeated.
+/// Returns true if a field's own request is a POST: by default for its first change, and the reverse after Cloudflare
+/// rejected that.
+pub(crate) fn is_posted(member: &Member, route: &OwnCall, diff: &FieldDiff) -> bool {
+    let is_first = serde_json::from_str::<Value>(route.initial).is_ok_and(|initial| initial == diff.from);
+    route.first_by_post && is_first != member.progress.wrong_method.is_some()
+}
+
+/// Fails if this reconcile has sent an update and a field still differs, so that the update is not repeated.
 pub(crate) fn ensure_update_applied(member: &Member, diffs: &[FieldDiff]) -> Result<(), Hold> {
+    if let Some(hold) = &member.progress.missed_update {
+        return Err(hold.clone());
+    }
     match diffs.iter().find(|diff| member.progress.updated.contains(diff.field)) {
         Some(FieldDiff { field, from, to }) => Err(Hold::new(
             Reason::TerminalError,
@@ -77,7 +87,8 @@ impl Target<'_> {
         let value = set.map_or(Some(&diff.to), |field| self.desired.canonical.pointer(field.wire))?;
         let mut body = json!({});
         put(&mut body, route.body, value.clone());
-        let call = request(Method::Put, route.path, self.context, self.external)?.body(body.clone());
+        let method = if is_posted(self.member, &route, &diff) { Method::Post } else { Method::Put };
+        let call = request(method, route.path, self.context, self.external)?.body(body.clone());
         let write = Write::Update(self.external.to_owned(), body);
         Some(Planned { write, call, batchable: false, why: vec![diff], proof: self.proof.clone() })
     }

@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use kinds::names;
-
 use super::annotations::{self, AnnotationError, IngressOptions, OriginSettings, path_syntax, retains};
 use super::backend::{Resolved, UNAVAILABLE, resolve};
 use super::exposure::{
@@ -12,6 +10,7 @@ use super::exposure::{
 };
 use super::notice::Notice;
 use super::objects::{Backend, Ingress, PathEntry, Rule};
+use super::observation::is_frozen;
 use super::path::{Path, Syntax, matches_all};
 use super::{foreign, host};
 
@@ -38,7 +37,7 @@ impl<'a> ExposureBuilder<'a> {
         });
         let retains = retains(metadata);
         let standing = match &options {
-            _ if metadata.annotation(names::PAUSED) == Some("true") => IngressState::Held(HoldReason::Paused),
+            _ if is_frozen(|key| metadata.annotation(key)) => IngressState::Held(HoldReason::Paused),
             _ if metadata.is_going() && retains.is_ok() => IngressState::Going,
             Err(_) => IngressState::Held(HoldReason::BadAnnotation),
             Ok(_) => IngressState::Served,

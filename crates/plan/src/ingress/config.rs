@@ -19,6 +19,10 @@ pub struct IngressConfig {
     pub flags: Option<DefaultTunnel>,
     /// The namespace of the Lease and of the default tunnel's connector.
     pub namespace: String,
+    /// The name of kflare's Lease.
+    pub lease: &'static str,
+    /// Whether every Ingress is only observed. Only dry runs then reconcile.
+    pub observes_only: bool,
     /// The cluster's DNS domain, used in Service addresses.
     pub cluster_domain: String,
     /// The template for DNS record comments. If `None`, no comments are written.

@@ -60,7 +60,7 @@ pub enum IngressState {
 /// The reason why the rules and records of an Ingress are left unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HoldReason {
-    /// It is annotated with `kflare.dev/paused: "true"`.
+    /// It is annotated with `kflare.dev/paused: "true"`, or is only observed.
     Paused,
     /// It has an invalid annotation.
     BadAnnotation,

@@ -34,6 +34,7 @@ mod mass_removal;
 pub mod migration;
 pub mod notice;
 pub mod objects;
+pub mod observation;
 mod order;
 pub mod owner_record;
 pub mod path;

@@ -34,6 +34,8 @@ pub(crate) struct Predicted {
     pub(crate) configurations: BTreeMap<String, Lookup<Value>>,
     /// The Tunnel resources that no IngressClass refers to any more, each with the Cloudflare tunnel it released.
     pub(crate) left: BTreeMap<Key, TunnelName>,
+    /// The tunnels that kflare's DNS records point to and that were found to be deleted.
+    pub(crate) deleted_tunnels: BTreeSet<String>,
     /// The DNS plan for each host, by zone name and hostname.
     hosts: BTreeMap<String, BTreeMap<String, HostPlan>>,
     /// The notices for each Ingress.
@@ -79,7 +81,7 @@ pub struct TunnelRoutes {
     pub object: Option<Key>,
     /// The tunnel. Its ID is a placeholder if it does not exist yet, and its name is empty if none was given.
     pub tunnel: TunnelName,
-    /// The IDs of deleted tunnels with the same name.
+    /// The IDs of deleted tunnels that had the same name, or that kflare's DNS records still point to.
     pub deleted: BTreeSet<String>,
     /// The Ingresses routed through the tunnel, each with the result for its paths.
     pub exposed: Vec<ExposedIngress>,
@@ -349,7 +351,7 @@ impl TunnelRoutes {
             TunnelOwnership::Held(holder) => (true, Some(holder.clone())),
             taken => (matches!(taken, TunnelOwnership::No(_)), None),
         };
-        let (rules, deleted) = (assembled.rules, served.deleted_tunnels.clone());
+        let (rules, deleted) = (assembled.rules, &served.deleted_tunnels | &predicted.deleted_tunnels);
         (Self { object, tunnel, deleted, exposed, rules, live, is_others, holder, config }, notices)
     }
 

@@ -181,6 +181,10 @@ pub enum Write {
     Prepare,
     /// Records the ID of the resource's Cloudflare object and removes the creating annotation.
     Claim,
+    /// Notes that an observed resource has found the object with this ID. Without an ID, only adds the finalizer.
+    Observe(Option<String>),
+    /// Gives the object to the resource's successor, by writing the successor's ID label.
+    HandOver,
     /// Removes a creating or deleting annotation that no longer applies, or corrects the former's expiry time.
     UpdateAnnotations,
     /// Records the ID of the Cloudflare object that is about to be deleted in the deleting annotation.
@@ -290,6 +294,8 @@ impl Write {
         match self {
             Self::Prepare => "prepare",
             Self::Claim => "claim",
+            Self::Observe(_) => "observe",
+            Self::HandOver => "hand over",
             Self::UpdateAnnotations => "update annotations",
             Self::AnnotateDeleting => "annotate as deleting",
             Self::Release => "release",

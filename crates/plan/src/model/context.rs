@@ -15,11 +15,12 @@ use kinds::{Key, Kind, Reason, Resource};
 use serde_json::Value;
 
 use crate::limits;
+use crate::model::access::{self, allowed};
 use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
-use crate::model::inputs;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot};
+use crate::model::{inputs, policy};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -85,12 +86,15 @@ pub enum Teardown<'m> {
 
 /// Resolves the context for a create or update, or returns the reason why the member must wait.
 pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
+    access::ensure_watched(member)?;
+    access::ensure_granted(member)?;
     let mut parents = Parents::new();
     let given = given(member);
     for (reference, place, key) in &given {
         let (place, resource) = named(member, reference, place, key)?;
-        let ready = resource.ready() == Some("True") && external_id(reference, resource).is_some();
-        if !ready {
+        let serves = resource.ready() == Some("True")
+            || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
+        if !serves || external_id(reference, resource).is_none() {
             let state = if resource.is_deleting() {
                 "is being deleted"
             } else {
@@ -106,6 +110,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
         leads_to(member, reference, place, account)?;
     }
     allowed(member, account)?;
+    access::ensure_secrets_allowed(member, account)?;
     Ok(Context::new(member, credential(member)?, account, parents))
 }
 
@@ -113,6 +118,11 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
 /// deletion.
 #[must_use]
 pub fn for_deletion(member: &Member) -> Teardown<'_> {
+    match access::ensure_granted(member) {
+        Err(hold) if hold.reason == Reason::ZoneReferenceNotAllowed => return Teardown::ParentGone,
+        Err(hold) => return Teardown::Held(hold),
+        Ok(()) => {}
+    }
     let mut parents = Parents::new();
     for reference in member.kind.references.iter().filter(|reference| reference.parent) {
         match member.references.get(reference.field) {
@@ -148,7 +158,7 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
             Ok(()) => {}
         }
     }
-    match credential(member) {
+    match access::ensure_secrets_allowed(member, account).and_then(|()| credential(member)) {
         Ok(cred) => Teardown::Able(Context::new(member, cred, account, parents)),
         Err(hold) => Teardown::Held(hold),
     }
@@ -299,65 +309,6 @@ pub(crate) fn is_barred(member: &Member) -> Result<bool, Hold> {
         Ok(()) => Ok(false),
         Err(hold) if hold.reason == Reason::NamespaceNotAllowed => Ok(true),
         Err(hold) => Err(hold),
-    }
-}
-
-pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
-    let Some(rule) = account.spec.get("allowedNamespaces").filter(|rule| !rule.is_null()) else {
-        return Ok(());
-    };
-    let namespace = &member.object.metadata.namespace;
-    if namespace.is_empty() {
-        return Ok(());
-    }
-    let names = rule.get("names").and_then(Value::as_array);
-    if names.into_iter().flatten().any(|name| name.as_str() == Some(namespace)) {
-        return Ok(());
-    }
-    if let Some(selector) = rule.get("selector").filter(|selector| !selector.is_null()) {
-        match &member.namespace {
-            Lookup::Found(labels) if selects(selector, labels) => return Ok(()),
-            Lookup::Found(_) | Lookup::Missing => {}
-            Lookup::Unread => {
-                return Err(Hold::new(Reason::APIError, "the namespace's labels are not loaded yet"));
-            }
-            Lookup::Unknown(why) => {
-                return Err(Hold::new(
-                    Reason::APIError,
-                    format!("cannot read the namespace's labels: {why}"),
-                ));
-            }
-        }
-    }
-    Err(Hold::new(
-        Reason::NamespaceNotAllowed,
-        format!(
-            "CloudflareAccount {} does not list namespace {namespace:?} in spec.allowedNamespaces",
-            account.key()
-        ),
-    ))
-}
-
-/// Evaluates a Kubernetes label selector. An empty selector matches everything.
-fn selects(selector: &Value, labels: &BTreeMap<String, String>) -> bool {
-    let equal = selector.get("matchLabels").and_then(Value::as_object).is_none_or(|wanted| {
-        wanted.iter().all(|(key, value)| labels.get(key).map(String::as_str) == value.as_str())
-    });
-    let expressions = selector.get("matchExpressions").and_then(Value::as_array);
-    equal && expressions.into_iter().flatten().all(|expression| matches_expression(expression, labels))
-}
-
-fn matches_expression(expression: &Value, labels: &BTreeMap<String, String>) -> bool {
-    let text = |name: &str| expression.get(name).and_then(Value::as_str).unwrap_or_default();
-    let label = labels.get(text("key")).map(String::as_str);
-    let values = expression.get("values").and_then(Value::as_array);
-    let listed = |label: &str| values.into_iter().flatten().any(|value| value.as_str() == Some(label));
-    match text("operator") {
-        "In" => label.is_some_and(listed),
-        "NotIn" => !label.is_some_and(listed),
-        "Exists" => label.is_some(),
-        "DoesNotExist" => label.is_none(),
-        _ => false,
     }
 }
 

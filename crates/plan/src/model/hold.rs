@@ -33,6 +33,10 @@ impl Hold {
     /// Creates the hold for a request that got no response. `doing` follows "cannot" in the message.
     #[must_use]
     pub fn from_cause(cause: &TransportFailure, doing: &str) -> Self {
-        Self::new(Reason::APIError, format!("cannot {doing}: {cause}"))
+        let is_limited = *cause == TransportFailure::BudgetExhausted;
+        Self::new(
+            if is_limited { Reason::RateLimited } else { Reason::APIError },
+            format!("cannot {doing}: {cause}"),
+        )
     }
 }

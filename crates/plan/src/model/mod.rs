@@ -1,6 +1,7 @@
 //! Defines the data types of a reconcile: its input ([`snapshot`]), its output ([`act`]) and the values derived in
 //! between.
 
+pub mod access;
 pub mod act;
 pub mod context;
 pub mod create_intent;
@@ -9,8 +10,10 @@ pub mod host_proof;
 pub(crate) mod inputs;
 pub mod owner;
 pub mod policy;
+pub mod progress;
 pub mod read;
 pub mod request;
+pub mod settings;
 pub mod snapshot;
 pub mod step;
 pub mod unit;

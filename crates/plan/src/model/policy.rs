@@ -1,6 +1,7 @@
-//! Parses the annotations that pause a resource and set its adoption and deletion policies. The
+//! Parses the annotations that pause a resource and set its management, adoption and deletion policies. The
 //! [`decide`](mod@crate::decide) module acts on them.
 
+use kinds::table::Lifecycle;
 use kinds::{Kind, Reason, Resource, names};
 
 use crate::model::hold::Hold;
@@ -34,6 +35,40 @@ pub enum Deletion {
 #[must_use]
 pub fn is_paused(resource: &Resource) -> bool {
     resource.annotation(names::PAUSED) == Some("true")
+}
+
+/// The management policy under which kflare only reads and compares.
+pub(crate) const OBSERVE: &str = "observe";
+
+/// Returns true if a value of the management policy annotation forbids writes: `observe`, or an unknown one.
+#[must_use]
+pub fn forbids_writes(management_policy: Option<&str>) -> bool {
+    !matches!(management_policy, None | Some("" | "manage"))
+}
+
+/// Returns true if kflare must not write the member's Cloudflare object.
+#[must_use]
+pub fn is_observed(member: &Member) -> bool {
+    member.kind.lifecycle == Lifecycle::Managed
+        && (member.settings.observes_only
+            || forbids_writes(member.object.annotation(names::MANAGEMENT_POLICY)))
+}
+
+/// Fails if the management policy is unknown, so that a misspelled `observe` never writes. `--observe-only` overrides it.
+pub(crate) fn ensure_valid_management(member: &Member) -> Result<(), Hold> {
+    let value = member.object.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != OBSERVE);
+    match value.filter(|_| is_observed(member) && !member.settings.observes_only) {
+        Some(value) => Err(Hold::new(Reason::InvalidManagementPolicy, invalid_management(value))),
+        None => Ok(()),
+    }
+}
+
+/// Describes an unknown management policy.
+pub(crate) fn invalid_management(value: &str) -> String {
+    format!(
+        "annotation {} is {value:?}; use \"manage\" or \"observe\", or remove it; nothing is written or deleted until then",
+        names::MANAGEMENT_POLICY
+    )
 }
 
 /// Returns the resource's adoption policy. An `adopt-id` annotation without a policy implies `adopt`.

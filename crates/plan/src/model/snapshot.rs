@@ -21,7 +21,10 @@ use crate::model::act::CredId;
 use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
+pub use crate::model::progress::{IntentOrigin, Memory, Progress};
+use crate::model::settings::Settings;
 use crate::model::unit::{MemberId, UnitKey};
+use crate::ownership::successor::Successor;
 use crate::shape::ruleset::Phase;
 
 /// The result of looking up a Kubernetes object. An object that could not be read is never treated as missing.
@@ -108,17 +111,38 @@ pub struct Claim {
     pub member: MemberId,
     /// Whether the resource's status records the ID, which means that it already owned the object.
     pub recorded: bool,
+    /// What the resource's ID label says.
+    pub label: Labelled,
     /// The resource's creation timestamp.
     pub created: Option<Timestamp>,
 }
 
-/// Picks the owner of an ID that several resources claim. Prefers a resource whose status records the ID, then the
-/// oldest resource, then the first by name.
+/// How a resource's ID label relates to an ID that the resource claims, strongest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Labelled {
+    /// The label has this ID.
+    Same,
+    /// There is no label, as on a resource that was only observed.
+    Not,
+    /// The label has another ID.
+    Other,
+}
+
+impl Labelled {
+    /// Compares a label's value with a claimed ID.
+    #[must_use]
+    pub fn of(label: Option<&str>, external: &str) -> Self {
+        label.map_or(Self::Not, |label| if label == external { Self::Same } else { Self::Other })
+    }
+}
+
+/// Picks the owner of an ID that several resources claim. Prefers a resource whose status records the ID, then one
+/// whose label has it, then the oldest, then the first by name.
 #[must_use]
 pub fn holder(claims: &[Claim]) -> Option<&MemberId> {
     claims
         .iter()
-        .min_by_key(|claim| (!claim.recorded, claim.created, &claim.member))
+        .min_by_key(|claim| (!claim.recorded, claim.label, claim.created, &claim.member))
         .map(|claim| &claim.member)
 }
 
@@ -181,6 +205,12 @@ pub struct Member {
     pub account: Lookup<Arc<Resource>>,
     /// The labels of the resource's namespace.
     pub namespace: Lookup<BTreeMap<String, String>>,
+    /// The labels of the parent's namespace, if that is another one.
+    pub parent_namespace: Lookup<BTreeMap<String, String>>,
+    /// A resource outside the operator's scope that this one references, directly or through its parent.
+    pub unwatched: Option<Box<MemberId>>,
+    /// The operator's flags.
+    pub settings: Arc<Settings>,
     /// The resource's API token.
     pub credential: Credential,
     /// Whether the token is the placeholder from the sample manifests, which the sandbox accepts and Cloudflare
@@ -191,6 +221,10 @@ pub struct Member {
     pub secrets: BTreeMap<Key, SecretMetadata>,
     /// Display names of the resources that still depend on this one.
     pub dependents: Vec<String>,
+    /// How many of `dependents` no longer reference this resource in their spec, but still use its object.
+    pub former_dependents: usize,
+    /// The resource that takes over the object of this one, which is being deleted.
+    pub successor: Option<Box<Successor>>,
     /// Display names of objects that are not child resources but would lose data if the Cloudflare object were deleted,
     /// such as Ingresses with hosts in a zone.
     pub tenants: Vec<String>,
@@ -237,10 +271,15 @@ impl Member {
             inputs: BTreeMap::new(),
             account: Lookup::Unread,
             namespace: Lookup::Unread,
+            parent_namespace: Lookup::Unread,
+            unwatched: None,
+            settings: Arc::default(),
             credential: Credential::Unread,
             has_placeholder: false,
             secrets: BTreeMap::new(),
             dependents: Vec::new(),
+            former_dependents: 0,
+            successor: None,
             tenants: Vec::new(),
             sharers: BTreeMap::new(),
             newest: None,
@@ -258,6 +297,16 @@ impl Member {
         }
     }
 
+    /// Returns the ID of the member's Cloudflare object, including one that it has only just observed.
+    pub(crate) fn external_id(&self) -> Option<&str> {
+        self.progress.observed.as_deref().or_else(|| self.kind.external_id(&self.object))
+    }
+
+    /// Returns the value of the ID label.
+    pub(crate) fn label(&self) -> Option<&str> {
+        self.object.label(self.kind.identity.label?)
+    }
+
     /// Returns the data from the endpoint with this path template.
     pub(crate) fn detail(&self, path: &str) -> &Observed<Value> {
         self.details.get(path).unwrap_or(&Observed::Unread)
@@ -272,100 +321,6 @@ impl Member {
     pub(crate) fn needs_own_read(&self) -> bool {
         self.kind.fields.iter().any(|field| !field.listed && self.object.spec.get(field.name).is_some())
     }
-}
-
-/// Indicates whether the creating annotation written in this reconcile replaced an earlier one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum IntentOrigin {
-    /// There was no earlier annotation, so only this reconcile's request can have created the object.
-    First,
-    /// It replaced an earlier annotation, whose request may have taken effect.
-    Again,
-}
-
-/// Tracks a member's progress within one reconcile.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Progress {
-    /// Set when the member cannot proceed.
-    pub hold: Option<Hold>,
-    /// The cached resource was outdated, so the member must wait for a watch event.
-    pub stale: bool,
-    /// The resource no longer exists.
-    pub gone: bool,
-    /// kflare's finalizer was removed. There is nothing left to do or report.
-    pub released: bool,
-    /// The Cloudflare object was deleted, or confirmed absent, in this reconcile.
-    pub deleted: bool,
-    /// The shared list was applied to this member.
-    pub listed: bool,
-    /// Cloudflare responded to a call made with this member's own token, not only to calls with another member's token.
-    pub answered: bool,
-    /// Set when the creating annotation was written in this reconcile, which allows a create to follow.
-    pub marked: Option<IntentOrigin>,
-    /// The creating annotation that this reconcile replaced, if its create may still take effect.
-    pub earlier_intent: Option<CreateIntent>,
-    /// This reconcile's create definitely had no effect: Cloudflare rejected it, or it was not sent.
-    pub create_rejected: bool,
-    /// This reconcile's delete definitely had no effect: Cloudflare rejected it, or it was not sent.
-    pub delete_rejected: bool,
-    /// Cloudflare's error message and code, if it rejected the create because a conflicting object exists.
-    pub exists: Option<String>,
-    /// Set when Cloudflare rejected the delete with an error that can mean either that the object does not exist or
-    /// that the token cannot access it. This hold is reported unless kflare can confirm that the object is gone.
-    pub hidden: Option<Hold>,
-    /// The call that must precede the delete has been made.
-    pub cleared: bool,
-    /// The deleting annotation was written in this reconcile, so no earlier reconcile sent a delete.
-    pub annotated_deleting: bool,
-    /// The size of the rejected batch that contained this member. Its next batch is at most half as large.
-    pub rejected_batch_size: Option<usize>,
-    /// The parent's object limit, if the limit is reached before this member's object can be created.
-    pub quota_limit: Option<u64>,
-    /// The time at which this reconcile created the object, if other kinds can depend on it. The new object may not
-    /// have propagated within Cloudflare yet.
-    pub founded: Option<Timestamp>,
-    /// The fields that this reconcile has updated. If one of them still differs, Cloudflare did not apply the update.
-    pub updated: BTreeSet<&'static str>,
-    /// This reconcile created the member's object.
-    pub created: bool,
-    /// This reconcile uploaded the member's object.
-    pub uploaded: bool,
-    /// The secrets that this reconcile removed from the uploaded object.
-    pub removed_secrets: BTreeSet<String>,
-    /// The ID of the asynchronous write that this reconcile started.
-    pub operation: Option<String>,
-    /// This reconcile has moved the member's rule, or tried to.
-    pub moved: bool,
-    /// Cloudflare rejected a write in a way that suggests an outdated read, so the object was read again.
-    pub update_missed: bool,
-    /// Cloudflare's error message and code, if it rejected an update because another object has the new key.
-    pub rename_rejected: Option<String>,
-    /// The member's write is postponed to the unit's next reconcile.
-    pub deferred: bool,
-}
-
-/// In-memory state that a unit keeps between reconciles. No proof of ownership depends on it.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Memory {
-    /// Members whose write Cloudflare rejected, with their generation at that time. They are excluded from batches
-    /// until the generation changes.
-    pub quarantine: BTreeMap<MemberId, i64>,
-    /// The time at which kflare last wrote each member's object.
-    pub written: BTreeMap<MemberId, Timestamp>,
-    /// The keys of recently created or updated objects, which lists may not show yet. An entry is kept for as long as
-    /// its member is in `written`.
-    pub made: BTreeMap<String, MemberId>,
-    /// The optional fields that each member's last write set. The status lacks them if the resource was edited during
-    /// that write. An entry is kept for as long as its member is in `written`.
-    pub applied: BTreeMap<MemberId, Vec<&'static str>>,
-    /// The start time of this process. A previous process may have made writes until then that are not recorded here.
-    pub since: Option<Timestamp>,
-    /// The number of objects in the last full list.
-    pub listed: Option<usize>,
-    /// Whether the parent's quota was insufficient at the last check, or a create was rejected for exceeding it.
-    pub full: bool,
-    /// The ID and version of a phase's entry point after the last write in `written`.
-    pub revision: Option<(String, u64)>,
 }
 
 /// The complete input of one reconcile.

@@ -6,14 +6,17 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 use kinds::table::Update;
-use kinds::{Kind, Reason, Resource};
+use kinds::{Reason, Resource};
 use serde_json::Value;
 
 use crate::decide::api_error::doing;
+use crate::decide::batch;
 use crate::model::act::{Act, Outcome, Part, Reply, Request, Target, Write};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
-use crate::model::snapshot::{Claim, ExistingSecret, IntentOrigin, Lookup, Member, Observed, Snapshot};
+use crate::model::snapshot::{
+    Claim, ExistingSecret, IntentOrigin, Labelled, Lookup, Member, Observed, Snapshot,
+};
 use crate::model::unit::{MemberId, UnitKey};
 use crate::observe::lag;
 use crate::observe::rejection::refused;
@@ -22,6 +25,9 @@ use crate::shape::{ruleset, sub_resource, switches, upload};
 
 /// Updates the snapshot with the outcome of an act.
 pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
+    if matches!(act.request, Request::Cloudflare { .. }) {
+        batch::record_failure(snapshot, act, &outcome, now);
+    }
     match (&act.request, outcome) {
         (Request::Kubernetes(patch), outcome) => {
             for part in &act.parts {
@@ -62,6 +68,9 @@ fn kubernetes(snapshot: &mut Snapshot, part: &Part, target: Target, outcome: &Ou
         outcome if matches!(part.write, Write::Issue | Write::Withdraw) => {
             issued_secret_written(member, part, outcome)
         }
+        Outcome::Done(_) if part.write == Write::HandOver => member.progress.handed_over = true,
+        // The successor has changed, which is no watch event for the member.
+        Outcome::Stale | Outcome::Gone if part.write == Write::HandOver => member.progress.deferred = true,
         Outcome::Done(Reply::Kubernetes(object)) if target == Target::Secret => {
             secret_patched(member, object)
         }
@@ -143,6 +152,10 @@ fn patched(snapshot: &mut Snapshot, part: &Part, object: &Resource, now: Timesta
             // The member no longer owns its object, so its keys must not block other members.
             snapshot.memory.made.retain(|_, by| *by != part.member);
         }
+        Write::Observe(Some(ref external)) => {
+            member.progress.observed = Some(external.clone());
+            taken(member);
+        }
         Write::AnnotateDeleting => member.progress.annotated_deleting = true,
         Write::Prepare if CreateIntent::of(object).is_some() => {
             member.progress.marked =
@@ -166,12 +179,14 @@ fn patched(snapshot: &mut Snapshot, part: &Part, object: &Resource, now: Timesta
         found(member, now);
         lag::record_recovered_create(snapshot, &part.member, mark, now);
     }
-    count_claim(snapshot, &part.member);
+    if !matches!(part.write, Write::Observe(_)) {
+        count_claim(snapshot, &part.member);
+    }
 }
 
 /// Makes the object that was just claimed the member's live object. A rule is found by its ref instead.
 fn taken(member: &mut Member) {
-    let claimed = member.kind.external_id(&member.object).filter(|_| member.kind.routes.ruleset.is_none());
+    let claimed = member.external_id().filter(|_| member.kind.routes.ruleset.is_none());
     let Some(external) = claimed.map(str::to_owned) else { return };
     let is_it = |object: &&Value| {
         object.pointer(member.kind.identity.wire).and_then(Value::as_str) == Some(&external)
@@ -192,20 +207,26 @@ fn taken(member: &mut Member) {
 fn count_claim(snapshot: &mut Snapshot, id: &MemberId) {
     let Some(member) = snapshot.members.get(id) else { return };
     let Some(external) = member.kind.external_id(&member.object) else { return };
-    let claim = Claim {
-        member: id.clone(),
-        recorded: member.object.status_str(member.kind.identity.status) == Some(external),
-        created: member.object.metadata.creation_timestamp,
-    };
-    let claims = snapshot.claims.entry(external.to_owned()).or_default();
-    if !claims.iter().any(|other| other.member == *id) {
-        claims.push(claim);
+    let recorded = member.object.status_str(member.kind.identity.status);
+    // A former ID in the status remains a claim, but no longer has the label.
+    let former = recorded.filter(|recorded| *recorded != external && snapshot.claims.contains_key(*recorded));
+    for claimed in former.into_iter().chain([external]) {
+        let claims = snapshot.claims.entry(claimed.to_owned()).or_default();
+        claims.retain(|other| other.member != *id);
+        claims.push(Claim {
+            member: id.clone(),
+            recorded: recorded == Some(claimed),
+            label: Labelled::of(member.label(), claimed),
+            created: member.object.metadata.creation_timestamp,
+        });
     }
 }
 
 fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp) {
     snapshot.memory.written.insert(part.member.clone(), now);
     snapshot.memory.quarantine.remove(&part.member);
+    snapshot.memory.failed_batches.remove(&part.member);
+    snapshot.memory.succeeded = Some(now);
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     member.progress.rejected_batch_size = None;
     switches::identify(member, &mut result);
@@ -218,7 +239,7 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
         Write::Create(_) => match result.pointer(member.kind.identity.wire) {
             Some(_) => {
                 found(member, now);
-                member.progress.created = true;
+                (member.progress.created, member.progress.missed_update) = (true, None);
                 member.progress.uploaded = is_upload;
                 sub_resource::created(member, now);
                 member.issued = Observed::Unread;
@@ -282,8 +303,7 @@ fn refresh_lookups(snapshot: &mut Snapshot, act: &Act) {
 /// Records that kflare created the member's object, if other kinds can reference it. Their requests may fail until the
 /// new object has propagated within Cloudflare.
 fn found(member: &mut Member, now: Timestamp) {
-    let refers = |other: &Kind| other.references.iter().any(|reference| reference.kind == member.kind.name);
-    if kinds::KINDS.iter().any(|other| refers(other)) {
+    if member.kind.is_referenced() {
         member.is_young = true;
         member.progress.founded.get_or_insert(now);
     }

@@ -33,8 +33,7 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, bega
         ReadTarget::EntryPoint => ruleset::fold(snapshot, read, answer, began),
         ReadTarget::Item => {
             each(snapshot, read, |member| {
-                let asked =
-                    member.kind.external_id(&member.object).or(member.object.annotation(names::ADOPT_ID));
+                let asked = member.external_id().or(member.object.annotation(names::ADOPT_ID));
                 member.live = item_seen(member, asked, &answer, began);
             });
             lag::reserve_unlisted_keys(snapshot, &read.members);

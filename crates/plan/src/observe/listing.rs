@@ -12,7 +12,7 @@ use jiff::Timestamp;
 use kinds::Kind;
 use serde_json::Value;
 
-use crate::decide::adoption::is_renaming;
+use crate::decide::rename::{changes_key, is_renaming};
 use crate::model::context;
 use crate::model::create_intent::CreateIntent;
 use crate::model::read::{Read, ReadResponse};
@@ -91,10 +91,10 @@ impl List {
         let (one_page, began) = (self.shown.one_page, self.began);
         let external = member.kind.external_id(&member.object);
         if let Some(item) = external.and_then(|id| self.by_id.get(id)).and_then(|at| self.items.get(*at)) {
-            let is_renamed =
-                || reading_context(member).is_ok_and(|context| is_renaming(member, &context, &item));
-            let needs_key =
-                CreateIntent::of(&member.object).is_some() || member.kind.identity.renames && is_renamed();
+            let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
+            let has_new_key = if is_edited { changes_key } else { is_renaming };
+            let needs_key = CreateIntent::of(&member.object).is_some()
+                || reading_context(member).is_ok_and(|context| has_new_key(member, &context, &item));
             if !member.needs_own_read() {
                 member.live = Observed::Seen(item, began);
             }

@@ -8,10 +8,12 @@ use cf_api::request::{Method, Request};
 use kinds::table::{Lifecycle, Paging};
 use serde_json::Value;
 
-use crate::decide::adoption::{is_renaming, replaces_own};
+use crate::decide::adoption::replaces_own;
 use crate::decide::lifecycle::ensure_no_conflict;
+use crate::decide::rename::is_renaming;
 use crate::decide::{deletion, quota};
 use crate::limits;
+use crate::model::access;
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
 use crate::model::policy::{self, Adoption};
@@ -20,7 +22,7 @@ use crate::model::request::{is_id_of, reading_context, request};
 use crate::model::snapshot::{IntentOrigin, Member, Observed, Snapshot};
 use crate::model::unit::{MemberId, UnitKey};
 use crate::observe::listing::filtered;
-use crate::ownership::{claim, issued_secret};
+use crate::ownership::{claim, issued_secret, successor};
 use crate::shape::{ruleset, singleton, sub_resource, upload};
 
 /// The next read that a member needs.
@@ -120,14 +122,20 @@ fn single_request(
 
 /// Returns true if the member needs nothing more from Cloudflare in this reconcile.
 pub(crate) fn is_idle(snapshot: &Snapshot, member: &Member) -> bool {
-    is_settled(member) || policy::is_paused(&member.object) || stays(snapshot, member)
+    is_settled(member)
+        || policy::is_paused(&member.object)
+        || policy::ensure_valid_management(member).is_err()
+        || stays(snapshot, member)
 }
 
 /// Returns true if the member is being deleted but its Cloudflare object will not be, so no read is needed. This is the
-/// case if the object is retained or the deletion policy is invalid.
+/// case if the object is observed, handed over or retained, or the deletion policy is invalid.
 fn stays(snapshot: &Snapshot, member: &Member) -> bool {
     member.object.is_deleting()
-        && policy::retains_object(member.kind, &member.object, snapshot.deletion_default) != Ok(false)
+        && (policy::is_observed(member)
+            || successor::hand_over(snapshot, &MemberId::new(member.kind, member.object.key()), member)
+                .is_some()
+            || policy::retains_object(member.kind, &member.object, snapshot.deletion_default) != Ok(false))
 }
 
 /// Returns true if a request can be built for the next read that the member needs.
@@ -193,6 +201,9 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
         return deletion_need(member);
     }
     if singleton::ensure_may_manage(snapshot, member, context).is_err() {
+        return Need::Nothing;
+    }
+    if member.kind.secret.is_some() && context::desired(member, context).is_err() {
         return Need::Nothing;
     }
     if member.kind.secret.is_some() && matches!(member.verified, Observed::Unread) {
@@ -269,7 +280,7 @@ fn detail_need(
         upload::need(member, desired, live, external).or_else(|| sub_resource::need(member, external))?;
     let identity = &member.kind.identity;
     let is_owned = live.pointer(identity.wire).and_then(Value::as_str) == Some(external)
-        && identity.label.is_none_or(|label| member.object.label(label) == Some(external))
+        && (identity.label.is_none() || member.label() == Some(external) || policy::is_observed(member))
         && ensure_no_conflict(snapshot, &MemberId::new(member.kind, member.object.key()), external).is_ok()
         && claim::ensure_owned(member, context, desired, live, external).is_ok()
         && !upload::is_replaced(member, live);
@@ -284,6 +295,7 @@ pub(crate) fn guarded(member: &Member, desired: &Desired) -> bool {
         && desired.rejects_duplicates
         && desired.upload.is_none()
         && policy::adoption(&member.object) == Ok(Adoption::Never)
+        && !policy::is_observed(member)
         && (CreateIntent::of(&member.object).is_none() || member.progress.marked == Some(IntentOrigin::First))
 }
 
@@ -316,7 +328,9 @@ fn deletion_need(member: &Member) -> Need {
     if nothing {
         return Need::Nothing;
     }
-    if let (Some(external), Observed::Unread) = (claim::id_to_verify(member), &member.live)
+    let is_shared_zone = access::parent_namespace(member).is_some() && !member.progress.deleted;
+    let to_verify = claim::id_to_verify(member).or(member.external_id().filter(|_| is_shared_zone));
+    if let (Some(external), Observed::Unread) = (to_verify, &member.live)
         && is_id_of(member.kind, external)
     {
         return Need::Item(external.to_owned());

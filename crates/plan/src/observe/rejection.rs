@@ -9,9 +9,12 @@ use kinds::Reason;
 
 use crate::decide::api_error::{call_of, error_rule, hold_from_rejected_write, suggested_fix};
 use crate::decide::batch;
+use crate::decide::rename::changes_key;
+use crate::decide::update::is_posted;
 use crate::limits;
 use crate::model::act::{Part, Write};
 use crate::model::hold::Hold;
+use crate::model::request::reading_context;
 use crate::model::snapshot::{Member, Observed, Snapshot};
 use crate::observe::absorb::deleted;
 use crate::observe::lag;
@@ -35,16 +38,26 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
     let rule = error_rule(member, call_of(&part.write), error);
     let exists = rule.map_or(class == ErrorClass::AlreadyExists, |rule| rule.reason == Reason::AlreadyExists);
     match (&part.write, class) {
+        (Write::Update(..), _) if needs_other_method(member, part, class) => {
+            member.progress.wrong_method = Some(hold_from_rejected_write(member, part, error, None));
+        }
+        // The first method was the right one, so its error is the one to report.
+        (Write::Update(..), ErrorClass::NotFound) if member.progress.wrong_method.is_some() => {
+            member.progress.hold = member.progress.wrong_method.clone();
+        }
         (Write::Create(_), _) if exists && member.progress.exists.is_none() => {
             member.progress.exists = Some(error.text());
             member.found = Observed::Unread;
         }
-        (Write::Update(..), _) if exists && member.kind.identity.renames => {
+        (Write::Update(..), _) if exists && is_to_another_key(member) => {
             member.progress.rename_rejected = Some(error.text());
             member.found = Observed::Unread;
         }
         _ if rule.is_some() => {
-            member.progress.hold = Some(hold_from_rejected_write(member, part, error, None))
+            member.progress.hold = Some(hold_from_rejected_write(member, part, error, None));
+            if member.kind.routes.batch.is_some() {
+                snapshot.memory.quarantine.insert(part.member.clone(), member.object.metadata.generation);
+            }
         }
         (Write::Delete(external), ErrorClass::NotFound) => deleted(member, external, Timestamp::UNIX_EPOCH),
         (Write::Delete(_), _)
@@ -58,14 +71,11 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
         }
         // Either the object or its blocker no longer exists. The delete that follows shows which.
         (Write::BeforeDelete(..), ErrorClass::NotFound) => member.progress.cleared = true,
-        (Write::Update(..), ErrorClass::NotFound) if !member.progress.update_missed => {
-            member.progress.update_missed = true;
-            member.live = Observed::Unread;
-        }
-        // The object can be read but not updated. Repeating the update at once would only use up the rate limit.
+        // If the object can still be read, repeating the update at once would only use up the rate limit.
         (Write::Update(..), ErrorClass::NotFound) => {
             let hold = hold_from_rejected_write(member, part, error, None);
-            member.progress.hold = Some(Hold { reason: Reason::APIError, ..hold });
+            member.progress.missed_update = Some(Hold { reason: Reason::APIError, ..hold });
+            member.live = Observed::Unread;
         }
         _ => {
             member.progress.hold = Some(hold_for(member, part, error));
@@ -75,6 +85,23 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
             }
         }
     }
+}
+
+/// Whether a rejected write of a field, such as a zone's plan, may succeed with the other of POST and PUT. The object
+/// does not show whether it has a subscription.
+fn needs_other_method(member: &Member, part: &Part, class: ErrorClass) -> bool {
+    let own_call = part.why.first().and_then(|diff| Some((member.kind.field(diff.field)?.own_call?, diff)));
+    let Some((route, diff)) = own_call.filter(|(route, _)| route.first_by_post) else { return false };
+    member.progress.wrong_method.is_none()
+        && match is_posted(member, &route, diff) {
+            true => matches!(class, ErrorClass::Invalid | ErrorClass::AlreadyExists),
+            false => class == ErrorClass::NotFound,
+        }
+}
+
+fn is_to_another_key(member: &Member) -> bool {
+    let context = reading_context(member).ok();
+    context.zip(member.live.seen()).is_some_and(|(context, live)| changes_key(member, &context, live))
 }
 
 /// Builds the hold for an error that has no special meaning for the kind.

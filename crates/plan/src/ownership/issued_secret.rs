@@ -14,6 +14,7 @@ use crate::decide::api_error::hold_from_token_read;
 use crate::decide::lifecycle::ensure_no_conflict;
 use crate::model::act::{HIDDEN, Patch, Target, Verb, Write};
 use crate::model::hold::Hold;
+use crate::model::policy;
 use crate::model::read::ReadResponse;
 use crate::model::snapshot::{ExistingSecret, Lookup, Member, Observed, ReadFault, Snapshot};
 use crate::model::step::Step;
@@ -59,6 +60,7 @@ pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str)
     let serves = live.is_some_and(|live| (member.kind.hooks.unusable)(live).is_none());
     member.kind.issued.is_some()
         && serves
+        && !policy::is_observed(member)
         && matches!(member.issued, Observed::Unread)
         && is_free(member).is_ok()
         && ensure_no_conflict(snapshot, &id, external).is_ok()

@@ -5,3 +5,4 @@ pub(crate) mod fingerprint;
 pub mod issued_secret;
 pub mod protection;
 pub(crate) mod sharing;
+pub mod successor;

@@ -3,15 +3,12 @@
 //! kflare adds a finalizer to each referenced Secret and removes it when no account references the Secret. This module
 //! reads and writes only Secret metadata. The `operator` crate handles the token itself.
 
-use cf_api::error::Class as ErrorClass;
 use kinds::{Key, Reason, Resource, names};
 use serde_json::{Value, json};
 
-use crate::decide::api_error::{credentials, hold_from_verifying, is_transient};
-use crate::limits;
 use crate::model::act::{Patch, Target, Write};
 use crate::model::hold::Hold;
-use crate::model::snapshot::{Lookup, Member, Observed, ReadFault};
+use crate::model::snapshot::{Lookup, Member};
 use crate::model::step::Step;
 
 /// Returns the token Secret named in the spec.
@@ -25,9 +22,7 @@ pub fn referenced(member: &Member) -> Option<Key> {
 /// Returns the Secret that the status records as protected.
 #[must_use]
 pub fn recorded(member: &Member) -> Option<Key> {
-    let text = member.object.status_str(member.kind.secret?.protected_status)?;
-    let (namespace, name) = text.split_once('/')?;
-    Some(Key::new(namespace, name))
+    member.kind.secret?.protected(&member.object)
 }
 
 /// Returns the next finalizer patch: add it to the referenced Secret, then remove it from previously referenced ones.
@@ -95,45 +90,4 @@ fn change(secret: &Resource, protect: bool) -> Step {
         "finalizers": if finalizers.is_empty() { Value::Null } else { json!(finalizers) },
     }});
     Step::Kubernetes(Write::Protect, Patch::merge(Target::Secret, secret.key(), body))
-}
-
-/// Fails if the token could not be verified, or if Cloudflare reports that it is invalid or not active.
-pub(crate) fn verified(member: &Member) -> Result<(), Hold> {
-    match &member.verified {
-        // Not verified yet. `read` requests the verification before it reads the object.
-        Observed::Unread | Observed::Absent(_) => Ok(()),
-        Observed::Seen(token, _) => match token.get("status").and_then(Value::as_str) {
-            Some("active") | None => Ok(()),
-            Some(status) => Err(Hold {
-                reason: Reason::InvalidToken,
-                message: format!(
-                    "the token of {} is {status}; update the Secret with a valid token",
-                    credentials(member)
-                ),
-                // A disabled token can be re-enabled and an expired one extended without any Kubernetes event.
-                retry_after: Some(limits::REJECTED_TOKEN_RECHECK),
-                token_rejected: true,
-                may_clear: false,
-            }),
-        },
-        Observed::Failed(ReadFault::Api(error))
-            if matches!(
-                error.class(),
-                ErrorClass::Unauthorized | ErrorClass::Forbidden | ErrorClass::Invalid
-            ) && !is_transient(member, error) =>
-        {
-            Err(Hold {
-                reason: Reason::InvalidToken,
-                message: format!(
-                    "Cloudflare rejected the token of {}: {}",
-                    credentials(member),
-                    error.text()
-                ),
-                retry_after: Some(limits::REJECTED_TOKEN_RECHECK),
-                token_rejected: true,
-                may_clear: false,
-            })
-        }
-        Observed::Failed(fault) => Err(hold_from_verifying(member, fault)),
-    }
 }

@@ -8,11 +8,11 @@ use kinds::{Reason, names};
 
 use crate::decide::deletion::listed;
 use crate::model::act::FieldDiff;
-use crate::model::context;
 use crate::model::hold::Hold;
 use crate::model::policy::{self, Deletion};
 use crate::model::snapshot::{Lookup, Member};
 use crate::model::unit::MemberId;
+use crate::model::{access, context};
 
 /// The resource that is responsible for deleting a shared object.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,6 +108,6 @@ fn shares_object(member: &Member, sharer: &Member) -> bool {
     let is_ours = context::account_id(account).is_none_or(|theirs| ours.is_none_or(|ours| ours == theirs));
     let shared = member.kind.external_id(&member.object);
     let is_recorded = shared.is_some() && sharer.object.status_str(sharer.kind.identity.status) == shared;
-    let is_barred = || matches!(context::allowed(sharer, account), Err(hold) if hold.reason == Reason::NamespaceNotAllowed);
+    let is_barred = || matches!(access::allowed(sharer, account), Err(hold) if hold.reason == Reason::NamespaceNotAllowed);
     is_ours && (is_recorded || !is_barred())
 }

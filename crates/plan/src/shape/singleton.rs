@@ -25,7 +25,7 @@ use crate::shape::switches;
 
 /// Returns the object ID that the resource records, unless it identifies the document of a previous parent.
 pub(crate) fn named_id<'m>(member: &'m Member, context: &Context<'_>) -> Option<&'m str> {
-    let external = member.kind.external_id(&member.object)?;
+    let external = member.external_id()?;
     is_of(member, context, external).then_some(external)
 }
 
@@ -46,7 +46,9 @@ pub(crate) fn ensure_may_manage(
     }
     let id = &MemberId::new(member.kind, member.object.key());
     ensure_no_conflict(snapshot, id, context.parent)?;
-    if snapshot.claims.get(context.parent).is_some_and(|claims| !claims.is_empty()) {
+    if policy::is_observed(member)
+        || snapshot.claims.get(context.parent).is_some_and(|claims| !claims.is_empty())
+    {
         return Ok(());
     }
     if !snapshot.complete {
@@ -72,7 +74,8 @@ pub(crate) fn ensure_may_manage(
     }
     let wants = |other: &Member| {
         let is_its = context::for_apply(other).is_ok_and(|other| other.parent == context.parent);
-        is_its && !other.object.is_deleting() && !policy::is_paused(&other.object)
+        let is_passive = policy::is_paused(&other.object) || policy::is_observed(other);
+        is_its && !other.object.is_deleting() && !is_passive
     };
     let contenders = snapshot.members.iter().filter(|(_, other)| wants(other));
     let oldest = contenders.min_by_key(|(other, member)| (member.object.metadata.creation_timestamp, *other));

@@ -30,15 +30,11 @@ const LEFTOVER: &str = "secret";
 /// Returns the upload that the object needs, unless it is in sync.
 fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(UploadRoute, &'d Upload)> {
     let (route, upload) = member.kind.routes.upload.zip(desired.upload.as_deref())?;
-    let is_same = upload.receipt.iter().all(|(field, value)| member.object.status[field] == *value);
+    let status = &member.object.status;
+    let is_same = upload.receipt.iter().all(|(field, value)| status[field] == *value)
+        || upload.go_receipt.as_ref().is_some_and(|(field, value)| status[field] == *value);
     let is_current = member.progress.uploaded || is_same && !is_modified(member, &route, live);
     (!is_current).then_some((route, upload))
-}
-
-/// Returns the modification time of kflare's last upload, from the status.
-fn recorded_time(member: &Member) -> Option<&str> {
-    let route = member.kind.routes.upload?;
-    member.object.status_str(member.kind.status.iter().find(|field| field.wire == route.modified)?.status)
 }
 
 fn time(text: Option<&str>) -> Option<Timestamp> {
@@ -47,7 +43,8 @@ fn time(text: Option<&str>) -> Option<Timestamp> {
 
 /// Whether the object was modified after kflare's last upload. An earlier time comes from a read that lags behind.
 fn is_modified(member: &Member, route: &UploadRoute, live: &Value) -> bool {
-    let (observed, recorded) = (live.pointer(route.modified).and_then(Value::as_str), recorded_time(member));
+    let (observed, recorded) =
+        (live.pointer(route.modified).and_then(Value::as_str), member.kind.uploaded_at(&member.object));
     time(observed)
         .zip(time(recorded))
         .map_or(observed != recorded, |(observed, recorded)| observed > recorded)
@@ -56,7 +53,8 @@ fn is_modified(member: &Member, route: &UploadRoute, live: &Value) -> bool {
 /// Whether the object was created after the upload that the status records, so that it only has the same name.
 pub(crate) fn is_newer_than_status(member: &Member, live: &Value) -> bool {
     let created = || time(live.pointer(member.kind.identity.created)?.as_str());
-    time(recorded_time(member)).is_some_and(|recorded| created().is_some_and(|created| created > recorded))
+    time(member.kind.uploaded_at(&member.object))
+        .is_some_and(|recorded| created().is_some_and(|created| created > recorded))
 }
 
 /// Whether someone else deleted the member's object and created another with the same name, which the member has not

@@ -7,7 +7,7 @@ use super::harness::{check, check_once};
 
 #[test]
 fn a_new_tunnel_is_configured_by_calls_and_its_token_goes_into_a_secret() {
-    check(
+    check_once(
         "Tunnel",
         "
 objects:
@@ -23,13 +23,13 @@ issued: tokenOfEdge1
               POST /accounts/000000000000000000000000000000ac/cfd_tunnel {"config_src":"cloudflare","name":"edge","tunnel_secret":"(generated)"} as kflare/token/CF_API_TOKEN
                 Tunnel apps/edge create (no ownership proof needed)
             stage
-              PATCH Tunnel apps/edge {"metadata":{"annotations":{"kflare.dev/creating":null},"labels":{"kflare.dev/tunnel-id":"new1"},"uid":"uid-edge"}}
+              PATCH Tunnel apps/edge {"metadata":{"labels":{"kflare.dev/tunnel-id":"new1"},"uid":"uid-edge"}}
                 Tunnel apps/edge claim (no ownership proof needed)
             stage
               POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
                 Tunnel apps/edge write its Secret (no ownership proof needed)
             status: Tunnel apps/edge Ready=True Synced: Tunnel is in sync with Cloudflare
-            next: Tunnel apps/edge Drift
+            next: Tunnel apps/edge Now(User)
         "#]],
     );
 }
@@ -249,7 +249,7 @@ refuses: {'DELETE /accounts/000000000000000000000000000000ac/cfd_tunnel/t1$': 10
 
 #[test]
 fn a_tunnel_that_cloudflare_shows_as_deleted_does_not_exist() {
-    check(
+    check_once(
         "Tunnel",
         "
 objects:
@@ -269,10 +269,10 @@ kept: {edge: {owner: uid-edge, value: tokenOfEdge1}}
               POST /accounts/000000000000000000000000000000ac/cfd_tunnel {"config_src":"cloudflare","name":"edge","tunnel_secret":"(generated)"} as kflare/token/CF_API_TOKEN
                 Tunnel apps/edge create (no ownership proof needed)
             stage
-              PATCH Tunnel apps/edge {"metadata":{"annotations":{"kflare.dev/creating":null},"labels":{"kflare.dev/tunnel-id":"new1"},"uid":"uid-edge"}}
+              PATCH Tunnel apps/edge {"metadata":{"labels":{"kflare.dev/tunnel-id":"new1"},"uid":"uid-edge"}}
                 Tunnel apps/edge claim (no ownership proof needed)
             status: Tunnel apps/edge Ready=True Synced: Tunnel is in sync with Cloudflare
-            next: Tunnel apps/edge Drift
+            next: Tunnel apps/edge Now(User)
         "#]],
     );
 }

@@ -95,7 +95,7 @@ live:
 ",
         &expect![[r#"
             stage
-              PUT /zones/z1/subscription {"rate_plan":{"id":"pro"}} as kflare/token/CF_API_TOKEN
+              POST /zones/z1/subscription {"rate_plan":{"id":"pro"}} as kflare/token/CF_API_TOKEN
                 Zone apps/example-com update [plan: "free" -> "pro"] (status records z1)
             status: Zone apps/example-com Ready=False TerminalError: Cloudflare accepted plan but did not apply it: it is still "free" instead of "pro"
             next: Zone apps/example-com Resync

@@ -73,8 +73,6 @@ What a release watches and may change. Adds to .Values.resolved:
   {{- fail "prepareUninstall has nothing to remove, because this release serves no Ingresses. Skip this step." -}}
 {{- else if and $v.watchSelector $v.customResources -}}
   {{- fail "prepareUninstall ignores watchSelector, so it would remove the cloudflared of other releases. Instead, delete this release's IngressClasses and wait until their Ingresses lose the finalizer." -}}
-{{- else if $resolved.secretNamespaces -}}
-  {{- fail "prepareUninstall looks for cloudflared's Secrets in every watched namespace. For this step, also set rbac.clusterWideSecrets=true and secretNamespaces=null." -}}
 {{- end -}}
 {{- end -}}
 

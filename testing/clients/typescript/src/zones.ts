@@ -97,9 +97,8 @@ export async function begin(): Promise<void> {
     assert.equal(usage.record_usage, 0);
     assert.ok(usage.record_quota === null || usage.record_quota > 0, 'a quota');
   });
-  await situation('the subscription of the zone is read', async () => {
-    const subscription = await cloudflare.zones.subscriptions.get({ zone_id: zone() });
-    assert.equal(subscription.rate_plan?.id, 'free');
+  await situation('a Free zone has no subscription', async () => {
+    await assert.rejects(cloudflare.zones.subscriptions.get({ zone_id: zone() }), Cloudflare.NotFoundError);
   });
   await situation('the hold of the zone is read', async () => {
     assert.equal((await cloudflare.zones.holds.get({ zone_id: zone() })).hold, false);

@@ -166,6 +166,7 @@ fn has_type(place: &str, field: &Field, shape: &Shape, report: &mut Report) -> b
         Type::Boolean => theirs == JsonType::Boolean,
         Type::List => theirs == JsonType::Array,
         Type::Object | Type::Map | Type::Free => theirs == JsonType::Object,
+        Type::Any => true,
     };
     if !fits {
         let (ours, theirs) =

@@ -36,13 +36,18 @@ pub(crate) fn denying_optional_kinds(world: &World) -> Client {
     Client::new(service.boxed(), "default")
 }
 
+/// The configuration of an operator that watches the whole cluster.
+pub(crate) fn unscoped() -> operator::Config {
+    operator::Config::new(std::sync::Arc::new(operator::clock::now))
+}
+
 #[test]
 fn kinds_that_are_not_installed_are_left_out_with_or_without_permission() {
     simulate(async {
         let world = World::new(Options::default()).unwrap();
         uninstall_optional_kinds(&world);
         for client in [world.ways().0, denying_optional_kinds(&world)] {
-            let installed = check(&client, "http://x").await.unwrap();
+            let installed = check(&client, "http://x", &unscoped()).await.unwrap();
             assert_eq!(installed.kinds.iter().map(|kind| kind.name).collect::<Vec<_>>(), CORE);
             assert_eq!(installed.missing.len(), optional().count());
         }
@@ -55,7 +60,7 @@ fn kinds_that_reference_a_missing_kind_are_left_out_too() {
     simulate(async {
         let world = World::new(Options::default()).unwrap();
         world.kubernetes.delete("CustomResourceDefinition", None, "queues.kflare.dev").unwrap();
-        let installed = check(&world.ways().0, "http://x").await.unwrap();
+        let installed = check(&world.ways().0, "http://x", &unscoped()).await.unwrap();
         let has = |name: &str| installed.kinds.iter().any(|kind| kind.name == name);
         assert_eq!(["Queue", "WorkerScript", "WorkerRoute", "IPList"].map(has), [false, false, false, true]);
     })
@@ -66,7 +71,7 @@ fn kinds_that_reference_a_missing_kind_are_left_out_too() {
 fn an_installed_kind_that_may_not_be_listed_is_not_taken_for_empty() {
     simulate(async {
         let world = World::new(Options::default()).unwrap();
-        let installed = check(&denying_optional_kinds(&world), "http://x").await.unwrap();
+        let installed = check(&denying_optional_kinds(&world), "http://x", &unscoped()).await.unwrap();
         assert_eq!((installed.kinds.len(), installed.forbidden.len()), (CORE.len(), optional().count()));
     })
     .unwrap();

@@ -88,6 +88,8 @@ fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
         controller_class: kinds::names::ingress::CONTROLLER.to_owned(),
         flags: None,
         namespace: harness::world::SECRET_NAMESPACE.to_owned(),
+        lease: kinds::names::LEASE,
+        observes_only: false,
         cluster_domain: "cluster.local".to_owned(),
         comments: None,
         adopts_configuration: false,

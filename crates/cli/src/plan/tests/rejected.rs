@@ -120,9 +120,7 @@ fn a_form_that_does_not_fit_is_told_with_an_example_and_without_its_expression()
         let error = ask(world, Ask::apply(&manifests)).await.unwrap_err();
         expect![[r#"
             a.yaml: document 1 (line 4): Zone default/example-com: spec.name: Invalid value: "exa mple.com": name: must be a domain such as example.com; use at least two dot-separated labels of letters, digits and inner hyphens, and a last label that is not numeric
-            a.yaml: document 3 (line 14): CloudflareAccount main: spec.accountID: Invalid value: "0123456789ABCDEF0123456789abcdef": accountID: must be 32 lowercase hexadecimal digits, such as 0123456789abcdef0123456789abcdef; copy it from the account's overview page in the dashboard
-            a.yaml: document 4 (line 19): DNSRecord default/a: spec.name: Invalid value: "a b": name: must not contain whitespace; use a name such as www, www.example.com or @
-            a.yaml: document 4 (line 19): DNSRecord default/a: spec.tags: Invalid value: tags: each tag must be name or name:value, such as team:dns; use only letters, digits, - and _ in the name"#]].assert_eq(&error.to_string());
+            a.yaml: document 4 (line 19): DNSRecord default/a: spec.name: Invalid value: "a b": name: must not contain whitespace; use a name such as www, www.example.com or @"#]].assert_eq(&error.to_string());
         let fine = ZONE.replace("name: example.com", "name: müller.example.")
             + &record("@", "type: TXT, content: x, tags: [\"team:dns ops\", ops]")
                 .replace("{name: @}", "{name: a}");

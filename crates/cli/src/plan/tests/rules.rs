@@ -93,20 +93,24 @@ fn a_long_phase_shows_only_the_rules_near_a_change() {
         .await;
         let findings = ask(world, Ask::apply(&rule("r29", 21, "ssl"))).await.unwrap();
         expect![[r#"
-            ~ WAFCustomRule default/r29  a.yaml:2
-                  position: 31 -> 13
+            + WAFCustomRule default/r29  a.yaml:2
+                  will be created in Cloudflare
+                    expression: "ssl"
+                    enabled: true
+                    action: "block"
+                    ref: "kflare-1d4da3094ce57af3f29e896bd47f7199"
 
             Rule order in example.com, phase http_request_firewall_custom
                 before  after
-                               (10 more; --verbose shows all)
-                    11     11  WAFCustomRule default/r9
-                    12     12  WAFCustomRule default/r10
-              ~     31     13  WAFCustomRule default/r29
-                    13     14  WAFCustomRule default/r11
-                    14     15  WAFCustomRule default/r12
-                               (16 more; --verbose shows all)
+                     1      1  unmanaged rule office "Allow the\u{1b}[31m office"
+                     2      2  WAFCustomRule default/r0
+                     3      3  WAFCustomRule default/r1
+                     4      4  WAFCustomRule default/r2
+                     5      5  WAFCustomRule default/r3
+              +      -      6  WAFCustomRule default/r29
 
-            Plan: 0 to create, 1 to change, 0 to delete.
+            Note: WAFCustomRule default/r10, WAFCustomRule default/r11, WAFCustomRule default/r12, WAFCustomRule default/r13, WAFCustomRule default/r14 and 20 more are left out, because they are blocked, paused or out of sync even without these manifests; kflare plan --all shows them.
+            Plan: 1 to create, 0 to change, 0 to delete.
         "#]]
         .assert_eq(&text::changes(&findings, Style::default()));
     });

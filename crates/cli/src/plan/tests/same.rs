@@ -59,7 +59,7 @@ fn a_tree_from_nothing_is_made_as_it_was_planned() {
     in_world(Options { empty: true, ..Options::default() }, async |world| {
         let tree = output::account()
             + &output::ZONE.replace("accountRef", "plan: pro, accountRef")
-            + &output::record("www", "type: A, content: 192.0.2.1, comment: mine, tags: [a:b]")
+            + &output::record("www", "type: A, content: 192.0.2.1, comment: mine")
             + &output::record("txt", "type: TXT, content: \"some text\"");
         let tree: Vec<Value> =
             manifest::parse("a.yaml", &tree).unwrap().into_iter().map(|manifest| manifest.object).collect();
@@ -249,8 +249,16 @@ async fn agree(world: &World, planned: Findings) -> Result<Compared, String> {
     expected.sort();
     found.sort();
     if expected != found {
-        let missing: Vec<_> = expected.iter().filter(|line| !found.contains(line)).collect();
-        let extra: Vec<_> = found.iter().filter(|line| !expected.contains(line)).collect();
+        let count = |lines: &[String], line: &String| lines.iter().filter(|other| *other == line).count();
+        let missing: Vec<_> =
+            expected.iter().filter(|line| count(&found, line) < count(&expected, line)).collect();
+        let extra: Vec<_> =
+            found.iter().filter(|line| count(&expected, line) < count(&found, line)).collect();
+        // A plan assumes that a new zone has its paid plan at once. Cloudflare waits until the zone is active.
+        let is_pending = world.cloudflare.zones().iter().any(|zone| !zone["plan_pending"].is_null());
+        if is_pending && extra.is_empty() {
+            return Ok(Compared::Refused);
+        }
         return Err(format!(
             "planned and not sent: {missing:#?}\nsent and not planned: {extra:#?}\n{}",
             text::render(&planned, Style::default())

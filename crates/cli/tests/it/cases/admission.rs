@@ -89,25 +89,13 @@ fn a_wildcard_as_a_target_is_refused() {
 }
 
 #[test]
-fn no_type_that_cannot_be_proxied_may_ask_for_it() {
+fn every_type_is_admitted_as_proxied_as_in_the_go_kflare() {
     let world = World::new(Options::default()).unwrap();
-    let mut refused = 0;
-    for object in every_type() {
-        let mut object = object;
+    for mut object in every_type() {
         object["spec"]["proxied"] = json!(true);
         object["spec"]["ttl"] = json!(1);
-        let told = refusal(&world, &object);
-        if ["A", "AAAA", "CNAME"].map(Value::from).contains(&object["spec"]["type"]) {
-            assert_eq!(told, "it is taken", "{object}");
-        } else {
-            assert!(
-                told.contains("proxied: only A, AAAA and CNAME records can be proxied"),
-                "{object}: {told}"
-            );
-            refused += 1;
-        }
+        assert_eq!(refusal(&world, &object), "it is taken", "{object}");
     }
-    assert!(refused >= 18, "{refused}");
 }
 
 #[test]

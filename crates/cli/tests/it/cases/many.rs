@@ -49,6 +49,50 @@ fn killed_anywhere_between_mark_and_status_each_record_is_made_once() {
     }
 }
 
+#[test]
+fn one_record_whose_writes_hang_holds_up_neither_the_others_nor_later_edits() {
+    simulate(async {
+        let mut options = Options::default();
+        options.switches.hang_record = Some("h250.example.com".to_owned());
+        let (mut world, zone) = with_zone(options).await;
+        for n in 0..500 {
+            let spec = json!({ "type": "A", "name": format!("h{n}"), "content": "192.0.2.1" });
+            world.kubernetes.apply(record(&format!("h{n}"), &spec)).unwrap();
+        }
+        world.advance(Duration::from_mins(5)).await;
+        assert_eq!(unready(&world, "DNSRecord"), ["\"h250\""]);
+        for ttl in 120..160 {
+            patch(&world, "h1", &json!({ "ttl": ttl }));
+            world.advance(Duration::from_secs(15)).await;
+            assert!(world.cloudflare.records(&zone).iter().any(|record| record["ttl"] == ttl), "{ttl}");
+        }
+    })
+    .unwrap();
+}
+
+#[test]
+fn a_backlog_is_created_before_the_statuses_of_earlier_batches_are_written() {
+    simulate(async {
+        let portions = operator::reconcile::Portions { size: 10, open: 10 };
+        let latency = Duration::from_millis(20);
+        let (mut world, zone) = with_zone(Options { portions, latency, ..Options::default() }).await;
+        world.crash();
+        for n in 0..100 {
+            let spec = json!({ "type": "A", "name": format!("h{n}"), "content": "192.0.2.1" });
+            world.kubernetes.apply(record(&format!("h{n}"), &spec)).unwrap();
+        }
+        world.start();
+        while world.cloudflare.records(&zone).len() < 100 {
+            world.advance(latency).await;
+        }
+        assert!(unready(&world, "DNSRecord").len() >= 90);
+        world.settle().await;
+        assert_eq!(unready(&world, "DNSRecord"), [""; 0]);
+        assert_eq!(changes(&world, 0), [("Create".to_owned(), 100)].into());
+    })
+    .unwrap();
+}
+
 /// Records whose target changes.
 const TARGETS: usize = 300;
 

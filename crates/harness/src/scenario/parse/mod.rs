@@ -312,6 +312,7 @@ fn count(word: &str) -> Result<u32, Problem> {
 fn setup(words: &mut Words) -> Result<Setup, Problem> {
     let mut setup = Setup::default();
     while let Some(word) = words.next() {
+        let settings = &mut setup.operator.settings;
         match word.split_once('=') {
             None if word == "empty" => setup.empty = true,
             None if word == "stopped" => setup.stopped = true,
@@ -337,34 +338,57 @@ fn setup(words: &mut Words) -> Result<Setup, Problem> {
             }
             Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
             Some(("domains", list)) => list.clone_into(&mut setup.domains),
+            Some(("observe", state)) => settings.observes_only = one_of("value", state, ["off", "on"])? == 1,
+            Some(("grace", time)) => settings.rename_grace = duration(time)?,
+            Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
+            Some(("token-warning", time)) => settings.token_expiry_warning = duration(time)?,
+            Some(("secrets", list)) => {
+                settings.secret_namespaces = list.split(',').map(str::to_owned).collect()
+            }
+            Some(("watch", list)) => setup.operator.watched = list.split(',').map(str::to_owned).collect(),
+            Some(("selector", label)) if label.contains('=') => {
+                setup.operator.label =
+                    label.split_once('=').map(|(key, value)| (key.to_owned(), value.to_owned()));
+            }
+            Some(("rate-limit", calls)) if calls.parse::<u64>().is_ok() => {
+                setup.operator.rate_limit = calls.parse().ok()
+            }
             Some(("resources", state)) => setup.resources = one_of("value", state, ["off", "on"])? == 1,
             Some(("sweep", state)) => setup.sweep = one_of("value", state, ["off", "on"])? == 1,
             Some((name, value)) if name.starts_with("cf.") => {
                 setup.switches.insert(name[3..].to_owned(), value.to_owned());
             }
-            _ => {
-                let known = [
-                    "empty",
-                    "stopped",
-                    "latency=",
-                    "drift=",
-                    "deletion=",
-                    "election=",
-                    "replicas=",
-                    "ingress=",
-                    "connector=",
-                    "hosts=",
-                    "domains=",
-                    "resources=",
-                    "sweep=",
-                    "cf.",
-                ];
-                return Err(Problem::unknown("`world` option", &word, known));
-            }
+            _ => return Err(Problem::unknown("`world` option", &word, WORLD_OPTIONS)),
         }
     }
     Ok(setup)
 }
+
+/// The options of `world`, for suggestions in an error message.
+const WORLD_OPTIONS: [&str; 22] = [
+    "empty",
+    "stopped",
+    "latency=",
+    "drift=",
+    "deletion=",
+    "election=",
+    "replicas=",
+    "ingress=",
+    "connector=",
+    "hosts=",
+    "domains=",
+    "observe=",
+    "grace=",
+    "token-check=",
+    "token-warning=",
+    "secrets=",
+    "watch=",
+    "selector=",
+    "rate-limit=",
+    "resources=",
+    "sweep=",
+    "cf.",
+];
 
 /// The place of a word among known ones.
 fn one_of<const N: usize>(

@@ -68,7 +68,13 @@ pub(super) fn record_mismatches(subject: &Subject<'_>) -> Option<String> {
     };
     let is_set = |field: &&&str| path(spec, &format!("/{field}")).is_some();
     let compared = ALWAYS.iter().chain(OPTIONAL.iter().filter(is_set));
-    let mut differing = compared.filter(|field| wanted[**field] != record[**field]);
+    // Quotes around TXT content do not change what the record answers.
+    let is_quoted = |field: &str| {
+        spec["type"] == "TXT"
+            && field == "content"
+            && record[field] == format!("\"{}\"", text(&wanted, "/content"))
+    };
+    let mut differing = compared.filter(|field| wanted[**field] != record[**field] && !is_quoted(field));
     if let Some(field) = differing.next() {
         return Some(format!("its {field} is {} in Cloudflare, not {}", record[*field], wanted[*field]));
     }
@@ -168,11 +174,12 @@ pub(super) fn zone_mismatches(subject: &Subject<'_>) -> Option<String> {
     };
     let wanted_account = account.map(|account| account["spec"]["accountID"].clone()).unwrap_or_default();
     let plan = path(&object["spec"], "/plan");
+    let ordered = path(zone, "/plan_pending/legacy_id").unwrap_or(&zone["plan"]["legacy_id"]);
     [
         ("name", &zone["name"], &object["spec"]["name"]),
         ("type", &zone["type"], &object["spec"]["type"]),
         ("account", &zone["account"]["id"], &wanted_account),
-        ("plan", &zone["plan"]["legacy_id"], plan.unwrap_or(&zone["plan"]["legacy_id"])),
+        ("plan", ordered, plan.unwrap_or(ordered)),
     ]
     .into_iter()
     .find(|(_, has, wants)| has != wants)

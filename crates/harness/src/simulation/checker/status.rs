@@ -71,6 +71,10 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::ConnectorUnavailable.name(),
             Reason::DriftCorrected.name(),
             Reason::FieldConflict.name(),
+            Reason::HandedOff.name(),
+            Reason::TokenDisabled.name(),
+            Reason::TokenExpired.name(),
+            Reason::TokenExpiresSoon.name(),
         ];
         let of_condition = |event: &&Versions| !others.contains(&text(event.last(), "/reason"));
         let events = facts.events().filter(about).filter(of_condition).count();

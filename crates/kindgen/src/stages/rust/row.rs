@@ -40,6 +40,7 @@ pub(super) fn of(kind: &Kind) -> String {
             ("fields", Code::Slice(table.spec.iter().filter_map(|it| field(table, it)).collect())),
             ("status", Code::Slice(table.status.iter().flat_map(|field| copied("", field)).collect())),
             ("ready", reason(&table.ready)),
+            ("original_reasons", boolean(table.original_reasons)),
             ("hooks", Code::atom(hooks)),
         ],
     );
@@ -119,6 +120,7 @@ fn reference(reference: &Reference) -> Code {
             ("optional", boolean(reference.optional)),
             ("same_account", boolean(reference.same_account)),
             ("blocks_deletion", boolean(reference.blocks_deletion)),
+            ("grants", text(&reference.grants)),
             ("not_found", reason(&reference.not_found)),
             ("not_ready", reason(&reference.not_ready)),
         ],
@@ -329,6 +331,7 @@ fn own_call(table: &Table, call: &OwnCall) -> Code {
             ("body", Code::text(&call.body)),
             ("permission", named.unwrap_or_else(|| Code::atom("None"))),
             ("initial", Code::text(&call.initial.to_string())),
+            ("first_by_post", boolean(call.first_by_post)),
             ("read", Code::option(read)),
             ("operation", Code::option(operation)),
         ],
@@ -342,7 +345,7 @@ const fn shape(type_: Type) -> Option<&'static str> {
         Type::Integer => Some("Shape::Number"),
         Type::List => Some("Shape::Texts"),
         Type::String => Some("Shape::Text"),
-        Type::Object | Type::Map | Type::Free => None,
+        Type::Object | Type::Map | Type::Free | Type::Any => None,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Validates a DNSRecord spec and builds the body of its create request. Limits that depend on the zone's plan, and
 //! well-formed values that Cloudflare rejects, are checked in the `validation` module.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use serde_json::{Map, Value};
@@ -20,7 +21,7 @@ const PRIORITY_MAX: u64 = 65_535;
 /// The kind that `tunnelRef` names.
 const TUNNEL_KIND: &str = "Tunnel";
 /// Suffix that turns a tunnel ID into the tunnel's hostname.
-const TUNNEL_HOSTS: &str = ".cfargotunnel.com";
+pub(super) const TUNNEL_HOSTS: &str = ".cfargotunnel.com";
 
 /// See [`crate::table::Hooks::body`].
 pub(super) fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
@@ -41,8 +42,8 @@ pub(super) fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecErr
         }
         None => body.insert("content".to_owned(), content(spec, record_type, &zone)?.into()),
     };
-    if record_type.has_priority() {
-        body.insert("priority".to_owned(), priority(spec)?.into());
+    if let Some(written) = json_field::present(spec, "priority").filter(|_| record_type.has_priority()) {
+        body.insert("priority".to_owned(), priority(written)?.into());
     }
     body.insert("ttl".to_owned(), if proxied { TTL_AUTOMATIC } else { ttl(spec)? }.into());
     if record_type.can_be_proxied() {
@@ -111,10 +112,7 @@ fn tunnel_host(spec: &Value, record_type: RecordType, parents: &Parents<'_>) -> 
     Ok(format!("{id}{TUNNEL_HOSTS}"))
 }
 
-fn priority(spec: &Value) -> Result<u64, SpecError> {
-    let written = json_field::present(spec, "priority").ok_or_else(|| {
-        invalid("priority", "is required for MX and URI records; set a number from 0 to 65535")
-    })?;
+fn priority(written: &Value) -> Result<u64, SpecError> {
     json_field::count(written)
         .filter(|priority| *priority <= PRIORITY_MAX)
         .ok_or_else(|| invalid("priority", format!("must be a number from 0 to {PRIORITY_MAX}")))
@@ -167,7 +165,10 @@ fn comment(spec: &Value) -> Result<Option<&str>, SpecError> {
 fn tags(spec: &Value) -> Result<Option<Vec<&str>>, SpecError> {
     let Some(written) = json_field::present(spec, "tags") else { return Ok(None) };
     let tags = written.as_array().ok_or_else(|| invalid("tags", "must be a list of name:value"))?;
-    tags.iter().map(tag).collect::<Result<_, _>>().map(Some)
+    let mut tags: Vec<&str> = tags.iter().map(tag).collect::<Result<_, _>>()?;
+    let mut seen = BTreeSet::new();
+    tags.retain(|tag| seen.insert(*tag));
+    Ok(Some(tags))
 }
 
 fn tag(written: &Value) -> Result<&str, SpecError> {

@@ -26,7 +26,8 @@ use serde_json::Value;
 
 use self::record_type::RecordType;
 use super::json_field;
-use crate::table::{Hooks, Parents};
+use crate::Resource;
+use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for DNSRecord.
 pub static HOOKS: Hooks = Hooks {
@@ -37,6 +38,10 @@ pub static HOOKS: Hooks = Hooks {
     rejects_duplicates,
     awaits,
     refused: validation::refused,
+    uncreatable,
+    unsafe_to_adopt,
+    host,
+    remark,
     ..Hooks::NONE
 };
 
@@ -75,6 +80,37 @@ fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
 /// the DS record may be sent first, and Cloudflare rejects it until the NS record exists.
 fn awaits(canonical: &Value) -> Option<&'static str> {
     (json_field::text(canonical, "type") == "DS").then_some("an NS record of the same name")
+}
+
+fn uncreatable(body: &Value) -> Option<SpecError> {
+    let lacks_priority = RecordType::of(body)?.has_priority() && body.get("priority").is_none();
+    let problem = "is required to create an MX or URI record; set a number from 0 to 65535";
+    lacks_priority.then(|| json_field::invalid("priority", problem))
+}
+
+/// An unset `proxied` means false, which would publish the address of an origin that the proxy hides.
+fn unsafe_to_adopt(spec: &Value, wire: &Value) -> Option<String> {
+    let is_unset = |field| json_field::present(spec, field).is_none();
+    (wire["proxied"] == true && is_unset("proxied") && is_unset(TUNNEL)).then(|| {
+        "the existing record is proxied, and adopting it without spec.proxied would turn the proxy off and expose the \
+         origin; set spec.proxied to true to keep the proxy, or to false to turn it off"
+            .to_owned()
+    })
+}
+
+fn host(record: &Value, zone: &Resource) -> Option<String> {
+    let zone = super::domain_name::canonical(zone.spec_str("/name")?);
+    super::domain_name::in_zone(json_field::text(record, "name"), &zone).ok()
+}
+
+/// A tunnel's hostname resolves only inside Cloudflare's proxy.
+fn remark(spec: &Value) -> Option<String> {
+    let is_to_tunnel = || target::canonical(json_field::text(spec, "content")).ends_with(body::TUNNEL_HOSTS);
+    (spec["type"] == "CNAME" && spec["proxied"] != true && is_to_tunnel()).then(|| {
+        "spec.content is a tunnel's address, which answers only through Cloudflare's proxy; set spec.proxied to true, \
+         or use spec.tunnelRef"
+            .to_owned()
+    })
 }
 
 fn loose_key(canonical: &Value) -> BTreeMap<&'static str, String> {

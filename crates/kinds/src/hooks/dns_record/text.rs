@@ -43,9 +43,9 @@ pub(super) fn canonical(content: &str) -> String {
     }
 }
 
-/// Returns the value to send: unchanged if it is unambiguous, otherwise quoted. Cloudflare preserves quoted input, but
-/// does not document how it escapes unquoted input or splits multi-byte characters. Separate quoted strings stay
-/// separate, because some consumers treat them as a list.
+/// Returns the value to send, which is always quoted. Cloudflare preserves quoted input, but does not document how it
+/// escapes or splits unquoted input, and its dashboard warns about it. Separate quoted strings stay separate, because
+/// some consumers treat them as a list.
 pub(super) fn outgoing(written: &str) -> Result<String, TextError> {
     if written.is_empty() {
         return Err(TextError::Empty);
@@ -54,19 +54,11 @@ pub(super) fn outgoing(written: &str) -> Result<String, TextError> {
         Some(strings) => strings,
         None if written.trim_ascii_start().starts_with('"') => return Err(TextError::Quotes),
         None if written.contains(char::is_control) => return Err(TextError::Control),
-        None if one_reading(written) => {
-            return within_wire_limit(&[written.as_bytes()]).map(|()| written.to_owned());
-        }
         None => vec![written.as_bytes().to_vec()],
     };
     within_wire_limit(&strings)?;
     let quoted: Vec<String> = strings.iter().map(|string| quoted(string, STRING_BYTES_MAX)).collect();
     Ok(quoted.join(" "))
-}
-
-fn one_reading(plain: &str) -> bool {
-    let whole_characters = plain.is_ascii() || plain.len() <= STRING_BYTES_MAX;
-    whole_characters && !plain.contains(['"', '\\']) && plain.trim() == plain
 }
 
 fn within_wire_limit(strings: &[impl AsRef<[u8]>]) -> Result<(), TextError> {
@@ -166,7 +158,7 @@ mod tests {
     fn a_value_is_the_same_however_it_is_split() {
         for bytes in [1, 254, 255, 256, 510, 511, 2048] {
             let plain = "A".repeat(bytes);
-            assert_eq!(outgoing(&plain).as_deref(), Ok(plain.as_str()), "one spelling only: sent as written");
+            assert_eq!(outgoing(&plain), Ok(stored(&plain)), "{bytes}");
             assert_eq!(canonical(&stored(&plain)), plain, "{bytes}");
             let (front, back) = plain.split_at(bytes / 3);
             assert_eq!(canonical(&format!("\"{front}\" \"{back}\"")), plain, "{bytes}, the user's own split");
@@ -215,10 +207,10 @@ mod tests {
     }
 
     #[test]
-    fn what_has_two_readings_is_sent_in_quotes() {
+    fn content_is_sent_in_quotes() {
         for (written, expected) in [
-            ("v=spf1 -all", "v=spf1 -all"),
-            ("grüße", "grüße"),
+            ("v=spf1 -all", r#""v=spf1 -all""#),
+            ("grüße", r#""grüße""#),
             (r#"say "hi""#, r#""say \"hi\"""#),
             (r"a\b", r#""a\\b""#),
             (" outer ", r#"" outer ""#),

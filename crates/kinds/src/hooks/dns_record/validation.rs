@@ -7,7 +7,7 @@ use std::net::IpAddr;
 use serde_json::Value;
 
 use super::canonical::TTL_AUTOMATIC;
-use super::{RecordType, ZONE, address, encoding, structured, text};
+use super::{RecordType, ZONE, encoding, structured, text};
 use crate::hooks::json_field::{self, invalid};
 use crate::table::{Parents, SpecError};
 
@@ -77,14 +77,6 @@ fn refused_value(canonical: &Value) -> Option<SpecError> {
     let content = json_field::text(canonical, "content");
     let is_address = |target: &str| target.parse::<IpAddr>().is_ok();
     match RecordType::of(canonical)? {
-        RecordType::A | RecordType::Aaaa => {
-            let proxied = canonical.get("proxied").and_then(Value::as_bool).unwrap_or_default();
-            (proxied && address::is_unreachable(content)).then(|| {
-                let problem = "is private or reserved, which the proxy cannot reach; set proxied to false or use a \
-                               public address (Cloudflare: 9003)";
-                invalid("content", problem)
-            })
-        }
         RecordType::Cname if content == json_field::text(canonical, "name") => {
             Some(invalid("content", "is the record's own name; point it to another host (Cloudflare: 9039)"))
         }

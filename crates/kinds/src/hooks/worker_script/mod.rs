@@ -2,6 +2,7 @@
 //! settings are sent in one upload, whose hash is stored in the status because Cloudflare does not return secrets.
 
 mod bindings;
+mod go_hash;
 mod modules;
 mod replace;
 #[cfg(test)]
@@ -68,7 +69,8 @@ fn upload(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload
         (APPLIED_CODE.to_owned(), json!(code)),
         (APPLIED_SECRETS.to_owned(), if bound.hashes.is_empty() { Value::Null } else { json!(bound.hashes) }),
     ]);
-    Ok(Upload { metadata, secrets: bound.secrets, files, receipt })
+    let go_receipt = go_hash::of(spec, &files, &metadata, inputs).map(|hash| (APPLIED_HASH, hash));
+    Ok(Upload { metadata, secrets: bound.secrets, files, receipt, go_receipt })
 }
 
 fn sorted_texts(values: &[Value]) -> BTreeSet<&str> {

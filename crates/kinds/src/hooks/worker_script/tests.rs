@@ -11,7 +11,7 @@ use crate::upload::{Data, Inputs, Upload};
 
 fn data(uid: &str, entries: &[(&str, &[u8])]) -> Arc<Data> {
     let entries = entries.iter().map(|(key, value)| ((*key).to_owned(), Arc::from(*value))).collect();
-    Arc::new(Data { uid: uid.to_owned(), entries })
+    Arc::new(Data { uid: uid.to_owned(), version: "1".to_owned(), entries })
 }
 
 fn secret(name: &str) -> Value {

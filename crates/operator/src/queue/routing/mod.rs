@@ -21,6 +21,7 @@ pub fn unit_of(cache: &Cache, member: &MemberId) -> UnitKey {
     let Some(kind) = kinds::kind(member.kind) else { return alone() };
     let grouped = match kind.grouping {
         Grouping::Object => None,
+        _ if cache.isolated.contains(member) => None,
         Grouping::ParentList | Grouping::ParentDocument => kind.parent(),
     };
     let parent = grouped.and_then(|parent| {
@@ -79,6 +80,10 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
         below(cache, &change.member, &mut woken);
         // Other resources for the same Cloudflare object have not seen the change yet, for example a zone's new plan.
         woken.extend(peers(cache, &change.member));
+        // A new resource may be the successor of a deleted one, and two edited ones may have to exchange their objects.
+        if let Some(after) = change.after.as_ref().filter(|_| change.foreign) {
+            woken.extend(cache.blocked_by_cloudflare(change.member.kind, after.wants));
+        }
     }
     let claimed = change.before.as_ref().and_then(|seen| seen.claim.as_ref());
     let claims = change.after.as_ref().and_then(|seen| seen.claim.as_ref());

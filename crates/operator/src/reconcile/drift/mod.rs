@@ -27,6 +27,8 @@ struct Cost {
     accounts: BTreeSet<Key>,
     objects: usize,
     calls: u64,
+    /// The token's limit of calls in five minutes.
+    limit: u64,
 }
 
 /// Periodically compares the cost of drift checks with the rate-limit budget.
@@ -64,7 +66,8 @@ impl DriftWatch {
     fn look(&self, told: &mut BTreeSet<Key>) {
         let state = self.shared.lock();
         let costs = costs(&state);
-        let held = costs.values().map(|cost| sustainable_drift(cost.calls)).max().unwrap_or_default();
+        let held =
+            costs.values().map(|cost| sustainable_drift(cost.calls, cost.limit)).max().unwrap_or_default();
         self.shared.metrics.drift_interval(self.interval, held);
         for (account, cost) in accounts_to_warn(&costs, self.interval, told) {
             let Some((kind, object)) = found(&state.cache, &account) else { continue };
@@ -102,7 +105,7 @@ fn accounts_to_warn<'c>(
     let mut accounts_to_warn = Vec::new();
     let mut still = BTreeSet::new();
     for cost in costs.values() {
-        let held = sustainable_drift(cost.calls);
+        let held = sustainable_drift(cost.calls, cost.limit);
         for account in &cost.accounts {
             let was_told = told.contains(account);
             // Hysteresis: without a margin, adding and removing one object would repeat the Event.
@@ -119,7 +122,7 @@ fn accounts_to_warn<'c>(
 }
 
 fn note(cost: &Cost, interval: Duration) -> String {
-    let held = sustainable_drift(cost.calls);
+    let held = sustainable_drift(cost.calls, cost.limit);
     format!(
         "cannot check for drift every {}: the {} objects that use this token need {} API requests per check, so \
          the rate limit allows one check every {}; increase --drift-check-interval",
@@ -148,7 +151,9 @@ fn costs(state: &State) -> BTreeMap<CredId, Cost> {
             let cred = creds.entry(account.clone()).or_insert_with(|| cred_of(cache, &account));
             let Some(cred) = cred.clone() else { continue };
             let cost = costs.entry(cred.clone()).or_default();
-            cost.accounts.insert(account);
+            if cost.accounts.insert(account) {
+                cost.limit = state.budgets.limit_of(&cred);
+            }
             cost.objects += 1;
             cost.calls += own_reads(cache, kind, &member);
             match routing::unit_of(cache, &member) {

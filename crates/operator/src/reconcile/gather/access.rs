@@ -47,7 +47,7 @@ pub fn place(cache: &Cache, kind: &'static Kind, key: &Key) -> Result<AccessSour
         Lookup::Unknown(why) => return Err(format!("cannot read {}: {why}", named())),
         Lookup::Unread => return Err(format!("{} has not been read yet", named())),
     };
-    let mut known = CacheView { cache, objects: Default::default() };
+    let mut known = CacheView::new(cache);
     let mut member = Member::new(kind, object, Class::User);
     known.fill(&mut member);
     let of_hold = |hold: Hold| format!("{}: {}", named(), hold.message);

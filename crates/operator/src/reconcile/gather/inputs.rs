@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use futures::StreamExt;
 use k8s_openapi::api::core::v1::{ConfigMap, Secret};
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kinds::Key;
 use kinds::table::Source;
 use kinds::upload::Data;
@@ -51,10 +52,10 @@ async fn read(client: &Client, shared: &Shared, source: Source, key: &Key) -> Lo
     };
     match found {
         // Uploading what a lagging proxy or cache returned would roll the object back until its next change.
-        Ok(Some((_, version))) if shared.lock().cache.is_superseded(source, key, &version) => {
+        Ok(Some(data)) if shared.lock().cache.is_superseded(source, key, &data.version) => {
             Lookup::Unknown("it has changed since the version that was read".to_owned())
         }
-        Ok(Some((data, _))) => Lookup::Found(Arc::new(data)),
+        Ok(Some(data)) => Lookup::Found(Arc::new(data)),
         Ok(None) => Lookup::Missing,
         // Pass on only the API server's message, because a decoding error could quote Secret data.
         Err(kube::Error::Api(status)) => Lookup::Unknown(status.message.clone()),
@@ -62,18 +63,17 @@ async fn read(client: &Client, shared: &Shared, source: Source, key: &Key) -> Lo
     }
 }
 
-/// Returns the data and the resourceVersion.
-fn of_config_map(object: ConfigMap) -> (Data, String) {
+fn of_config_map(object: ConfigMap) -> Data {
     let texts = object.data.into_iter().flatten().map(|(key, text)| (key, text.into_bytes().into()));
     let binaries = object.binary_data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into()));
-    let data =
-        Data { uid: object.metadata.uid.unwrap_or_default(), entries: texts.chain(binaries).collect() };
-    (data, object.metadata.resource_version.unwrap_or_default())
+    data(object.metadata, texts.chain(binaries))
 }
 
-/// Returns the data and the resourceVersion.
-fn of_secret(object: Secret) -> (Data, String) {
-    let entries = object.data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into()));
-    let data = Data { uid: object.metadata.uid.unwrap_or_default(), entries: entries.collect() };
-    (data, object.metadata.resource_version.unwrap_or_default())
+fn of_secret(object: Secret) -> Data {
+    data(object.metadata, object.data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into())))
+}
+
+fn data(metadata: ObjectMeta, entries: impl Iterator<Item = (String, Arc<[u8]>)>) -> Data {
+    let (uid, version) = (metadata.uid.unwrap_or_default(), metadata.resource_version.unwrap_or_default());
+    Data { uid, version, entries: entries.collect() }
 }

@@ -7,9 +7,9 @@
 mod access;
 mod inputs;
 mod name_claims;
+mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use cf_api::token::Secret;
 use futures::StreamExt;
@@ -30,6 +30,7 @@ use tokio::time::Instant;
 
 pub use self::access::{Access, AccessSource, access, place};
 pub use self::inputs::inputs;
+use self::view::{CacheView, has_foreign_parent};
 use crate::cache::{Cache, object};
 use crate::credentials::{Credentials, SecretRead, Tokens, credential, kept as kept_as};
 use crate::limits::{CHAIN_MAX, MAX_CONCURRENT_SECRET_READS};
@@ -60,11 +61,13 @@ pub fn begin(
     }
 }
 
-/// Returns the latest creating annotation for each object key. Only this unit's resources count, so an annotation
-/// cannot block a resource under another parent.
+/// Returns the latest creating annotation for each object key. Only this unit's resources count, and none that shares
+/// another namespace's Zone, so an annotation cannot block another tenant.
 fn unanswered(cache: &Cache, unit: &UnitKey) -> BTreeMap<String, (MemberId, CreateIntent)> {
     let UnitKey::Children { kind, .. } = unit else { return BTreeMap::new() };
-    let is_of_unit = |member: &MemberId| member.kind == *kind && routing::unit_of(cache, member) == *unit;
+    let is_of_unit = |member: &MemberId| {
+        member.kind == *kind && routing::unit_of(cache, member) == *unit && !has_foreign_parent(cache, member)
+    };
     let mut marks: Vec<_> = cache.unanswered().filter(|(member, _)| is_of_unit(member)).collect();
     marks.sort_by_key(|(_, mark)| mark.until);
     marks.into_iter().map(|(member, mark)| (mark.key.clone(), (member.clone(), mark.clone()))).collect()
@@ -78,7 +81,7 @@ pub fn from_caches<'d>(
     due: impl IntoIterator<Item = (&'d MemberId, &'d Due)>,
 ) -> BTreeMap<MemberId, String> {
     let mut unknown = BTreeMap::new();
-    let mut known = CacheView { cache, objects: BTreeMap::new() };
+    let mut known = CacheView::new(cache);
     let mut claiming = None;
     let members = due.into_iter().filter_map(|(id, due)| {
         let kind = kinds::kind(id.kind)?;
@@ -104,6 +107,7 @@ pub fn from_caches<'d>(
     });
     // Inserting one by one, instead of collecting, would leave the B-tree's nodes half empty.
     snapshot.members = members.collect();
+    known.fill_successors(&mut snapshot.members);
     if let Some(kind) = claiming {
         let claims = cache.claims(kind, snapshot.members.values().flat_map(named_ids));
         add_claims(cache, snapshot, claims);
@@ -117,7 +121,9 @@ fn add_claims(cache: &Cache, snapshot: &mut Snapshot, claims: BTreeMap<String, V
     let named =
         snapshot.members.values().next().filter(|member| member.kind.identity.format == IdFormat::Name);
     let scope = named.map(|member| (member.kind, name_claims::scope(cache, member.kind, &member.object)));
+    let mut known = CacheView::new(cache);
     for (id, mut claims) in claims {
+        claims.retain(|claim| !known.is_refused(&claim.member));
         if let Some((kind, scope)) = &scope {
             claims.retain(|claim| name_claims::counts(cache, kind, claim, &id, scope.as_deref()));
         }
@@ -146,7 +152,7 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
     };
     claims_of(cache, snapshot, ids.iter().map(String::as_str));
     if kind.is_shared() {
-        let mut known = CacheView { cache, objects: BTreeMap::new() };
+        let mut known = CacheView::new(cache);
         // Only members that might adopt one of these objects need this. A member being deleted already has its ID.
         for member in snapshot.members.values_mut().filter(|member| !member.object.is_deleting()) {
             let sharers = known.sharers(member, ids.iter().map(String::as_str));
@@ -165,99 +171,6 @@ pub fn claims_of<'i>(cache: &Cache, snapshot: &mut Snapshot, ids: impl IntoItera
 fn claiming_kind(snapshot: &Snapshot) -> Option<&'static Kind> {
     let claiming = |member: &&Member| member.kind.identity.spec.is_none();
     snapshot.members.values().find(claiming).map(|member| member.kind)
-}
-
-/// A view of the caches that parses each parent only once, because thousands of records can share one zone.
-struct CacheView<'c> {
-    cache: &'c Cache,
-    objects: BTreeMap<(&'static str, Key), Lookup<Arc<Resource>>>,
-}
-
-impl CacheView<'_> {
-    fn get(&mut self, kind: &'static str, key: &Key) -> Lookup<Arc<Resource>> {
-        let cache = self.cache;
-        let entry = self.objects.entry((kind, key.clone()));
-        entry.or_insert_with(|| cache.get(kind, key).map(Arc::new)).clone()
-    }
-
-    fn fill(&mut self, member: &mut Member) {
-        for reference in member.kind.references {
-            for (place, key) in reference.targets(&member.object) {
-                let named = self.get(reference.kind, &key);
-                if reference.same_account
-                    && let (Some(kind), Some(named)) = (kinds::kind(reference.kind), named.found())
-                {
-                    member.accounts.insert(place.clone(), self.account(kind, named));
-                }
-                member.references.insert(place, named);
-            }
-        }
-        member.account = self.account(member.kind, &member.object);
-        let namespace = &member.object.metadata.namespace;
-        member.namespace = if namespace.is_empty() {
-            Lookup::Found(BTreeMap::new())
-        } else {
-            self.cache.namespace_labels(namespace)
-        };
-        // Only a deletion waits for dependents, and the list is long for a zone with 10,000 records.
-        if member.object.is_deleting() {
-            let (kind, key) = (member.kind.name, member.object.key());
-            let blocks = |child: &&MemberId| {
-                let references = kinds::kind(child.kind).map_or(&[][..], |child| child.references);
-                references.iter().any(|reference| reference.kind == kind && reference.blocks_deletion)
-            };
-            member.dependents =
-                self.cache.children(kind, &key).filter(blocks).map(ToString::to_string).collect();
-            let may_block =
-                |other: &&&Kind| other.references.iter().any(|it| it.kind == kind && it.blocks_deletion);
-            let unknown = self.cache.unlisted.iter().filter(may_block);
-            member.dependents.extend(unknown.map(|other| format!("permission to list {}", other.plural)));
-        }
-    }
-
-    /// Returns the other resources that claim these Cloudflare objects, for kinds where several resources may share one
-    /// object.
-    fn sharers<'i>(
-        &mut self,
-        member: &Member,
-        externals: impl IntoIterator<Item = &'i str>,
-    ) -> BTreeMap<MemberId, Lookup<Member>> {
-        let (kind, cache) = (member.kind, &self.cache);
-        if !kind.is_shared() {
-            return BTreeMap::new();
-        }
-        let claims = cache.claims(kind.name, externals).into_values().flatten();
-        let others = claims.filter(|claim| claim.member.key != member.object.key());
-        let sharer = |claim: Claim| {
-            let sharer = cache.get(kind.name, &claim.member.key).map(|object| {
-                let mut sharer = Member::new(kind, object, member.class);
-                self.fill(&mut sharer);
-                sharer
-            });
-            (claim.member, sharer)
-        };
-        others.map(sharer).collect()
-    }
-
-    /// Follows the parent references up to the CloudflareAccount.
-    fn account(&mut self, kind: &'static Kind, object: &Resource) -> Lookup<Arc<Resource>> {
-        let parent_of = |kind: &'static Kind, object: &Resource| {
-            let reference = kind.parent()?;
-            Some((kinds::kind(reference.kind)?, reference.targets(object).next()?.1))
-        };
-        if kind.secret.is_some() {
-            return Lookup::Found(Arc::new(object.clone()));
-        }
-        let mut above = parent_of(kind, object);
-        for _ in 0..CHAIN_MAX {
-            let Some((parent, key)) = above else { return Lookup::Missing };
-            match self.get(parent.name, &key) {
-                Lookup::Found(found) if parent.secret.is_none() => above = parent_of(parent, &found),
-                account => return account,
-            }
-        }
-        Lookup::Unknown("the parent references form a cycle".to_owned())
-    }
 }
 
 /// Reads each member's API token and the metadata of the Secrets that the members protect from deletion. Each Secret is
@@ -280,12 +193,14 @@ pub async fn credentials(
         if let Some(place) = token_place(member).filter(|place| needs_token(member, place)) {
             places.insert(id.clone(), place);
             // The garbage collector removes the Secret of a deleted resource.
-            kept.extend(kept_secrets(member).filter(|_| !member.object.is_deleting()));
+            kept.extend(
+                kept_secrets(member).filter(|_| !member.object.is_deleting() && !policy::is_observed(member)),
+            );
         }
         if member.kind.secret.is_some() {
-            protected.extend(protection::referenced(member));
-            protected.extend(protection::recorded(member));
-            protected.extend(member.secrets.keys().cloned());
+            let own = protection::referenced(member).into_iter().chain(protection::recorded(member));
+            let all = own.chain(member.secrets.keys().cloned());
+            protected.extend(all.filter(|secret| member.settings.allows_secrets_in(&secret.namespace)));
         }
     }
     let is_known = |(key, entry): &&(Key, String)| known.contains_key(&CredId::new(key, entry));

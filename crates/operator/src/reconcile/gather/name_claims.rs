@@ -1,8 +1,6 @@
 //! Selects the claims that concern an object whose name is its ID. Unlike an ID that Cloudflare chooses, a name is
 //! unique only within a scope, and anyone can put it into a label before the object exists.
 
-use std::collections::BTreeMap;
-
 use cf_api::budget::Class;
 use kinds::{Kind, Reason, Resource};
 use plan::model::context::account_of;
@@ -35,7 +33,7 @@ pub(super) fn counts(
         return true;
     }
     let mut member = Member::new(kind, claimant, Class::User);
-    CacheView { cache, objects: BTreeMap::new() }.fill(&mut member);
+    CacheView::new(cache).fill(&mut member);
     let is_barred = account_of(&member).is_err_and(|hold| hold.reason == Reason::NamespaceNotAllowed);
     kind.name_id(&member.object) == Some(name) && !is_barred
 }

@@ -1,5 +1,7 @@
 //! Tests that a snapshot includes other resources' claims only for the Cloudflare objects that the reconcile has read.
 
+use std::sync::Arc;
+
 use std::time::Duration;
 
 use cf_api::budget::Class;

@@ -5,14 +5,18 @@
 
 use std::collections::BTreeMap;
 
+use jiff::Timestamp;
 use plan::CredId;
+use plan::decide::account::TOKEN_EXPIRES_AT;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::registry::Registry;
 
+use super::rate_limit::Account;
 use super::{Metrics, encode, gauge_value};
+use crate::cache::Cache;
 use crate::cache::census::Readiness;
 use crate::telemetry::usage;
 
@@ -23,6 +27,22 @@ pub struct Scrape {
     pub resources: BTreeMap<(&'static str, Readiness), usize>,
     /// The name of each CloudflareAccount, and where its token is stored.
     pub accounts: Vec<(String, CredId)>,
+    /// The name of each CloudflareAccount whose token expires, and the Unix time at which it does.
+    pub expiries: Vec<(String, i64)>,
+}
+
+impl Scrape {
+    /// Summarizes the cached resources.
+    #[must_use]
+    pub fn of(cache: &Cache) -> Self {
+        let (mut accounts, mut expiries) = (Vec::new(), Vec::new());
+        for (account, cred) in cache.account_tokens() {
+            let expiry = account.status_str(TOKEN_EXPIRES_AT).and_then(|time| time.parse::<Timestamp>().ok());
+            expiries.extend(expiry.map(|time| (account.metadata.name.clone(), time.as_second())));
+            accounts.push((account.metadata.name, cred));
+        }
+        Self { resources: cache.census(), accounts, expiries }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
@@ -48,6 +68,12 @@ impl Metrics {
             resources,
         );
         self.rate_limit.register(&mut registry, &scrape.accounts);
+        let expiries = Family::<Account, Gauge>::default();
+        for (account, time) in &scrape.expiries {
+            expiries.get_or_create(&Account { account: account.clone() }).set(*time);
+        }
+        let help = "Unix time at which the account's API token expires";
+        registry.register("kflare_account_token_expiry_timestamp_seconds", help, expiries);
         if let Some(usage) = usage::of(std::process::id()) {
             let cpu = ConstCounter::new(usage.cpu.as_secs_f64());
             registry.register("process_cpu_seconds", "User and system CPU time", cpu);

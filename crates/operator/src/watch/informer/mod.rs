@@ -1,29 +1,31 @@
 //! Informers that list and watch Kubernetes objects and apply the events to the shared state.
 //!
-//! There is one informer per kind, built on kube's `watcher`. Secrets, ConfigMaps and Namespaces are watched as metadata
+//! There is one informer per kind, with one of kube's `watcher`s for each watched namespace. Secrets, ConfigMaps and Namespaces are watched as metadata
 //! only. kube's reflectors, shared streams and backoff are not used, because they lose deletions, can hang, and use random
 //! delays that tests cannot reproduce (kube-rs issues 1590 and 936).
 
+mod sinks;
+
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures::StreamExt;
 use k8s_openapi::api::core::v1::{ConfigMap, Namespace, Secret};
-use kinds::{Key, Kind, Resource, names};
-use kube::core::PartialObjectMeta;
+use kinds::{Key, Kind};
 use kube::runtime::watcher;
 use kube::{Api, Client, ResourceExt};
 use tokio::time::Instant;
 
+use self::sinks::{ConfigMaps, Connectors, IngressSide, Namespaces, Objects, Secrets};
 use crate::cache::Source;
-use crate::cache::object::{self, Object};
-use crate::ingress::{ConnectorWatch, Watched, watched_resource};
-use crate::limits::{CONFIG_MAP_PAGE, KUBERNETES_PAGE};
+use crate::ingress::{ConnectorWatch, Watched};
+use crate::limits::KUBERNETES_PAGE;
 use crate::state::Shared;
 use crate::telemetry::error_chain::ErrorChain;
 use crate::timings::{Timings, doubled, jitter};
 use crate::watch::missing_crd::{MissingCrd, is_absent_from_discovery, is_not_found_error};
+use crate::watch::scope::{EVERYWHERE, ingress_apis, kind_apis, metadata_apis};
 
 /// Jitter of the retry delay, so that watches that shared a broken connection do not all reconnect at once.
 const SPREAD: f64 = 0.2;
@@ -53,9 +55,9 @@ pub async fn watch_kind(
     timings: Timings,
     seed: u64,
 ) {
-    let api: Api<Object> = Api::all_with(client, &object::api_resource(kind));
+    let apis = kind_apis(&client, kind, &shared.lock().cache.scope.namespaces);
     let sink = Objects { kind, shared: Arc::clone(&shared) };
-    watch(api, kind.name, watcher::Config::default(), sink, &shared, &timings, seed).await;
+    watch(apis, kind.name, watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
 /// Watches all Ingresses, IngressClasses or Services for the Ingress controller.
@@ -66,9 +68,9 @@ pub async fn watch_ingress_side(
     timings: Timings,
     seed: u64,
 ) {
-    let api: Api<Object> = Api::all_with(client, &watched_resource(of));
+    let apis = ingress_apis(&client, of, &shared.lock().cache.scope.namespaces);
     let sink = IngressSide { of, shared: Arc::clone(&shared) };
-    watch(api, of.kind(), watcher::Config::default(), sink, &shared, &timings, seed).await;
+    watch(apis, of.kind(), watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
 /// Watches the metadata of the Kubernetes objects that run cloudflared.
@@ -80,50 +82,122 @@ pub async fn watch_connectors(
     timings: Timings,
     seed: u64,
 ) {
-    let api = of.api(client, &namespace);
+    let apis = of.apis(&client, namespace, shared.lock().cache.secret_namespaces());
     let sink = Connectors { of, shared: Arc::clone(&shared) };
-    watch(api, of.target.kind(), of.selection(), sink, &shared, &timings, seed).await;
+    watch(apis, of.target.kind(), of.selection(), sink, &shared, &timings, seed).await;
 }
 
 /// Watches the metadata of all Secrets.
 pub async fn watch_secrets(client: Client, shared: Arc<Shared>, timings: Timings, seed: u64) {
-    let api: Api<PartialObjectMeta<Secret>> = Api::all(client);
+    let apis = metadata_apis::<Secret>(&client, shared.lock().cache.secret_namespaces());
     let sink = Secrets { shared: Arc::clone(&shared) };
-    watch(api, "Secret", watcher::Config::default(), sink, &shared, &timings, seed).await;
+    watch(apis, "Secret", watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
 /// Watches the metadata of all ConfigMaps, from the time that a resource first uses one.
 pub async fn watch_config_maps(client: Client, shared: Arc<Shared>, timings: Timings, seed: u64) {
     shared.config_map_used.notified().await;
-    let api: Api<PartialObjectMeta<ConfigMap>> = Api::all(client);
+    let apis = metadata_apis::<ConfigMap>(&client, &shared.lock().cache.scope.namespaces);
     let sink = ConfigMaps { shared: Arc::clone(&shared) };
-    watch(api, "ConfigMap", watcher::Config::default(), sink, &shared, &timings, seed).await;
+    watch(apis, "ConfigMap", watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
 /// Watches the metadata of all Namespaces.
 pub async fn watch_namespaces(client: Client, shared: Arc<Shared>, timings: Timings, seed: u64) {
-    let api: Api<PartialObjectMeta<Namespace>> = Api::all(client);
+    let apis = metadata_apis::<Namespace>(&client, &EVERYWHERE);
     let sink = Namespaces { shared: Arc::clone(&shared) };
-    watch(api, "Namespace", watcher::Config::default(), sink, &shared, &timings, seed).await;
+    watch(apis, "Namespace", watcher::Config::default(), sink, &shared, &timings, seed).await;
+}
+
+/// Merges the lists of several namespaces into one. Each namespace is listed and watched on its own.
+struct Merged<S> {
+    sink: S,
+    /// The keys of each namespace's objects. With a single watch, they are kept only while it lists.
+    held: Vec<BTreeSet<Key>>,
+    /// The watches that have not finished their current list.
+    listing: BTreeSet<usize>,
+    has_begun: bool,
+}
+
+impl<S> Merged<S> {
+    fn take<K: kube::Resource>(&mut self, watch: usize, event: watcher::Event<K>)
+    where
+        S: Sink<K>,
+    {
+        let is_alone = self.held.len() == 1;
+        match event {
+            watcher::Event::Init => {
+                self.held[watch].clear();
+                self.listing.insert(watch);
+                // Pages of a list that is still running are older than this one.
+                if !std::mem::replace(&mut self.has_begun, true) || is_alone {
+                    self.sink.list_begins();
+                }
+            }
+            watcher::Event::InitApply(object) => {
+                self.held[watch].insert(key_of(&object));
+                self.sink.applied(object, Source::List);
+            }
+            watcher::Event::InitDone => {
+                self.listing.remove(&watch);
+                self.has_begun = !self.listing.is_empty();
+                if is_alone {
+                    self.sink.listed(&std::mem::take(&mut self.held[watch]));
+                } else if self.listing.is_empty() {
+                    self.sink.listed(&self.held.iter().flatten().cloned().collect());
+                }
+            }
+            watcher::Event::Apply(object) => {
+                self.held[watch].extend((!is_alone).then(|| key_of(&object)));
+                self.sink.applied(object, Source::Watch);
+            }
+            watcher::Event::Delete(object) => {
+                self.held[watch].remove(&key_of(&object));
+                self.sink.deleted(object);
+            }
+        }
+    }
+}
+
+fn lock<S>(merged: &Mutex<Merged<S>>) -> MutexGuard<'_, Merged<S>> {
+    merged.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 async fn watch<K, S: Sink<K>>(
-    api: Api<K>,
+    apis: Vec<Api<K>>,
     name: &'static str,
     selection: watcher::Config,
-    mut sink: S,
+    sink: S,
     shared: &Shared,
     timings: &Timings,
     seed: u64,
 ) where
     K: kube::Resource + Clone + std::fmt::Debug + serde::de::DeserializeOwned + Send + 'static,
 {
+    let (held, listing) = (vec![BTreeSet::new(); apis.len()], (0..apis.len()).collect());
+    let merged = Mutex::new(Merged { sink, held, listing, has_begun: false });
+    let one =
+        |(number, api)| watch_one(api, name, selection.clone(), (&merged, number), shared, timings, seed);
+    futures::future::join_all(apis.into_iter().enumerate().map(one).collect::<Vec<_>>()).await;
+}
+
+async fn watch_one<K, S: Sink<K>>(
+    api: Api<K>,
+    name: &'static str,
+    selection: watcher::Config,
+    (merged, number): (&Mutex<Merged<S>>, usize),
+    shared: &Shared,
+    timings: &Timings,
+    seed: u64,
+) where
+    K: kube::Resource + Clone + std::fmt::Debug + serde::de::DeserializeOwned + Send + 'static,
+{
+    let defined = lock(merged).sink.defined();
     let timeout = u32::try_from(timings.watch_timeout.as_secs().max(1)).unwrap_or(u32::MAX);
     let config = selection.page_size(S::PAGE).timeout(timeout);
     let begin = || watcher(api.clone(), config.clone()).boxed();
     let client = api.clone().into_client();
     let mut events = begin();
-    let mut held = BTreeSet::new();
     let (mut failures, mut unserved) = (0, MissingCrd::default());
     while let Some(event) = events.next().await {
         match event {
@@ -132,13 +206,13 @@ async fn watch<K, S: Sink<K>>(
                     failures = 0;
                     unserved = MissingCrd::default();
                 }
-                take(event, &mut sink, &mut held);
+                lock(merged).take(number, event);
                 shared.notify();
             }
             Err(error) => {
                 failures += 1;
                 shared.metrics.watch_failed(name);
-                let proved = match sink.defined() {
+                let proved = match defined {
                     Some(kind) if unserved.failed(&error, Instant::now(), timings.missing_crd_after) => {
                         unserved.discovered(is_absent_from_discovery(&client, kind).await);
                         unserved.proved
@@ -153,8 +227,8 @@ async fn watch<K, S: Sink<K>>(
                     events = begin();
                 }
                 if proved {
-                    sink.list_begins();
-                    sink.listed(&BTreeSet::new());
+                    lock(merged).take(number, watcher::Event::Init);
+                    lock(merged).take(number, watcher::Event::InitDone);
                     shared.notify();
                 }
                 tokio::time::sleep(pause(timings, seed, name, failures)).await;
@@ -185,25 +259,6 @@ fn log_failure(
     }
 }
 
-fn take<K: kube::Resource>(event: watcher::Event<K>, sink: &mut impl Sink<K>, held: &mut BTreeSet<Key>) {
-    match event {
-        watcher::Event::Init => {
-            held.clear();
-            sink.list_begins();
-        }
-        watcher::Event::InitApply(object) => {
-            held.insert(key_of(&object));
-            sink.applied(object, Source::List);
-        }
-        watcher::Event::InitDone => {
-            sink.listed(held);
-            held.clear();
-        }
-        watcher::Event::Apply(object) => sink.applied(object, Source::Watch),
-        watcher::Event::Delete(object) => sink.deleted(object),
-    }
-}
-
 fn key_of<K: kube::Resource>(object: &K) -> Key {
     Key::new(object.namespace().unwrap_or_default(), object.name_any())
 }
@@ -211,159 +266,6 @@ fn key_of<K: kube::Resource>(object: &K) -> Key {
 fn pause(timings: &Timings, seed: u64, name: &'static str, failures: u32) -> Duration {
     let pause = doubled(timings.watch_backoff_first, timings.watch_backoff_max, failures);
     jitter::spread(pause, SPREAD, seed, &name, failures.into())
-}
-
-struct Objects {
-    kind: &'static Kind,
-    shared: Arc<Shared>,
-}
-
-impl Sink<Object> for Objects {
-    fn defined(&self) -> Option<&'static Kind> {
-        Some(self.kind)
-    }
-
-    fn list_begins(&mut self) {
-        self.shared.lock().cache.list_begins(self.kind);
-    }
-
-    fn applied(&mut self, object: Object, source: Source) {
-        let resource = Resource::from(object);
-        let mut state = self.shared.lock();
-        state.take(self.kind, &resource, source);
-        if state.cache.uses_config_maps() {
-            self.shared.config_map_used.notify_one();
-        }
-    }
-
-    fn deleted(&mut self, object: Object) {
-        let uid = object.metadata.uid.clone();
-        self.shared.lock().take_deletion(self.kind, &key_of(&object), uid.as_deref());
-    }
-
-    fn listed(&mut self, held: &BTreeSet<Key>) {
-        self.shared.lock().take_list(self.kind, held);
-    }
-}
-
-struct IngressSide {
-    of: Watched,
-    shared: Arc<Shared>,
-}
-
-impl Sink<Object> for IngressSide {
-    fn list_begins(&mut self) {
-        self.shared.lock().update_ingress_index(|known, _| known.list_begins(self.of));
-    }
-
-    fn applied(&mut self, object: Object, source: Source) {
-        self.shared.lock().update_ingress_index(|known, wakes| {
-            known.take(self.of, Resource::from(object), source, wakes);
-        });
-    }
-
-    fn deleted(&mut self, object: Object) {
-        let uid = object.metadata.uid.clone();
-        self.shared.lock().update_ingress_index(|known, wakes| {
-            known.take_deletion(self.of, &key_of(&object), uid.as_deref(), wakes);
-        });
-    }
-
-    fn listed(&mut self, held: &BTreeSet<Key>) {
-        self.shared.lock().update_ingress_index(|known, wakes| known.take_list(self.of, held, wakes));
-    }
-}
-
-struct Connectors {
-    of: ConnectorWatch,
-    shared: Arc<Shared>,
-}
-
-impl Sink<PartialObjectMeta<Object>> for Connectors {
-    fn applied(&mut self, object: PartialObjectMeta<Object>, _: Source) {
-        self.shared.lock().update_fingerprint(self.of, key_of(&object), &object.metadata);
-    }
-
-    fn deleted(&mut self, object: PartialObjectMeta<Object>) {
-        self.shared.lock().remove_fingerprint(self.of, key_of(&object));
-    }
-
-    fn listed(&mut self, held: &BTreeSet<Key>) {
-        self.shared.lock().replace_fingerprints(self.of, held);
-    }
-}
-
-struct Secrets {
-    shared: Arc<Shared>,
-}
-
-impl Sink<PartialObjectMeta<Secret>> for Secrets {
-    fn applied(&mut self, secret: PartialObjectMeta<Secret>, _: Source) {
-        let finalizers = secret.metadata.finalizers.as_deref().unwrap_or_default();
-        let protected = finalizers.iter().any(|name| name == names::TOKEN_PROTECTION_FINALIZER);
-        self.shared.lock().cache.protects(&key_of(&secret), protected);
-        self.shared.lock().apply_secret(&key_of(&secret), secret.metadata.resource_version.as_deref());
-    }
-
-    fn deleted(&mut self, secret: PartialObjectMeta<Secret>) {
-        self.shared.lock().cache.protects(&key_of(&secret), false);
-        self.shared.lock().apply_secret(&key_of(&secret), None);
-    }
-
-    fn listed(&mut self, held: &BTreeSet<Key>) {
-        self.shared.lock().finish_secrets_list(held);
-    }
-}
-
-struct ConfigMaps {
-    shared: Arc<Shared>,
-}
-
-impl ConfigMaps {
-    fn seen(&self, key: &Key, version: Option<&str>) {
-        let mut state = self.shared.lock();
-        let users = state.cache.config_map(key, version);
-        if !users.is_empty() {
-            state.wake_all(users);
-        }
-    }
-}
-
-impl Sink<PartialObjectMeta<ConfigMap>> for ConfigMaps {
-    const PAGE: u32 = CONFIG_MAP_PAGE;
-
-    fn applied(&mut self, object: PartialObjectMeta<ConfigMap>, _: Source) {
-        self.seen(&key_of(&object), object.metadata.resource_version.as_deref());
-    }
-
-    fn deleted(&mut self, object: PartialObjectMeta<ConfigMap>) {
-        self.seen(&key_of(&object), None);
-    }
-
-    fn listed(&mut self, held: &BTreeSet<Key>) {
-        let mut state = self.shared.lock();
-        let users = state.cache.config_maps_listed(held);
-        state.wake_all(users);
-    }
-}
-
-struct Namespaces {
-    shared: Arc<Shared>,
-}
-
-impl Sink<PartialObjectMeta<Namespace>> for Namespaces {
-    fn applied(&mut self, namespace: PartialObjectMeta<Namespace>, _: Source) {
-        let labels = object::labels(&namespace.metadata);
-        self.shared.lock().apply_namespace(&namespace.name_any(), Some(labels));
-    }
-
-    fn deleted(&mut self, namespace: PartialObjectMeta<Namespace>) {
-        self.shared.lock().apply_namespace(&namespace.name_any(), None);
-    }
-
-    fn listed(&mut self, held: &BTreeSet<Key>) {
-        self.shared.lock().finish_namespaces_list(held);
-    }
 }
 
 #[cfg(test)]

@@ -144,6 +144,8 @@ pub(crate) struct LastRecordsSync {
     /// For each host, the hash of writes that Cloudflare rejected in a way that suggests the record list was stale. If
     /// the same writes are rejected again, the host moves to `refused`.
     pub(crate) doubted: BTreeMap<String, u64>,
+    /// For each host whose last batch hung, the number of writes in that batch.
+    pub(crate) hung: BTreeMap<String, usize>,
     /// Hosts whose writes Cloudflare rejected. They are skipped until their writes change or a retry is due.
     pub(crate) refused: BTreeMap<String, HostRejection>,
     /// When Cloudflare last rejected a host's writes.

@@ -181,6 +181,11 @@ impl Index {
         self.classes.rows.iter().map(|(key, row)| (key, row.object()))
     }
 
+    /// The cached objects of a kind.
+    pub(crate) fn objects(&self, of: Watched) -> impl Iterator<Item = Resource> {
+        self.store(of).rows.values().map(|row| row.object())
+    }
+
     /// The cached Ingress with this key.
     #[must_use]
     pub fn ingress(&self, key: &Key) -> Option<Resource> {

@@ -11,6 +11,7 @@ use kinds::{Key, Resource};
 use serde_json::Value;
 
 use crate::ingress::annotations::is_relevant_annotation;
+use crate::ingress::observation::is_observed;
 use crate::model::version::{Source, is_newer};
 
 /// The built-in kinds that the Ingress controller watches.
@@ -73,6 +74,8 @@ pub(crate) struct Row {
     pub(crate) services: Box<[Key]>,
     /// Whether the object has kflare's Ingress finalizer.
     pub(crate) is_prepared: bool,
+    /// Whether the object's management policy forbids writes.
+    pub(crate) is_observed: bool,
     content: u64,
     learned: u64,
 }
@@ -134,6 +137,7 @@ impl Store {
             changed,
             services: if self.of == Watched::Ingress { services(&object) } else { Box::default() },
             is_prepared: is_prepared(&object),
+            is_observed: is_observed(&object),
             content,
             learned: count,
         };

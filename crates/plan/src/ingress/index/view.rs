@@ -11,11 +11,12 @@ use crate::ingress::class::{ClassNames, Classes};
 use crate::ingress::exposure::{HoldReason, IngressState};
 use crate::ingress::host_ownership::{self, HostOwnership};
 use crate::ingress::objects::{Ingress, IngressClass, Service};
+use crate::ingress::observation::is_frozen;
 use crate::ingress::{ExposedIngress, ExposureContext, Notice, Selection, expose, select};
 use crate::model::snapshot::Lookup;
 use kinds::cloudflared::PathExpression;
 use kinds::names::ingress::ALLOWED_NAMESPACES;
-use kinds::{Key, Resource, names};
+use kinds::{Key, Resource};
 use serde_json::Value;
 
 use super::Index;
@@ -158,7 +159,7 @@ impl RoutingView {
             .spec_str("/ingressClassName")
             .is_some_and(|class| classes.get(class) == Some(&Lookup::Missing));
         // Pausing takes precedence: the Ingress keeps its rules and records whatever happens to its class.
-        if is_prepared && object.annotation(names::PAUSED) == Some("true") {
+        if is_prepared && is_frozen(|key| object.annotation(key)) {
             // The exception is an Ingress that another controller serves.
             let exposed = expose(&json, around);
             let is_others = match selection {

@@ -18,7 +18,7 @@ use crate::ingress::record::RecordWrite;
 /// The writes of one zone: those still to send, and the results so far.
 #[derive(Default)]
 pub(super) struct Batches {
-    /// The groups of plans to send, last first. Each has the size of the rejected batch that it was, if any.
+    /// The groups of plans to send, last first. Each may have a number of writes, of which a batch takes half.
     open: Vec<(Vec<HostPlan>, Option<usize>)>,
     /// The plans in the request that is being sent.
     pub(super) sending: Vec<HostPlan>,
@@ -30,6 +30,8 @@ pub(super) struct Batches {
     pub(super) is_asked: bool,
     /// Whether Cloudflare rejected a wildcard host, possibly for the `*` inside the name of its TXT record.
     pub(super) star_refused: bool,
+    /// For each host whose last batch hung, the number of writes in that batch.
+    pub(super) hung: BTreeMap<String, usize>,
     pub(super) failure: Option<ReconcileError>,
 }
 
@@ -48,7 +50,15 @@ impl Batches {
                 None => open.push(plan),
             }
         }
-        self.open.push((open, None));
+        // Hosts whose batch hung go last and in smaller batches, so that one of them cannot block the others forever.
+        let hung = std::mem::take(&mut self.hung);
+        let mut groups: BTreeMap<usize, Vec<HostPlan>> = BTreeMap::new();
+        for plan in open {
+            let size = hung.get(&plan.host).copied();
+            self.hung.extend(size.map(|size| (plan.host.clone(), size)));
+            groups.entry(size.map_or(usize::MAX, usize::isqrt)).or_default().push(plan);
+        }
+        self.open.extend(groups.into_iter().map(|(most, plans)| (plans, most.checked_mul(2))));
     }
 
     /// Returns the plans for the next request, which has at most `most` writes. Empty if there are none.
@@ -71,6 +81,9 @@ impl Batches {
                 return self.open.push((plans, Some(writes)));
             }
             _ => {
+                let writes = plans.iter().map(|plan| plan.writes.len()).sum();
+                let hosts = plans.iter().filter(|_| batch::has_hung(outcome)).map(|plan| plan.host.clone());
+                self.hung.extend(hosts.map(|host| (host, writes)));
                 self.failure = Some(error);
                 return self.open.clear();
             }

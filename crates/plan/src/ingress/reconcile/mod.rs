@@ -138,6 +138,7 @@ impl Reconcile {
             Box::new(unit)
         }
         let unit = match of {
+            _ if cx.index.is_passive() => end(NextCheck::Forget),
             Projection::IngressTunnel => Ok(boxed(tunnel::Tunnel::new(place))),
             // Acquiring the Lease queues the tunnels, which in turn queue this unit.
             _ if !cx.holds_old_lease => end(NextCheck::Wait),
@@ -224,6 +225,10 @@ impl Context<'_> {
     fn wait_for_predecessor(&mut self, seen: &Observed) -> Flow<()> {
         if self.index.config.flags.is_none() {
             // Without a default tunnel, STRRL's ingress controller serves other Ingresses and shares no tunnel with kflare.
+            return Ok(());
+        }
+        if self.index.config.observes_only {
+            // Observing is meant to run beside the other controller.
             return Ok(());
         }
         if !self.holds_old_lease {

@@ -187,7 +187,7 @@ impl Records {
         let last = records.last(cx.index);
         last.may_inherit_a_write |= last.at.is_none() && !is_preview;
         last.begin(&records.desired, records.digest, leads_to);
-        records.batches.doubted = last.doubted.clone();
+        (records.batches.doubted, records.batches.hung) = (last.doubted.clone(), last.hung.clone());
         if class != Class::Drift || last.refused_at.is_some_and(|at| cx.now < at + REJECTED_HOST_RETRY) {
             records.batches.refused = last.refused.clone();
         }
@@ -297,6 +297,7 @@ impl Records {
         let mut postponed = departures(&plans, live, &self.desired);
         if let Some(predicted) = &mut cx.index.predicted {
             predicted.add_hosts(&self.facts.zone.name, &plans);
+            predicted.deleted_tunnels.extend(deleted);
             postponed.clear();
         }
         if !postponed.is_empty() {
@@ -337,7 +338,7 @@ impl Records {
     fn finish(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
         let (Planned { plans, postponed, has_unknown_tunnels }, zone) =
             (self.planned.take().unwrap_or_default(), &self.facts.zone);
-        let Batches { refused, doubted, is_asked, star_refused, failure, .. } =
+        let Batches { refused, doubted, hung, is_asked, star_refused, failure, .. } =
             std::mem::take(&mut self.batches);
         let may_land = cx.index.may_land(&zone.id);
         let last = self.last(cx.index);
@@ -375,7 +376,7 @@ impl Records {
         // No event signals that a conflicting record was deleted in the dashboard, so poll.
         let polls = has_unknown_tunnels
             || last.conflicts.values().any(|outcome| !matches!(outcome, HostOutcome::Claimed { .. }));
-        (last.refused, last.doubted, last.failure) = (refused, doubted, None);
+        (last.refused, last.doubted, last.hung, last.failure) = (refused, doubted, hung, None);
         last.refused_at = if is_asked { Some(cx.now) } else { last.refused_at };
         last.due_for = last.due_for.filter(|digest| *digest != self.digest);
         let has_news = !news.is_empty();

@@ -17,6 +17,7 @@ use crate::ingress::exposure::IngressState;
 use crate::ingress::index::last_sync::{AddressWrites, Reported};
 use crate::ingress::index::view::{Routed, RoutingView};
 use crate::ingress::index::{Index, Moment, Watched};
+use crate::ingress::observation::is_observed;
 use crate::ingress::{ExposedIngress, Notice};
 use crate::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, NOTE_BYTES_MAX, POLL_INTERVAL_MAX};
 use crate::model::version::Source;
@@ -137,7 +138,7 @@ impl Status {
                     served.is_some_and(|served| served.account.is_none() || served.rules.is_locked_out);
                 status.finalizer = (is_gone || is_locked_out && was_never_served(one)).then_some(false);
             }
-            _ if object.is_deleting() => {}
+            _ if object.is_deleting() || is_observed(object) => {}
             IngressState::Held(_) => status.finalizer = Some(true),
             IngressState::Served => {
                 let stands =

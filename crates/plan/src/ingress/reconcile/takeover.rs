@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
 use kinds::Key;
+use kinds::names::TUNNEL_TAKEN;
 use kinds::names::ingress::{CONFIGURATION_KIND, PARAMETERS_KIND};
-use kinds::names::{LEASE, TUNNEL_TAKEN};
 use serde_json::Value;
 
 use super::{ClusterQuery, Context, Endpoint, Flow, Observed, ReconcileError, end, send};
@@ -141,7 +141,7 @@ pub(super) fn record(
         let exists = !seen.cluster(ClusterQuery::Lease)?.is_null();
         return Ok(acts::taken_on_lease(
             &seen.member,
-            Key::new(&cx.index.config.namespace, LEASE),
+            Key::new(&cx.index.config.namespace, cx.index.config.lease),
             exists,
             id,
         ));

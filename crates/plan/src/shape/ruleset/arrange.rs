@@ -12,11 +12,11 @@ use super::lifecycle::{ensure_due, proof, write};
 use super::order::{self, Position, Rule, State};
 use super::request::{POSITION, Target};
 use crate::model::act::{FieldDiff, Write};
-use crate::model::context;
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Member, Snapshot};
 use crate::model::step::{MemberStep, Step};
 use crate::model::unit::MemberId;
+use crate::model::{context, policy};
 
 /// The status field that stores the priority at which the rule was last in sync.
 const APPLIED_PRIORITY: &str = "appliedPriority";
@@ -111,6 +111,10 @@ pub(crate) fn first_write<T>(writes: Vec<T>, write: impl Fn(&T) -> &Write) -> Op
 fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> State {
     let object = &member.object;
     match step {
+        // Managed rules move around an observed one. Only if all are observed can one be out of order.
+        _ if policy::is_observed(member) && !snapshot.members.values().all(policy::is_observed) => {
+            State::Fixed
+        }
         Step::Cloudflare(..) => State::Written,
         Step::Done | Step::Kubernetes(..) if object.status[APPLIED_PRIORITY] == spec_priority(member) => {
             State::Unchanged

@@ -15,11 +15,13 @@ use crate::decide::api_error::hold_from_fault;
 use crate::decide::deletion::release;
 use crate::decide::lifecycle::{await_create, take_back_create_intent};
 use crate::decide::patches::{clear_create_intent, prepare};
+use crate::decide::read_only;
 use crate::decide::update::ensure_update_applied;
 use crate::model::act::{FieldDiff, Proof, Write};
 use crate::model::context::{Context, Desired};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
+use crate::model::policy;
 use crate::model::snapshot::{Member, Observed, Snapshot};
 use crate::model::step::{Planned, Step};
 use crate::model::unit::MemberId;
@@ -40,10 +42,12 @@ pub(crate) fn apply(
 ) -> Result<Step, Hold> {
     let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
     let live = member.live.seen();
-    if live.is_some() && !member.object.has_finalizer() {
+    if policy::is_observed(member) {
+        let [reference, _] = refs(member.kind.name, &member.object.key());
+        live.ok_or_else(|| read_only::not_found(member, &format!("ref={reference}")))?;
+    } else if live.is_some() && !member.object.has_finalizer() {
         return Ok(prepare(member, Vec::new(), None));
-    }
-    if live.is_some() && CreateIntent::of(&member.object).is_some() {
+    } else if live.is_some() && CreateIntent::of(&member.object).is_some() {
         return Ok(clear_create_intent(member));
     }
     let anchored = anchor(snapshot, member).map(drop);
@@ -179,7 +183,7 @@ pub(super) fn ensure_due(member: &Member) -> Result<(), Hold> {
     let object = &member.object;
     let is_current = object.observed_generation() == Some(object.metadata.generation);
     let Some(condition) = object.condition().filter(|_| !member.is_due && is_current) else { return Ok(()) };
-    let mut failures = [Reason::TerminalError, Reason::APIError].into_iter();
+    let mut failures = [Reason::TerminalError, Reason::APIError, Reason::RateLimited].into_iter();
     match failures.find(|reason| condition["reason"] == reason.name()) {
         Some(reason) => Err(Hold::new(reason, text(condition, "message"))),
         None => Ok(()),

@@ -26,6 +26,7 @@ use self::writes::is_end;
 use crate::model::act::{Act, CredId, Decision, Outcome, Reply, Request, Target, Write};
 use crate::model::policy::Deletion;
 use crate::model::read::{Read, ReadResponse, ReadTarget};
+use crate::model::snapshot::Labelled;
 use crate::model::snapshot::{
     Claim, Credential, Lookup, Member, Memory, ReadFault, SecretMetadata, Snapshot,
 };
@@ -268,7 +269,12 @@ impl World {
         for (external, who) in &self.claims {
             let (namespace, name) = who.split_once('/').unwrap();
             let member = MemberId::new(kind, Key::new(namespace, name));
-            claims.entry(external.clone()).or_default().push(Claim { member, recorded: true, created: None });
+            claims.entry(external.clone()).or_default().push(Claim {
+                member,
+                recorded: true,
+                label: Labelled::Same,
+                created: None,
+            });
         }
         for object in &mut self.objects {
             object["metadata"]["uid"] =
@@ -286,6 +292,13 @@ impl World {
                 let claim = Claim {
                     member: id.clone(),
                     recorded,
+                    label: Labelled::of(
+                        kind.identity
+                            .label
+                            .and_then(|name| member.object.metadata.labels.get(name))
+                            .map(String::as_str),
+                        external,
+                    ),
                     created: member.object.metadata.creation_timestamp,
                 };
                 claims.entry(external.to_owned()).or_default().push(claim);

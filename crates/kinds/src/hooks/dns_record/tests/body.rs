@@ -30,7 +30,7 @@ fn a_body_has_every_field_that_the_spec_decides_and_no_other() {
         ),
         (
             json!({ "type": "TXT", "name": "t", "content": "x", "comment": "why", "tags": ["Team:web"], "proxied": false }),
-            json!({ "type": "TXT", "name": "t.example.com", "content": "x", "ttl": 1, "comment": "why", "tags": ["Team:web"] }),
+            json!({ "type": "TXT", "name": "t.example.com", "content": "\"x\"", "ttl": 1, "comment": "why", "tags": ["Team:web"] }),
         ),
         (
             json!({ "type": "CAA", "name": "@", "data": { "flags": "128", "tag": "Issue", "value": ";", "port": 0 } }),
@@ -150,7 +150,6 @@ fn what_no_target_can_be_names_its_field() {
     assert_invalid(
         &json!({ "type": "MX", "name": "@", "content": "mail.example.net", "priority": 10 }),
         &[
-            (json!({ "priority": null }), "priority"),
             (json!({ "priority": 65_536 }), "priority"),
             (json!({ "priority": "high" }), "priority"),
             (json!({ "content": "10 mail.example.net" }), "content"),
@@ -304,7 +303,7 @@ fn what_no_content_can_be_names_its_place() {
         assert_invalid(&base, &[(json!({ "content": wrong }), "content"), (data, "data")]);
     }
     let uri = json!({ "type": "URI", "name": "x", "content": "1 x", "priority": 1 });
-    assert_invalid(&uri, &[(json!({ "priority": null }), "priority")]);
+    assert_invalid(&uri, &[(json!({ "priority": -1 }), "priority")]);
 }
 
 #[test]

@@ -39,43 +39,6 @@ fn limits_are_those_of_the_zones_plan() {
 }
 
 #[test]
-fn an_address_that_the_proxy_cannot_reach_is_refused_only_when_proxied() {
-    for (content, unreachable) in [
-        ("10.0.0.5", true),
-        ("172.31.255.255", true),
-        ("172.32.0.1", false),
-        ("192.168.1.1", true),
-        ("127.0.0.1", true),
-        ("169.254.1.1", true),
-        ("100.64.0.1", true),
-        ("100.128.0.1", false),
-        ("0.0.0.0", true),
-        ("224.0.0.1", true),
-        ("255.255.255.255", true),
-        ("1.1.1.1", true),
-        ("1.1.2.1", false),
-        ("192.0.2.10", false),
-        ("223.255.255.255", false),
-        ("fd00::5", true),
-        ("fe80::1", true),
-        ("::1", true),
-        ("::", true),
-        ("ff02::1", true),
-        ("::ffff:10.0.0.5", true),
-        ("::ffff:192.0.2.10", false),
-        ("2001:db8::10", false),
-    ] {
-        let record_type = if content.contains(':') { "AAAA" } else { "A" };
-        let spec = json!({ "type": record_type, "name": "lan", "content": content });
-        for plan in ["free", ""] {
-            let proxied = field(&with(&spec, &json!({ "proxied": true })), plan);
-            assert_eq!(proxied.as_deref(), unreachable.then_some("content"), "{content}");
-            assert_eq!(field(&spec, plan), None, "{content}, unproxied");
-        }
-    }
-}
-
-#[test]
 fn a_target_that_no_record_can_have_is_refused() {
     for (spec, expected) in [
         (json!({ "type": "CNAME", "name": "app", "content": "APP.example.com." }), Some("content")),

@@ -11,7 +11,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kinds::names::ingress::PARAMETERS_KIND;
 use kinds::names::{self, connector as key};
 use kinds::{Key, Reason};
-use kube::core::{ApiResource, PartialObjectMeta};
+use kube::core::PartialObjectMeta;
 use kube::runtime::watcher;
 use kube::{Api, Client};
 use plan::MemberId;
@@ -26,13 +26,14 @@ use super::health::Health;
 use super::objects::api_resource;
 use crate::cache::object::Object;
 use crate::state::State;
+use crate::watch::scope::apis;
 
 /// The connectors that a watch covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum WatchScope {
     /// The default tunnel's connector, in the operator's namespace.
     Flags,
-    /// The connectors of Tunnel resources, in all namespaces.
+    /// The connectors of Tunnel resources.
     Tunnels,
 }
 
@@ -55,14 +56,16 @@ impl ConnectorWatch {
         flags.into_iter().chain(tunnels.into_iter().filter(|_| has_tunnels)).collect()
     }
 
-    /// The API to watch, namespaced or cluster-wide.
+    /// The APIs to watch: kflare's `own` namespace, or those that can have `tunnels`.
     #[must_use]
-    pub fn api(self, client: Client, namespace: &str) -> Api<PartialObjectMeta<Object>> {
-        let of: ApiResource = api_resource(self.target);
-        match self.whose {
-            WatchScope::Flags => Api::namespaced_with(client, namespace, &of),
-            WatchScope::Tunnels => Api::all_with(client, &of),
-        }
+    pub fn apis(
+        self,
+        client: &Client,
+        own: String,
+        tunnels: &BTreeSet<String>,
+    ) -> Vec<Api<PartialObjectMeta<Object>>> {
+        let own = BTreeSet::from([own]);
+        apis(client, &api_resource(self.target), if self.whose == WatchScope::Flags { &own } else { tunnels })
     }
 
     /// The watch's selector. The default connector's Secret is selected by name, so that RBAC can be limited to that

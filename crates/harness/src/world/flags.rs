@@ -1,0 +1,66 @@
+//! Defines [`Flags`], the operator flags that a scenario sets with options of `world`.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use operator::Config;
+use operator::cloudflare::budgets::Budgets;
+use plan::model::settings::Settings;
+use serde_json::json;
+
+/// Flags of `kflare run`. Unlike there, tokens are checked periodically only if an interval is set.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Flags {
+    /// The flags that apply to every resource.
+    pub settings: Settings,
+    /// `--watch-namespaces`.
+    pub watched: BTreeSet<String>,
+    /// `--watch-selector`, as one label and its value.
+    pub label: Option<(String, String)>,
+    /// `--cloudflare-rate-limit`.
+    pub rate_limit: Option<u64>,
+}
+
+impl Flags {
+    /// Configures an operator in this process, whose pauses are scaled by `factor`.
+    pub(super) fn apply(&self, config: &mut Config, factor: f64) {
+        config.settings = Arc::new(self.scaled(factor));
+        config.scope.namespaces.clone_from(&self.watched);
+        if let Some((key, value)) = &self.label {
+            config.scope.selector = json!({ "matchLabels": { key: value } });
+        }
+        if let Some(limit) = self.rate_limit {
+            config.budgets = Arc::new(Budgets::new(limit));
+        }
+    }
+
+    /// Returns the arguments for a child process, whose pauses are scaled by `factor`.
+    pub(crate) fn arguments(&self, factor: f64) -> Vec<String> {
+        let settings = self.scaled(factor);
+        let millis = |duration: Duration| format!("{}ms", duration.as_millis());
+        let list = |names: &BTreeSet<String>| Vec::from_iter(names.iter().map(String::as_str)).join(",");
+        let flags = [
+            ("observe-only", settings.observes_only.to_string()),
+            ("rename-grace-period", millis(settings.rename_grace)),
+            ("token-check-interval", millis(settings.token_check_interval)),
+            ("token-expiry-warning", millis(settings.token_expiry_warning)),
+            ("secret-namespaces", list(&settings.secret_namespaces)),
+            ("watch-namespaces", list(&self.watched)),
+            (
+                "watch-selector",
+                self.label.as_ref().map(|(key, value)| format!("{key}={value}")).unwrap_or_default(),
+            ),
+            ("cloudflare-rate-limit", self.rate_limit.unwrap_or(cf_api::limits::OWN_LIMIT).to_string()),
+        ];
+        flags.map(|(name, value)| format!("--{name}={value}")).into()
+    }
+
+    fn scaled(&self, factor: f64) -> Settings {
+        let mut settings = self.settings.clone();
+        for duration in [&mut settings.rename_grace, &mut settings.token_check_interval] {
+            *duration = duration.mul_f64(factor);
+        }
+        settings
+    }
+}

@@ -1,0 +1,119 @@
+//! Compares the observed Ingresses with Cloudflare, by a dry run in which they are managed, and publishes the result as
+//! Events. `plan::ingress::observation` derives them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kinds::{Key, Resource};
+use kube::Client;
+use plan::ingress::observation;
+use plan::{Event, Lookup, Request};
+use tokio::sync::watch;
+use tokio::time::Instant;
+
+use super::{Index, Watched, watched_resource};
+use crate::leader::Lease;
+use crate::limits::{OBSERVATION_INTERVAL, OBSERVATION_REPEAT};
+use crate::preview::{Extent, IngressObjects, Scope, World, preview};
+use crate::reconcile::events::Publisher;
+use crate::state::{Shared, State};
+use crate::{Config, Transport};
+
+/// The task that reports on observed Ingresses.
+pub(crate) struct Observer {
+    pub(crate) shared: Arc<Shared>,
+    pub(crate) kubernetes: Client,
+    pub(crate) cloudflare: Transport,
+    pub(crate) config: Config,
+    pub(crate) events: Publisher,
+    /// Only the leader reports.
+    pub(crate) lease: Lease,
+}
+
+impl Observer {
+    /// Runs until shutdown.
+    pub(crate) async fn run(mut self, mut stopping: watch::Receiver<bool>) {
+        self.config.ingress.iter_mut().for_each(|ingress| ingress.observes_only = true);
+        tokio::select! {
+            biased;
+            _ = stopping.wait_for(|stopping| *stopping) => {}
+            () = self.observe() => {}
+        }
+    }
+
+    /// Compares after a change in the cluster, and periodically. Changes within one batching delay share a comparison.
+    async fn observe(&self) {
+        let timings = &self.config.timings;
+        let longest = timings.pause(OBSERVATION_INTERVAL);
+        let interval = self.config.drift_check_interval.map_or(longest, |drift| drift.min(longest));
+        let (mut last, mut told, mut repeated) = (None, BTreeMap::new(), Instant::now());
+        loop {
+            tokio::time::sleep(timings.hold_off_max).await;
+            let Some(version) = version(&self.shared.lock()).filter(|_| self.lease.may_send()) else {
+                continue;
+            };
+            if last
+                .as_ref()
+                .is_some_and(|(seen, at): &(_, Instant)| *seen == version && at.elapsed() < interval)
+            {
+                continue;
+            }
+            last = Some((version, Instant::now()));
+            if repeated.elapsed() >= timings.pause(OBSERVATION_REPEAT) {
+                told.values_mut().for_each(|events: &mut Vec<Event>| events.retain(|event| event.normal));
+                repeated = Instant::now();
+            }
+            told = self.compare(&told).await;
+        }
+    }
+
+    /// Publishes the Events that are not in `told`, and returns all that apply, by the UID of their Ingress.
+    async fn compare(&self, told: &BTreeMap<String, Vec<Event>>) -> BTreeMap<String, Vec<Event>> {
+        let (world, observed) = world(&self.shared.lock());
+        let (kubernetes, cloudflare) = (Some(self.kubernetes.clone()), self.cloudflare.clone());
+        let scope = Scope::Around(BTreeSet::new());
+        let result = Box::pin(preview(kubernetes, cloudflare, world, &scope, &self.config)).await;
+        let writes =
+            result.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. })).count();
+        tracing::info!(
+            ingresses = observed.len(),
+            writes,
+            "compared the observed Ingresses; `kflare plan --all` lists the writes"
+        );
+        let mut current = BTreeMap::new();
+        for (key, events) in observation::events(&result.routes.unwrap_or_default(), &observed) {
+            let Some(ingress) = observed.get(&key) else { continue };
+            let before = told.get(&ingress.metadata.uid).map_or(&[][..], Vec::as_slice);
+            for event in events.iter().filter(|event| !before.contains(event)) {
+                self.events.publish_as(&watched_resource(Watched::Ingress), ingress, event);
+            }
+            current.insert(ingress.metadata.uid.clone(), events);
+        }
+        current
+    }
+}
+
+/// Returns a value that changes with the Ingresses and their Tunnels, or `None` if there is nothing to compare yet.
+fn version(state: &State) -> Option<(u64, Vec<String>)> {
+    let ingresses = state.ingress.as_ref()?.observed_version().filter(|_| state.is_synced())?;
+    let tunnels = state.cache.kinds().filter(|kind| super::names_tunnels(kind.name));
+    let tunnels = tunnels.flat_map(|kind| state.cache.all(kind.name));
+    Some((ingresses, tunnels.filter_map(|member| state.cache.version(&member).map(str::to_owned)).collect()))
+}
+
+/// Copies the caches for a dry run. Also returns the observed Ingresses.
+fn world(state: &State) -> (World, BTreeMap<Key, Resource>) {
+    let cache = &state.cache;
+    let (objects, observed) = state.ingress.as_ref().map(Index::as_managed).unwrap_or_default();
+    let traffic = Some(IngressObjects { objects: Some(objects), extent: Extent::Hosts });
+    let mut world =
+        World { traffic, complete: true, namespaces: cache.namespaces().clone(), ..World::default() };
+    for kind in cache.kinds() {
+        for member in cache.all(kind.name) {
+            if let Lookup::Found(resource) = cache.get(kind.name, &member.key) {
+                world.objects.push((kind, resource));
+            }
+        }
+    }
+    (world, observed)
+}

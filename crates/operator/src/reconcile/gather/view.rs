@@ -1,0 +1,171 @@
+//! Fills a member with the cached resources around it: references, account, namespaces, dependents and successor.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use cf_api::budget::Class;
+use kinds::{Key, Kind, Resource};
+use plan::MemberId;
+use plan::model::access;
+use plan::model::snapshot::{Claim, Lookup, Member};
+use plan::ownership::successor::Successors;
+
+use crate::cache::Cache;
+use crate::limits::CHAIN_MAX;
+
+/// Whether a resource references a namespaced resource in another namespace.
+pub(super) fn has_foreign_parent(cache: &Cache, id: &MemberId) -> bool {
+    cache.references(id).iter().any(|(_, key)| !key.namespace.is_empty() && key.namespace != id.key.namespace)
+}
+
+/// A view of the caches that parses each parent only once, because thousands of records can share one zone.
+pub(super) struct CacheView<'c> {
+    cache: &'c Cache,
+    objects: BTreeMap<(&'static str, Key), Lookup<Arc<Resource>>>,
+}
+
+impl<'c> CacheView<'c> {
+    pub(super) fn new(cache: &'c Cache) -> Self {
+        Self { cache, objects: BTreeMap::new() }
+    }
+
+    /// Returns a cached resource as a member with its references, if it exists.
+    fn member(&mut self, kind: &'static Kind, key: &Key) -> Option<Member> {
+        let Lookup::Found(object) = self.cache.get(kind.name, key) else { return None };
+        let mut member = Member::new(kind, object, Class::User);
+        self.fill(&mut member);
+        Some(member)
+    }
+
+    /// Whether a resource references a parent in another namespace that does not admit it.
+    pub(super) fn is_refused(&mut self, id: &MemberId) -> bool {
+        let kind = kinds::kind(id.kind).filter(|_| has_foreign_parent(self.cache, id));
+        kind.and_then(|kind| self.member(kind, &id.key)).is_some_and(|member| access::is_refused(&member))
+    }
+
+    fn get(&mut self, kind: &'static str, key: &Key) -> Lookup<Arc<Resource>> {
+        let cache = self.cache;
+        let entry = self.objects.entry((kind, key.clone()));
+        entry.or_insert_with(|| cache.get(kind, key).map(Arc::new)).clone()
+    }
+
+    pub(super) fn fill(&mut self, member: &mut Member) {
+        for reference in member.kind.references {
+            for (place, key) in reference.targets(&member.object) {
+                let named = self.get(reference.kind, &key);
+                if reference.same_account
+                    && let (Some(kind), Some(named)) = (kinds::kind(reference.kind), named.found())
+                {
+                    member.accounts.insert(place.clone(), self.account(kind, named));
+                }
+                if named == Lookup::Missing && member.unwatched.is_none() {
+                    let target = MemberId { kind: reference.kind, key };
+                    member.unwatched = self.cache.is_unwatched(&target).then(|| Box::new(target));
+                }
+                member.references.insert(place, named);
+            }
+        }
+        member.account = self.account(member.kind, &member.object);
+        let namespace = &member.object.metadata.namespace;
+        member.namespace = if namespace.is_empty() {
+            Lookup::Found(BTreeMap::new())
+        } else {
+            self.cache.namespace_labels(namespace)
+        };
+        if let Some(namespace) = access::parent_namespace(member) {
+            member.parent_namespace = self.cache.namespace_labels(namespace);
+        }
+        member.settings = Arc::clone(&self.cache.settings);
+        // Only a deletion waits for dependents, and the list is long for a zone with 10,000 records.
+        if member.object.is_deleting() {
+            self.fill_dependents(member);
+        }
+    }
+
+    fn fill_dependents(&mut self, member: &mut Member) {
+        let (cache, kind, key) = (self.cache, member.kind.name, member.object.key());
+        let blocking =
+            |other: &'static Kind| other.references.iter().filter(|it| it.kind == kind && it.blocks_deletion);
+        for child in cache.children(kind, &key) {
+            let Some(of) = kinds::kind(child.kind).filter(|of| blocking(of).next().is_some()) else {
+                continue;
+            };
+            if child.key.namespace != key.namespace && self.is_refused(child) {
+                continue;
+            }
+            member.dependents.push(child.to_string());
+            // Only an upload keeps using what its spec no longer references.
+            if let Some(Lookup::Found(child)) = of.routes.upload.map(|_| cache.get(of.name, &child.key)) {
+                let is_named =
+                    blocking(of).flat_map(|it| it.targets(&child)).any(|(_, target)| target == key);
+                member.former_dependents += usize::from(!is_named);
+            }
+        }
+        let unknown = cache.unlisted.iter().filter(|other| blocking(other).next().is_some());
+        member.dependents.extend(unknown.map(|other| format!("permission to list {}", other.plural)));
+    }
+
+    /// Finds the successors of the members that are being deleted.
+    pub(super) fn fill_successors(&mut self, members: &mut BTreeMap<MemberId, Member>) {
+        let (cache, mut successors) = (self.cache, Successors::default());
+        let may_have_one = |member: &Member| member.object.is_deleting() && member.kind.hands_over();
+        let deleted = || members.values().filter(|member| may_have_one(member));
+        let Some(kind) = deleted().next().map(|member| member.kind) else { return };
+        let namespaces: BTreeSet<&str> =
+            deleted().map(|member| member.object.metadata.namespace.as_str()).collect();
+        let free = namespaces.into_iter().flat_map(|namespace| cache.unclaiming(kind.name, namespace));
+        // A successor may have got its label just before a restart.
+        let claims = cache.claims(kind.name, deleted().filter_map(|member| kind.external_id(&member.object)));
+        let labelled = claims.values().flatten().filter(|claim| !cache.is_going(&claim.member));
+        for key in free.cloned().chain(labelled.map(|claim| claim.member.key.clone())) {
+            self.member(kind, &key).iter().for_each(|candidate| successors.add(candidate));
+        }
+        for member in members.values_mut().filter(|member| may_have_one(member)) {
+            member.successor = successors.of(member);
+        }
+    }
+
+    /// Returns the other resources that claim these Cloudflare objects, for kinds where several resources may share one
+    /// object.
+    pub(super) fn sharers<'i>(
+        &mut self,
+        member: &Member,
+        externals: impl IntoIterator<Item = &'i str>,
+    ) -> BTreeMap<MemberId, Lookup<Member>> {
+        let (kind, cache) = (member.kind, &self.cache);
+        if !kind.is_shared() {
+            return BTreeMap::new();
+        }
+        let claims = cache.claims(kind.name, externals).into_values().flatten();
+        let others = claims.filter(|claim| claim.member.key != member.object.key());
+        let sharer = |claim: Claim| {
+            let sharer = cache.get(kind.name, &claim.member.key).map(|object| {
+                let mut sharer = Member::new(kind, object, member.class);
+                self.fill(&mut sharer);
+                sharer
+            });
+            (claim.member, sharer)
+        };
+        others.map(sharer).collect()
+    }
+
+    /// Follows the parent references up to the CloudflareAccount.
+    fn account(&mut self, kind: &'static Kind, object: &Resource) -> Lookup<Arc<Resource>> {
+        let parent_of = |kind: &'static Kind, object: &Resource| {
+            let reference = kind.parent()?;
+            Some((kinds::kind(reference.kind)?, reference.targets(object).next()?.1))
+        };
+        if kind.secret.is_some() {
+            return Lookup::Found(Arc::new(object.clone()));
+        }
+        let mut above = parent_of(kind, object);
+        for _ in 0..CHAIN_MAX {
+            let Some((parent, key)) = above else { return Lookup::Missing };
+            match self.get(parent.name, &key) {
+                Lookup::Found(found) if parent.secret.is_none() => above = parent_of(parent, &found),
+                account => return account,
+            }
+        }
+        Lookup::Unknown("the parent references form a cycle".to_owned())
+    }
+}

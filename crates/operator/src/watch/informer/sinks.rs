@@ -1,0 +1,168 @@
+//! Applies the events of each informer to the shared state.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use kinds::{Key, Kind, Resource, names};
+use kube::ResourceExt;
+use kube::core::PartialObjectMeta;
+
+use super::{Sink, key_of};
+use crate::cache::Source;
+use crate::cache::object::{self, Object};
+use crate::ingress::{ConnectorWatch, Watched};
+use crate::limits::CONFIG_MAP_PAGE;
+use crate::state::Shared;
+
+pub(super) struct Objects {
+    pub(super) kind: &'static Kind,
+    pub(super) shared: Arc<Shared>,
+}
+
+impl Sink<Object> for Objects {
+    fn defined(&self) -> Option<&'static Kind> {
+        Some(self.kind)
+    }
+
+    fn list_begins(&mut self) {
+        self.shared.lock().cache.list_begins(self.kind);
+    }
+
+    fn applied(&mut self, object: Object, source: Source) {
+        let resource = Resource::from(object);
+        let mut state = self.shared.lock();
+        state.take(self.kind, &resource, source);
+        if state.cache.uses_config_maps() {
+            self.shared.config_map_used.notify_one();
+        }
+    }
+
+    fn deleted(&mut self, object: Object) {
+        let uid = object.metadata.uid.clone();
+        self.shared.lock().take_deletion(self.kind, &key_of(&object), uid.as_deref());
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        self.shared.lock().take_list(self.kind, held);
+    }
+}
+
+pub(super) struct IngressSide {
+    pub(super) of: Watched,
+    pub(super) shared: Arc<Shared>,
+}
+
+impl Sink<Object> for IngressSide {
+    fn list_begins(&mut self) {
+        self.shared.lock().update_ingress_index(|known, _| known.list_begins(self.of));
+    }
+
+    fn applied(&mut self, object: Object, source: Source) {
+        self.shared.lock().update_ingress_index(|known, wakes| {
+            known.take(self.of, Resource::from(object), source, wakes);
+        });
+    }
+
+    fn deleted(&mut self, object: Object) {
+        let uid = object.metadata.uid.clone();
+        self.shared.lock().update_ingress_index(|known, wakes| {
+            known.take_deletion(self.of, &key_of(&object), uid.as_deref(), wakes);
+        });
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        self.shared.lock().update_ingress_index(|known, wakes| known.take_list(self.of, held, wakes));
+    }
+}
+
+pub(super) struct Connectors {
+    pub(super) of: ConnectorWatch,
+    pub(super) shared: Arc<Shared>,
+}
+
+impl Sink<PartialObjectMeta<Object>> for Connectors {
+    fn applied(&mut self, object: PartialObjectMeta<Object>, _: Source) {
+        self.shared.lock().update_fingerprint(self.of, key_of(&object), &object.metadata);
+    }
+
+    fn deleted(&mut self, object: PartialObjectMeta<Object>) {
+        self.shared.lock().remove_fingerprint(self.of, key_of(&object));
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        self.shared.lock().replace_fingerprints(self.of, held);
+    }
+}
+
+pub(super) struct Secrets {
+    pub(super) shared: Arc<Shared>,
+}
+
+impl Sink<PartialObjectMeta<Object>> for Secrets {
+    fn applied(&mut self, secret: PartialObjectMeta<Object>, _: Source) {
+        let finalizers = secret.metadata.finalizers.as_deref().unwrap_or_default();
+        let protected = finalizers.iter().any(|name| name == names::TOKEN_PROTECTION_FINALIZER);
+        self.shared.lock().cache.protects(&key_of(&secret), protected);
+        self.shared.lock().apply_secret(&key_of(&secret), secret.metadata.resource_version.as_deref());
+    }
+
+    fn deleted(&mut self, secret: PartialObjectMeta<Object>) {
+        self.shared.lock().cache.protects(&key_of(&secret), false);
+        self.shared.lock().apply_secret(&key_of(&secret), None);
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        self.shared.lock().finish_secrets_list(held);
+    }
+}
+
+pub(super) struct ConfigMaps {
+    pub(super) shared: Arc<Shared>,
+}
+
+impl ConfigMaps {
+    fn seen(&self, key: &Key, version: Option<&str>) {
+        let mut state = self.shared.lock();
+        let users = state.cache.config_map(key, version);
+        if !users.is_empty() {
+            state.wake_all(users);
+        }
+    }
+}
+
+impl Sink<PartialObjectMeta<Object>> for ConfigMaps {
+    const PAGE: u32 = CONFIG_MAP_PAGE;
+
+    fn applied(&mut self, object: PartialObjectMeta<Object>, _: Source) {
+        self.seen(&key_of(&object), object.metadata.resource_version.as_deref());
+    }
+
+    fn deleted(&mut self, object: PartialObjectMeta<Object>) {
+        self.seen(&key_of(&object), None);
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        let mut state = self.shared.lock();
+        let users = state.cache.config_maps_listed(held);
+        state.wake_all(users);
+    }
+}
+
+pub(super) struct Namespaces {
+    pub(super) shared: Arc<Shared>,
+}
+
+impl Sink<PartialObjectMeta<Object>> for Namespaces {
+    fn applied(&mut self, namespace: PartialObjectMeta<Object>, _: Source) {
+        let labels = object::labels(&namespace.metadata);
+        self.shared.lock().apply_namespace(&namespace.name_any(), Some(labels));
+    }
+
+    fn deleted(&mut self, namespace: PartialObjectMeta<Object>) {
+        self.shared.lock().apply_namespace(&namespace.name_any(), None);
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        self.shared.lock().finish_namespaces_list(held);
+    }
+}

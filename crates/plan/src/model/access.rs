@@ -1,0 +1,220 @@
+//! Checks the boundaries between tenants: which namespaces may use an account or a Zone, and what lies outside the
+//! operator's scope. Whatever cannot be checked is refused.
+
+use std::collections::BTreeMap;
+
+use kinds::hooks::domain_name::canonical;
+use kinds::table::Source;
+use kinds::{Reason, Resource};
+use serde_json::Value;
+
+use crate::model::hold::Hold;
+use crate::model::policy;
+use crate::model::snapshot::{Lookup, Member};
+
+/// The account's spec field that selects the namespaces that may use it.
+const ALLOWED_NAMESPACES: &str = "allowedNamespaces";
+
+type Labels = BTreeMap<String, String>;
+
+/// Fails if the member references a resource that this operator does not watch.
+pub(crate) fn ensure_watched(member: &Member) -> Result<(), Hold> {
+    let Some(other) = &member.unwatched else { return Ok(()) };
+    let message = format!(
+        "{other} is outside this operator's --watch-namespaces or --watch-selector; bring both resources into the scope \
+         of one operator"
+    );
+    Err(Hold::new(Reason::NotWatched, message))
+}
+
+/// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.
+pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
+    let (namespace, labels) = match parent_namespace(member) {
+        Some(namespace) => (namespace, &member.parent_namespace),
+        None => (member.object.metadata.namespace.as_str(), &member.namespace),
+    };
+    let selection = &account.spec[ALLOWED_NAMESPACES];
+    if selection.is_null() || namespace.is_empty() || includes(selection, namespace, labels)? {
+        return Ok(());
+    }
+    let message = format!(
+        "CloudflareAccount {} does not list namespace {namespace:?} in spec.allowedNamespaces",
+        account.key()
+    );
+    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+}
+
+/// Fails if an account's selector is invalid. The CRD cannot check the syntax of labels.
+pub(crate) fn ensure_valid_selector(account: &Resource) -> Result<(), Hold> {
+    if is_valid(&account.spec[ALLOWED_NAMESPACES]["selector"]) {
+        return Ok(());
+    }
+    let message = "spec.allowedNamespaces.selector has an invalid label, operator or list of values, so no namespace \
+                   may use the account; correct it";
+    Err(Hold::new(Reason::InvalidAllowedNamespaces, message))
+}
+
+/// Fails if the member needs a Secret outside `--secret-namespaces`.
+pub(crate) fn ensure_secrets_allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
+    let (kind, object) = (member.kind, &member.object);
+    if member.settings.secret_namespaces.is_empty() {
+        return Ok(());
+    }
+    let mut inputs = kind.inputs.iter().filter(|input| input.source == Source::Secret);
+    let has_own = kind.issued.is_some() && !policy::is_observed(member)
+        || inputs.any(|input| input.targets(object).next().is_some());
+    let token = kinds::KINDS.iter().find_map(|kind| account.spec[kind.secret?.field]["namespace"].as_str());
+    let mut needed = token.into_iter().chain(has_own.then_some(object.metadata.namespace.as_str()));
+    let Some(namespace) = needed.find(|namespace| !member.settings.allows_secrets_in(namespace)) else {
+        return Ok(());
+    };
+    let message = format!(
+        "this resource needs a Secret in namespace {namespace:?}, which --secret-namespaces does not list; add it there \
+         (secretNamespaces in the chart), or use a listed namespace"
+    );
+    Err(Hold::new(Reason::SecretNamespaceNotAllowed, message))
+}
+
+/// Returns the namespace of the member's parent, if it is another one.
+#[must_use]
+pub fn parent_namespace(member: &Member) -> Option<&str> {
+    member.kind.parent()?.other_namespace(&member.object)
+}
+
+/// Returns true if the member's parent is in another namespace and does not admit it. Such a member neither blocks the
+/// parent's deletion nor claims an object.
+#[must_use]
+pub fn is_refused(member: &Member) -> bool {
+    ensure_granted(member).is_err_and(|hold| hold.reason == Reason::ZoneReferenceNotAllowed)
+}
+
+/// Fails if a parent in another namespace does not allow the hostname in the member's spec.
+pub(crate) fn ensure_granted(member: &Member) -> Result<(), Hold> {
+    ensure_host_granted(member, &member.object.spec)
+}
+
+/// Fails if a parent in another namespace does not allow the hostname of `object`, a spec or a Cloudflare object. A
+/// missing parent is reported elsewhere.
+pub(crate) fn ensure_host_granted(member: &Member, object: &Value) -> Result<(), Hold> {
+    let Some(reference) = member.kind.parent().filter(|_| parent_namespace(member).is_some()) else {
+        return Ok(());
+    };
+    let (Some(field), Some(Lookup::Found(parent))) =
+        (reference.grants, member.references.get(reference.field))
+    else {
+        return Ok(());
+    };
+    let (namespace, host) = (&member.object.metadata.namespace, (member.kind.hooks.host)(object, parent));
+    for grant in items(&parent.spec[field]) {
+        let mut names = items(&grant["hostnames"]).filter_map(Value::as_str);
+        if host.as_ref().is_some_and(|host| names.any(|name| covers(&canonical(name), host)))
+            && includes(&grant["namespaces"], namespace, &member.namespace)?
+        {
+            return Ok(());
+        }
+    }
+    let message = format!(
+        "{} {} does not allow namespace {namespace:?} to use {}; ask its owner to add both to spec.{field}",
+        reference.kind,
+        parent.key(),
+        host.as_deref().unwrap_or("a name outside the zone"),
+    );
+    Err(Hold::new(Reason::ZoneReferenceNotAllowed, message))
+}
+
+/// `*.x` covers every name below `x`. A wildcard in `host` is compared as text.
+fn covers(name: &str, host: &str) -> bool {
+    name == host
+        || name.strip_prefix('*').is_some_and(|suffix| suffix.starts_with('.') && host.ends_with(suffix))
+}
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+/// Evaluates a selection of namespaces, which has `from`, `names` and `selector`.
+fn includes(selection: &Value, namespace: &str, labels: &Lookup<Labels>) -> Result<bool, Hold> {
+    if selection["from"] == "All" || items(&selection["names"]).any(|name| name == namespace) {
+        return Ok(true);
+    }
+    let selector = &selection["selector"];
+    match labels {
+        _ if selector.is_null() => Ok(false),
+        Lookup::Found(labels) => Ok(selects(selector, labels)),
+        Lookup::Missing => Ok(false),
+        Lookup::Unread => Err(Hold::new(Reason::APIError, "the namespace's labels are not loaded yet")),
+        Lookup::Unknown(why) => {
+            Err(Hold::new(Reason::APIError, format!("cannot read the namespace's labels: {why}")))
+        }
+    }
+}
+
+/// Evaluates a Kubernetes label selector. An empty selector matches everything, and an invalid one nothing.
+#[must_use]
+pub fn selects(selector: &Value, labels: &Labels) -> bool {
+    let mut wanted = selector["matchLabels"].as_object().into_iter().flatten();
+    is_valid(selector)
+        && wanted.all(|(key, value)| labels.get(key).map(String::as_str) == value.as_str())
+        && items(&selector["matchExpressions"]).all(|expression| matches_expression(expression, labels))
+}
+
+fn matches_expression(expression: &Value, labels: &Labels) -> bool {
+    let label = labels.get(expression["key"].as_str().unwrap_or_default());
+    let is_listed = label.is_some_and(|label| items(&expression["values"]).any(|value| value == label));
+    match expression["operator"].as_str() {
+        Some("In") => is_listed,
+        Some("NotIn") => !is_listed,
+        Some("Exists") => label.is_some(),
+        _ => label.is_none(),
+    }
+}
+
+/// Whether a label selector is well-formed. A malformed `NotIn` or `DoesNotExist` would match everything.
+#[must_use]
+pub fn is_valid(selector: &Value) -> bool {
+    let is_word = |word: &str| {
+        word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+            && word.trim_matches(['-', '_', '.']) == word
+    };
+    let is_key = |key: &str| key.splitn(2, '/').all(|part| !part.is_empty() && is_word(part));
+    let is_value = |value: &Value| value.as_str().is_some_and(is_word);
+    let is_expression = |expression: &Value| {
+        let has_values = items(&expression["values"]).next().is_some();
+        let operators = if has_values { ["In", "NotIn"] } else { ["Exists", "DoesNotExist"] };
+        operators.iter().any(|operator| expression["operator"] == *operator)
+            && expression["key"].as_str().is_some_and(is_key)
+            && items(&expression["values"]).all(is_value)
+    };
+    let mut labels = selector["matchLabels"].as_object().into_iter().flatten();
+    labels.all(|(key, value)| is_key(key) && is_value(value))
+        && items(&selector["matchExpressions"]).all(is_expression)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_wildcard_covers_every_depth_below_its_name_and_nothing_else() {
+        for host in
+            ["a.team.example.com", "a.b.team.example.com", "*.team.example.com", "*a.team.example.com"]
+        {
+            assert!(covers("*.team.example.com", host), "{host}");
+        }
+        for host in ["team.example.com", "*team.example.com", "ateam.example.com", "*.example.com", "*"] {
+            assert!(!covers("*.team.example.com", host), "{host}");
+        }
+        assert!(!covers("team.example.com", "a.team.example.com"));
+    }
+
+    #[test]
+    fn an_invalid_selector_matches_nothing() {
+        let selects = |expression| selects(&json!({"matchExpressions": [expression]}), &Labels::new());
+        assert!(selects(json!({"key": "example.com/team", "operator": "NotIn", "values": ["a"]})));
+        assert!(!selects(json!({"key": "team", "operator": "NotIn", "values": []})));
+        assert!(!selects(json!({"key": "team ", "operator": "DoesNotExist"})));
+        assert!(!selects(json!({"key": "team", "operator": "Lacks"})));
+    }
+}

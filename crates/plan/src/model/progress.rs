@@ -1,0 +1,131 @@
+//! Defines what kflare remembers beyond the cluster's state: a member's [`Progress`] within one reconcile, and a unit's
+//! [`Memory`] between reconciles.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::Timestamp;
+
+use crate::model::create_intent::CreateIntent;
+use crate::model::hold::Hold;
+use crate::model::unit::MemberId;
+
+/// Indicates whether the creating annotation written in this reconcile replaced an earlier one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum IntentOrigin {
+    /// There was no earlier annotation, so only this reconcile's request can have created the object.
+    First,
+    /// It replaced an earlier annotation, whose request may have taken effect.
+    Again,
+}
+
+/// Tracks a member's progress within one reconcile.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Progress {
+    /// Set when the member cannot proceed.
+    pub hold: Option<Hold>,
+    /// The cached resource was outdated, so the member must wait for a watch event.
+    pub stale: bool,
+    /// The resource no longer exists.
+    pub gone: bool,
+    /// kflare's finalizer was removed. There is nothing left to do or report.
+    pub released: bool,
+    /// The Cloudflare object was deleted, or confirmed absent, in this reconcile.
+    pub deleted: bool,
+    /// The shared list was applied to this member.
+    pub listed: bool,
+    /// Cloudflare responded to a call made with this member's own token, not only to calls with another member's token.
+    pub answered: bool,
+    /// Set when the creating annotation was written in this reconcile, which allows a create to follow.
+    pub marked: Option<IntentOrigin>,
+    /// The creating annotation that this reconcile replaced, if its create may still take effect.
+    pub earlier_intent: Option<CreateIntent>,
+    /// This reconcile's create definitely had no effect: Cloudflare rejected it, or it was not sent.
+    pub create_rejected: bool,
+    /// This reconcile's delete definitely had no effect: Cloudflare rejected it, or it was not sent.
+    pub delete_rejected: bool,
+    /// Cloudflare's error message and code, if it rejected the create because a conflicting object exists.
+    pub exists: Option<String>,
+    /// Set when Cloudflare rejected the delete with an error that can mean either that the object does not exist or
+    /// that the token cannot access it. This hold is reported unless kflare can confirm that the object is gone.
+    pub hidden: Option<Hold>,
+    /// The call that must precede the delete has been made.
+    pub cleared: bool,
+    /// The deleting annotation was written in this reconcile, so no earlier reconcile sent a delete.
+    pub annotated_deleting: bool,
+    /// The size of the rejected batch that contained this member. Its next batch is at most half as large.
+    pub rejected_batch_size: Option<usize>,
+    /// The parent's object limit, if the limit is reached before this member's object can be created.
+    pub quota_limit: Option<u64>,
+    /// The time at which this reconcile created the object, if other kinds can depend on it. The new object may not
+    /// have propagated within Cloudflare yet.
+    pub founded: Option<Timestamp>,
+    /// The fields that this reconcile has updated. If one of them still differs, Cloudflare did not apply the update.
+    pub updated: BTreeSet<&'static str>,
+    /// This reconcile created the member's object.
+    pub created: bool,
+    /// This reconcile uploaded the member's object.
+    pub uploaded: bool,
+    /// The secrets that this reconcile removed from the uploaded object.
+    pub removed_secrets: BTreeSet<String>,
+    /// The ID of the asynchronous write that this reconcile started.
+    pub operation: Option<String>,
+    /// This reconcile has moved the member's rule, or tried to.
+    pub moved: bool,
+    /// Cloudflare rejected a write in a way that suggests an outdated read, so the object was read again.
+    pub update_missed: bool,
+    /// The hold for an update that Cloudflare answered with 404. It applies if the object can still be read.
+    pub missed_update: Option<Hold>,
+    /// The hold for a write that may have needed the other of POST and PUT, which is tried next.
+    pub wrong_method: Option<Hold>,
+    /// The member's write, sent alone, timed out.
+    pub hung: bool,
+    /// The ID of the object that an observed member has found. It gets no label, so only its status will record this.
+    pub observed: Option<String>,
+    /// The member's object now belongs to its successor.
+    pub handed_over: bool,
+    /// Cloudflare's error message and code, if it rejected an update because another object has the new key.
+    pub rename_rejected: Option<String>,
+    /// The member's write is postponed to the unit's next reconcile.
+    pub deferred: bool,
+}
+
+/// In-memory state that a unit keeps between reconciles. No proof of ownership depends on it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Memory {
+    /// Members whose write Cloudflare rejected, with their generation at that time. They are excluded from batches
+    /// until the generation changes.
+    pub quarantine: BTreeMap<MemberId, i64>,
+    /// Members whose batch failed with a server error or without a response.
+    pub failed_batches: BTreeMap<MemberId, FailedBatch>,
+    /// The time of the unit's last successful write. It tells one write that fails from an outage.
+    pub succeeded: Option<Timestamp>,
+    /// The time at which kflare last wrote each member's object.
+    pub written: BTreeMap<MemberId, Timestamp>,
+    /// The keys of recently created or updated objects, which lists may not show yet. An entry is kept for as long as
+    /// its member is in `written`.
+    pub made: BTreeMap<String, MemberId>,
+    /// The optional fields that each member's last write set. The status lacks them if the resource was edited during
+    /// that write. An entry is kept for as long as its member is in `written`.
+    pub applied: BTreeMap<MemberId, Vec<&'static str>>,
+    /// The start time of this process. A previous process may have made writes until then that are not recorded here.
+    pub since: Option<Timestamp>,
+    /// The number of objects in the last full list.
+    pub listed: Option<usize>,
+    /// Whether the parent's quota was insufficient at the last check, or a create was rejected for exceeding it.
+    pub full: bool,
+    /// The ID and version of a phase's entry point after the last write in `written`.
+    pub revision: Option<(String, u64)>,
+}
+
+/// A member's write that keeps failing with a server error or without a response.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FailedBatch {
+    /// The member's generation. An edit ends the suspicion.
+    pub generation: i64,
+    /// The size of the batch that was split.
+    pub size: usize,
+    /// How often the member's batch is to be split, at most twice.
+    pub splits: u8,
+    /// The time of the failure that led to the first split.
+    pub at: Timestamp,
+}

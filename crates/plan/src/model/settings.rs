@@ -1,0 +1,27 @@
+//! Defines [`Settings`], the operator's flags that change how every resource is planned.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+/// The flags that apply to every resource. A zero duration turns its feature off.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Settings {
+    /// Whether every resource is only observed, whatever its management policy.
+    pub observes_only: bool,
+    /// How long the object of a deleted resource waits for a successor.
+    pub rename_grace: Duration,
+    /// The time between two checks of an account's token.
+    pub token_check_interval: Duration,
+    /// How long before a token expires each check warns.
+    pub token_expiry_warning: Duration,
+    /// The only namespaces whose Secrets may be used. Empty allows all.
+    pub secret_namespaces: BTreeSet<String>,
+}
+
+impl Settings {
+    /// Whether kflare may read and write the Secrets of a namespace.
+    #[must_use]
+    pub fn allows_secrets_in(&self, namespace: &str) -> bool {
+        self.secret_namespaces.is_empty() || self.secret_namespaces.contains(namespace)
+    }
+}

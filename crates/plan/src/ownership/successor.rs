@@ -1,0 +1,163 @@
+//! Gives the object of a deleted resource to its successor: another resource of the same kind and namespace that
+//! describes the same object. Renaming a resource therefore changes nothing in Cloudflare.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use jiff::Timestamp;
+use kinds::hooks::put;
+use kinds::table::Parents;
+use kinds::{Key, Reason, Resource, names};
+use serde_json::{Value, json};
+
+use crate::decide::deletion::release;
+use crate::decide::lifecycle::ensure_no_conflict;
+use crate::model::act::{Patch, Target, Write};
+use crate::model::context::account_id;
+use crate::model::create_intent::CreateIntent;
+use crate::model::hold::Hold;
+use crate::model::policy;
+use crate::model::snapshot::{Member, Snapshot};
+use crate::model::step::Step;
+use crate::model::unit::MemberId;
+use crate::ownership::fingerprint::digest;
+use crate::report::Event;
+
+/// A resource that can take over an object.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Successor {
+    key: Key,
+    uid: String,
+    version: String,
+    finalizers: Vec<String>,
+    created: Option<Timestamp>,
+    /// The ID of the object that it has already.
+    external: Option<String>,
+    has_label: bool,
+}
+
+/// The resources that could take over an object, by the object that they describe.
+#[derive(Debug, Default)]
+pub struct Successors(BTreeMap<String, Vec<Successor>>);
+
+impl Successors {
+    /// Adds a resource, unless it is being deleted or may have created an object of its own.
+    pub fn add(&mut self, member: &Member) {
+        let (object, metadata) = (&member.object, &member.object.metadata);
+        let is_free = !object.is_deleting() && CreateIntent::of(object).is_none();
+        let Some(described) = described(member).filter(|_| is_free) else { return };
+        self.0.entry(described).or_default().push(Successor {
+            key: object.key(),
+            uid: metadata.uid.clone(),
+            version: metadata.resource_version.clone(),
+            finalizers: metadata.finalizers.clone(),
+            created: metadata.creation_timestamp,
+            external: member.external_id().map(str::to_owned),
+            has_label: member.label().is_some(),
+        });
+    }
+
+    /// Returns the successor of a member that is being deleted: the one that already has its object, as after a
+    /// restart, or else the oldest.
+    #[must_use]
+    pub fn of(&self, member: &Member) -> Option<Box<Successor>> {
+        let external = member.external_id().filter(|_| !self.0.is_empty())?;
+        let all = self.0.get(&described(member)?)?.iter();
+        let free = all.filter(|other| other.external.as_deref().is_none_or(|other| other == external));
+        free.min_by_key(|other| (!other.has_label, other.created, &other.key)).cloned().map(Box::new)
+    }
+}
+
+/// Identifies the object that a member describes, within its namespace.
+///
+/// A referenced resource may be renamed at the same time, and its successor has no ID until then. Its key therefore
+/// stands in for its ID.
+fn described(member: &Member) -> Option<String> {
+    let (kind, object) = (member.kind, &member.object);
+    let account = account_id(member.account.found()?)?;
+    let mut referenced = BTreeMap::new();
+    for reference in kind.references {
+        let target = kinds::kind(reference.kind)?;
+        let Some(found) = member.references.get(reference.field).and_then(|it| it.found()) else { continue };
+        let mut found = Resource::clone(found);
+        if target.hands_over() {
+            let key: Vec<&Value> = target.identity.key.iter().map(|field| &found.spec[field]).collect();
+            let stand_in = json!(digest(&json!(key)));
+            put(&mut found.status, target.identity.status, stand_in);
+        }
+        referenced.insert(reference.field, (target, found));
+    }
+    let (parent_kind, parent) = referenced.get(kind.parent()?.field)?;
+    let parents: Parents<'_> = referenced.iter().map(|(field, (_, found))| (*field, found)).collect();
+    let canonical = (kind.hooks.canonical)(&(kind.hooks.body)(&object.spec, &parents).ok()?, &parents);
+    // The key of a CNAME lacks its content, which must be equal too.
+    let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
+    let place = (&object.metadata.namespace, account, parent_kind.shown_id(parent)?, kind.partition(object));
+    Some(json!([place, (kind.hooks.key)(&canonical), fields.collect::<Vec<_>>()]).to_string())
+}
+
+/// Returns the ID of the object that the member can pass on.
+fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) -> Option<&'m str> {
+    let is_foreign = member.object.has_reason(Reason::AlreadyExists) && member.kind.routes.upload.is_some();
+    let may_pass =
+        member.kind.hands_over() && !policy::is_observed(member) && !member.progress.deleted && !is_foreign;
+    member.external_id().filter(|external| may_pass && ensure_no_conflict(snapshot, id, external).is_ok())
+}
+
+/// Returns the next step for a deleted member that has a successor: write the successor's label, then remove the
+/// member's own finalizer.
+pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Option<Step> {
+    let (successor, label) = (member.successor.as_ref()?, member.kind.identity.label?);
+    let external = owned(snapshot, id, member)?;
+    if member.progress.handed_over || successor.has_label {
+        return Some(release(member));
+    }
+    let mut finalizers = successor.finalizers.clone();
+    if !finalizers.iter().any(|name| name == names::FINALIZER) {
+        finalizers.push(names::FINALIZER.to_owned());
+    }
+    let mut body = json!({"metadata": {
+        "uid": successor.uid,
+        "resourceVersion": successor.version,
+        "finalizers": finalizers,
+        "labels": {label: external},
+    }});
+    if policy::is_adopted(member.kind, &member.object) {
+        body["metadata"]["annotations"][names::ADOPTED] = json!("true");
+    }
+    Some(Step::Kubernetes(
+        Write::HandOver,
+        Patch::merge(Target::Kind(member.kind.name), successor.key.clone(), body),
+    ))
+}
+
+/// Holds a deletion for the grace period, because tools such as Helm and Argo CD may create the successor only after
+/// they have deleted the old resource.
+pub(crate) fn ensure_grace_is_over(
+    snapshot: &Snapshot,
+    id: &MemberId,
+    member: &Member,
+    now: Timestamp,
+) -> Result<(), Hold> {
+    let grace = member.settings.rename_grace;
+    let deleted = member.object.metadata.deletion_timestamp.filter(|_| owned(snapshot, id, member).is_some());
+    let Some(deleted) = deleted else { return Ok(()) };
+    let left = grace.saturating_sub(Duration::try_from(now.duration_since(deleted)).unwrap_or_default());
+    if left.is_zero() {
+        return Ok(());
+    }
+    let message = format!(
+        "waiting {} s (--rename-grace-period) before deleting the object in Cloudflare, in case a {} with another name \
+         takes it over",
+        grace.as_secs(),
+        member.kind.name
+    );
+    Err(Hold { retry_after: Some(left), ..Hold::new(Reason::AwaitingSuccessor, message) })
+}
+
+/// Returns the Event for a member that gave its object away in this reconcile.
+pub(crate) fn event(member: &Member) -> Option<Event> {
+    let successor = member.successor.as_ref().filter(|_| member.progress.handed_over)?;
+    let note = format!("{} {} now manages the object in Cloudflare", member.kind.name, successor.key);
+    Some(Event { normal: true, reason: Reason::HandedOff, note })
+}
