@@ -25,6 +25,7 @@ use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::policy;
 use crate::model::request::reading_context;
+use crate::model::snapshot::Observed;
 use crate::model::snapshot::{Member, Snapshot};
 use crate::model::step::{MemberStep, Step};
 use crate::model::unit::MemberId;
@@ -168,14 +169,9 @@ fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     let (old, hold) = (&member.object, hold.as_ref());
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
     record_object(member, hold, &mut status);
-    // A rate limit says nothing about the object, and a resource that is not Ready would block its children.
-    let stays_ready = hold.is_some_and(|hold| hold.reason == Reason::RateLimited)
-        && old.ready() == Some("True")
-        && !old.is_deleting();
-    let (reason, event) = if stays_ready {
-        (Reason::RateLimited, None)
-    } else {
-        record_conditions(member, hold, &mut status, now)
+    let (reason, event) = match hold.filter(|hold| stays_ready(member, hold)) {
+        Some(hold) => (hold.reason, None),
+        None => record_conditions(member, hold, &mut status, now),
     };
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
     let is_applied =
@@ -191,6 +187,20 @@ fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
         next: next(member, hold, now),
         status: (status != old.status).then_some(status),
     }
+}
+
+/// Whether a Ready resource keeps its condition despite a hold that says nothing about its object. That is so for a rate
+/// limit, and for the first failure of a periodic read, which would otherwise make all its children unready too.
+fn stays_ready(member: &Member, hold: &Hold) -> bool {
+    let is_unread =
+        [&member.live, &member.verified].into_iter().any(|read| matches!(read, Observed::Failed(_)));
+    let is_blip = hold.reason == Reason::APIError
+        && member.class == Class::Drift
+        && is_unread
+        && member.kind.is_referenced();
+    (hold.reason == Reason::RateLimited || is_blip)
+        && member.object.ready() == Some("True")
+        && !member.object.is_deleting()
 }
 
 /// Writes what the status says about the Cloudflare object and the member's Secrets.

@@ -3,7 +3,6 @@
 //! The flags of the Go kflare keep their names, so its manifests keep working. Rarely used flags set `hide_short_help`,
 //! which leaves them out of `-h` but not out of `--help`.
 
-use std::num::NonZeroU16;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -88,8 +87,8 @@ pub struct RunArguments {
     ///
     /// One reconcile can cover many resources, such as all DNSRecords of a zone. By default, eight reconciles of any
     /// kinds run at once.
-    #[arg(long, hide_short_help = true, env = "MAX_CONCURRENT_RECONCILES", value_name = "COUNT")]
-    pub max_concurrent_reconciles: Option<NonZeroU16>,
+    #[arg(long, hide_short_help = true, env = "MAX_CONCURRENT_RECONCILES", value_name = "COUNT", value_parser = clap::value_parser!(u16).range(1..))]
+    pub max_concurrent_reconciles: Option<u16>,
 
     /// Time that a deleted resource's Cloudflare object waits for a successor
     ///

@@ -25,7 +25,7 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
     config.default_deletion = arguments.default_deletion_policy.into();
     config.budgets = Arc::new(Budgets::new(arguments.cloudflare_rate_limit));
     if let Some(count) = arguments.max_concurrent_reconciles {
-        config.concurrency_per_kind = count.get().into();
+        config.concurrency_per_kind = count.into();
         // Twice as many, so that one busy kind cannot hold up the others.
         config.concurrency = config.concurrency.max(2 * config.concurrency_per_kind);
     }

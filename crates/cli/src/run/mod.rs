@@ -100,6 +100,8 @@ async fn operate(arguments: &RunArguments, ends: &mut ShutdownSignals) -> anyhow
         cloudflare = %terminal::harmless(&arguments.cloudflare_api_url),
         lease = config.leader.as_ref().map(|leader| format!("{}/{}", leader.namespace, leader.name)),
         observe_only = config.settings.observes_only.then_some(true),
+        namespaces = Some(arguments.scope.watch_namespaces.join(",")).filter(|names| !names.is_empty()),
+        selector = (!config.scope.selector.is_null()).then(|| config.scope.selector.to_string()),
         "starting"
     );
     let operator = Operator::start(client.clone(), cloudflare, config.clone());

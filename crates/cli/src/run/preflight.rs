@@ -29,6 +29,16 @@ pub(super) async fn check(
     if config.ingress.is_some() {
         cluster::check_ingresses(client, server, config).await?;
     }
+    for listed in config.scope.namespaces.union(&config.settings.secret_namespaces) {
+        if let Err(ClusterError::NoSuchNamespace(name)) =
+            cluster::check_namespace(client, server, listed).await
+        {
+            tracing::warn!(
+                namespace = name,
+                "a namespace in --watch-namespaces or --secret-namespaces does not exist"
+            );
+        }
+    }
     cluster::check_namespace(client, server, namespace).await
 }
 

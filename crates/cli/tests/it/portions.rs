@@ -49,5 +49,9 @@ fn more_new_records_than_a_pass_takes_in_are_created_pass_by_pass() {
     let calls = |method: &str, route: &str| counts.get(&(method.to_owned(), route.to_owned())).copied();
     assert_eq!(calls("POST", "/zones/{zone_id}/dns_records/batch"), Some(3));
     assert_eq!(calls("POST", "/zones/{zone_id}/dns_records"), None);
-    assert_eq!(calls("GET", "/zones/{zone_id}/dns_records"), Some(3), "one list for each pass");
+    assert_eq!(
+        calls("GET", "/zones/{zone_id}/dns_records"),
+        Some(5),
+        "one list for each batch, and for the postponed statuses"
+    );
 }

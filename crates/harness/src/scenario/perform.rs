@@ -115,6 +115,10 @@ fn cloudflare(api: &Cloudflare, edit: &CloudflareEdit) -> Result<(), String> {
             let mut body = object_of(fields);
             body["name"] = json!(name);
             body["type"] = json!(record.kind);
+            if let Some(tunnel) = text(&body, "content").strip_prefix("@tunnel/") {
+                body["content"] =
+                    json!(format!("{}.cfargotunnel.com", objects::id_of(api, "tunnel", tunnel)?));
+            }
             api.put_record(&zone, body).map(drop).map_err(|errors| refusal(&errors))
         }
         CloudflareEdit::SetRecord(record, fields) => each_record(api, record, |zone, id| {

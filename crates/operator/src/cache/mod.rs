@@ -76,8 +76,10 @@ pub struct Cache {
     pub scope: Scope,
     /// The flags that apply to every resource.
     pub(crate) settings: Arc<Settings>,
-    /// The watched resources that the scope excludes, each with its token Secrets.
-    unwatched: BTreeMap<MemberId, Box<[Key]>>,
+    /// The watched resources that the scope excludes.
+    unwatched: BTreeMap<MemberId, unwatched::Excluded>,
+    /// The same resources, by the hashes of what they use.
+    unwatched_uses: BTreeSet<(u64, MemberId)>,
     /// The members whose writes keep timing out. Each is a unit of its own, so that it does not delay its neighbours.
     pub(crate) isolated: BTreeSet<MemberId>,
     stores: BTreeMap<&'static str, Store>,

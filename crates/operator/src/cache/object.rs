@@ -205,7 +205,7 @@ pub fn labels(meta: &ObjectMeta) -> BTreeMap<String, String> {
 }
 
 /// Hashes a value's JSON. The hash is stable within one process. Maps are sorted, so equal values have equal JSON.
-fn digest(value: &impl Serialize) -> u64 {
+pub(super) fn digest(value: &impl Serialize) -> u64 {
     struct Sink(DefaultHasher);
     impl io::Write for Sink {
         fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {

@@ -118,6 +118,11 @@ impl Credentials {
         reading.read.await
     }
 
+    /// Drops the recent read of a Secret that kflare has written since.
+    pub fn forget(&self, key: &Key) {
+        self.recent.lock().unwrap_or_else(PoisonError::into_inner).remove(key);
+    }
+
     /// Returns how long ago this process first saw a token, or `None` if token age is not tracked.
     #[must_use]
     pub fn token_age(&self, token: &Secret) -> Option<Duration> {

@@ -138,6 +138,8 @@ impl<'c> Reconcile<'c> {
             if member.object.is_deleting() {
                 member.dependents.extend(state.dependents(id));
                 member.tenants = state.tenants(id);
+                let others = state.cache.unwatched_users(member.kind, &member.object);
+                member.tenants.extend(others.map(|other| format!("{other} (outside --watch-selector)")));
             }
         }
         drop(state);
@@ -369,6 +371,7 @@ pub(crate) fn note(context: &Context, act: &Act, outcome: &Outcome, expected: Op
             }
         }
         (plan::model::act::Target::Secret, Outcome::Done(Reply::Kubernetes(object))) => {
+            context.credentials.forget(&patch.key);
             context.shared.lock().wrote_secret(&patch.key, &object.metadata.resource_version);
         }
         // The patch may still be applied, so keep expecting its watch event.

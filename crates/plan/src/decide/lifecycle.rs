@@ -280,8 +280,10 @@ pub(crate) fn duplicates<'f>(
         // A singleton document keeps the creation time of its first write, so that time says nothing about this create.
         let is_new =
             member.kind.routes.whole.is_some() || mark.may_have_created(object, member.kind.identity.created);
+        // A tenant can write the annotation, so it proves nothing outside the tenant's hostnames.
         let ours = free
             && is_new
+            && access::ensure_host_granted(member, object).is_ok()
             && full_key(member, object, &context.parents) == key
             && mark.makes(&fingerprint(member.kind, object, &context.parents), made_now.as_deref());
         ours.then(|| external.to_owned())

@@ -20,8 +20,9 @@ type Labels = BTreeMap<String, String>;
 /// Fails if the member references a resource that this operator does not watch.
 pub(crate) fn ensure_watched(member: &Member) -> Result<(), Hold> {
     let Some(other) = &member.unwatched else { return Ok(()) };
+    let token = if other.key.namespace.is_empty() { ", or its token Secret," } else { "" };
     let message = format!(
-        "{other} is outside this operator's --watch-namespaces or --watch-selector; bring both resources into the scope \
+        "{other}{token} is outside this operator's --watch-namespaces or --watch-selector; bring both into the scope \
          of one operator"
     );
     Err(Hold::new(Reason::NotWatched, message))

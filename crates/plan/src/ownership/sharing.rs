@@ -68,6 +68,7 @@ pub(crate) fn ensure_specs_agree(id: &MemberId, member: &Member, diffs: &[FieldD
         let named = [sharer.kind.external_id(object), object.status_str(sharer.kind.identity.status)];
         named.contains(&external)
             && !object.is_deleting()
+            && !policy::is_observed(sharer)
             && shares_object(member, sharer)
             && order(other, sharer) < order(id, member)
     });

@@ -34,6 +34,7 @@ pub struct Successor {
     /// The ID of the object that it has already.
     external: Option<String>,
     has_label: bool,
+    is_observed: bool,
 }
 
 /// The resources that could take over an object, by the object that they describe.
@@ -54,17 +55,20 @@ impl Successors {
             created: metadata.creation_timestamp,
             external: member.external_id().map(str::to_owned),
             has_label: member.label().is_some(),
+            is_observed: policy::is_observed(member),
         });
     }
 
     /// Returns the successor of a member that is being deleted: the one that already has its object, as after a
-    /// restart, or else the oldest.
+    /// restart, or else the oldest. An observed one comes last.
     #[must_use]
     pub fn of(&self, member: &Member) -> Option<Box<Successor>> {
         let external = member.external_id().filter(|_| !self.0.is_empty())?;
         let all = self.0.get(&described(member)?)?.iter();
         let free = all.filter(|other| other.external.as_deref().is_none_or(|other| other == external));
-        free.min_by_key(|other| (!other.has_label, other.created, &other.key)).cloned().map(Box::new)
+        free.min_by_key(|other| (!other.has_label, other.is_observed, other.created, &other.key))
+            .cloned()
+            .map(Box::new)
     }
 }
 

@@ -7,6 +7,7 @@ mod ingresses;
 mod limits;
 mod output;
 mod rejected;
+mod requests;
 mod rules;
 mod same;
 mod tunnels;

@@ -2,23 +2,17 @@
 //! one by one with those that the operator sends. A second plan must then show no changes.
 
 use std::path::Path;
-use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use bytes::Bytes;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::simulation::draw;
 use harness::world::{DefaultTunnelFlags, TUNNEL};
-use http::Request;
 use kinds::table::IdFormat;
-use operator::{Operator, Transport};
-use plan::model::act::{GENERATED, HIDDEN, Verb};
 use plan::predict::placeholder_id;
 use plan::{Act, MemberId, Request as Asked};
 use serde_json::Value;
-use tower::ServiceExt;
-use tower::util::BoxCloneSyncService;
 
+use super::requests::{carried_out, line, single};
 use super::*;
 
 /// Worlds that are compared by `.ci/full tests`, and otherwise. Each takes about half a second.
@@ -26,15 +20,13 @@ const SEEDS: u64 = 60;
 const SEEDS_BUDGET: u64 = 24;
 
 /// Virtual time allowed for the operator, enough for back-offs and requeues to finish.
-const RUN: Duration = Duration::from_secs(400);
+pub(super) const RUN: Duration = Duration::from_secs(400);
 
 /// Longer than the sandbox takes to replace the items of a few lists in turn.
 const OPERATIONS_END: Duration = Duration::from_secs(20);
 
 /// Scenario steps that would make the plan and the operator differ legitimately: faults, delays and restarts.
 const APART: &[&str] = &["fault", "crash", "start", "jump", "advance"];
-
-type Sent = Arc<Mutex<Vec<String>>>;
 
 #[test]
 fn what_a_plan_says_is_what_a_run_then_does() {
@@ -140,6 +132,22 @@ fn what_waits_for_ingresses_is_planned_to_wait() {
         })
         .unwrap();
     }
+}
+
+#[test]
+fn a_hand_over_is_planned_as_it_is_run() {
+    in_world(Options::default(), async |world| {
+        let old = output::record("www", "type: A, content: 192.0.2.1");
+        apply(world, &format!("{}{old}", output::ZONE));
+        run(world).await;
+        apply(world, &old.replacen("name: www", "name: web", 1));
+        run(world).await;
+        let planned = ask(world, Ask::delete(&old)).await.unwrap();
+        let text = text::render(&planned, Style::default());
+        assert!(text.contains("over to default/web") && planned.counts().held == 0, "{text}");
+        world.kubernetes.delete("DNSRecord", Some("default"), "www").unwrap();
+        agree(world, planned).await.unwrap_or_else(|problem| panic!("{problem}"));
+    });
 }
 
 #[test]
@@ -332,134 +340,6 @@ async fn stop_when_settled(world: &mut World) {
 
 fn name(object: &Value) -> &str {
     object["metadata"]["name"].as_str().unwrap_or_default()
-}
-
-/// What a new operator sends from here on until it is at rest: writes to Cloudflare and of objects.
-async fn carried_out(world: &World) -> Vec<String> {
-    let sent = Sent::default();
-    let (log, service) = (Arc::clone(&sent), world.kubernetes.service());
-    let (open, opened) = tokio::sync::watch::channel(false);
-    let kubernetes = tower::service_fn(move |request: Request<kube::client::Body>| {
-        let (log, service, mut opened) = (Arc::clone(&log), service.clone(), opened.clone());
-        async move {
-            opened.wait_for(|opened| *opened).await?;
-            let (head, body) = request.into_parts();
-            let body = body.collect_bytes().await?;
-            let path = head.uri.path();
-            // Plans do not show writes to kflare's Lease, Events or statuses.
-            let is_told = ["/status", "/leases", "/events"].iter().any(|part| path.contains(part));
-            if head.method != http::Method::GET && !is_told {
-                log.lock().unwrap().push(write(head.method.as_str(), path, &body));
-            }
-            let request = Request::from_parts(head, kube::client::Body::from(body));
-            service.oneshot(request).await.map_err(tower::BoxError::from)
-        }
-    });
-    let (_, inner, config) = world.ways();
-    // Plans do not show leader election or drift checks.
-    let config = Config { leader: None, drift_check_interval: None, ..config };
-    let log = Arc::clone(&sent);
-    let cloudflare: Transport =
-        BoxCloneSyncService::new(tower::service_fn(move |request: Request<Bytes>| {
-            if request.method() != http::Method::GET {
-                let body = as_planned(request.body());
-                log.lock().unwrap().push(format!("{} {} {body}", request.method(), request.uri()));
-            }
-            inner.clone().oneshot(request)
-        }));
-    let operator = Operator::start(kube::Client::new(kubernetes, "default"), cloudflare, config);
-    // A plan predicts an operator that has led for a while. For its first minute, the operator does not treat a missing
-    // object as deleted.
-    while operator.shared().lock().since.take().is_none() {
-        tokio::task::yield_now().await;
-    }
-    open.send_replace(true);
-    tokio::time::sleep(RUN).await;
-    drop(operator);
-    let sent = sent.lock().unwrap();
-    sent.clone()
-}
-
-/// The JSON body of a request to Cloudflare, or the first part of an upload, with placeholders for its secrets.
-fn as_planned(body: &[u8]) -> Value {
-    let text = String::from_utf8_lossy(body);
-    let json = text.split("\r\n").find_map(|line| serde_json::from_str(line).ok());
-    let mut body: Value = json.unwrap_or_default();
-    if let Some(secret) = body.get_mut("tunnel_secret") {
-        *secret = GENERATED.into();
-    }
-    let bindings = body.get_mut("bindings").and_then(Value::as_array_mut).into_iter().flatten();
-    for binding in bindings.filter(|binding| binding["type"] == "secret_text") {
-        binding["text"] = HIDDEN.into();
-    }
-    body
-}
-
-/// A write without the versions, times and secrets that only the API server, the clock and Cloudflare know.
-fn write(method: &str, path: &str, body: &[u8]) -> String {
-    let mut body: Value = serde_json::from_slice(body).unwrap_or_default();
-    let name = body["metadata"]["name"].as_str().filter(|_| method == "POST").map(str::to_owned);
-    let (above, last) = path.rsplit_once('/').unwrap_or_default();
-    let plural = above.rsplit('/').next().unwrap_or_default();
-    let (plural, name) = name.map_or((plural, last.to_owned()), |name| (last, name));
-    mask_expiry(&mut body, plural);
-    for value in body["data"].as_object_mut().into_iter().flat_map(|data| data.values_mut()) {
-        *value = HIDDEN.into();
-    }
-    format!("{method} {plural} {name} {body}")
-}
-
-fn mask_expiry(body: &mut Value, plural: &str) {
-    let Some(metadata) = body["metadata"].as_object_mut() else { return };
-    metadata.remove("resourceVersion");
-    if plural == "secrets" {
-        metadata.remove("uid");
-    }
-    let mark = metadata.get_mut("annotations").and_then(|all| all.get_mut(kinds::names::CREATING));
-    if let Some(mark) = mark
-        && let Some(text) = mark.as_str()
-    {
-        *mark = text.split(" until ").next().unwrap_or_default().into();
-    }
-}
-
-/// An act as the recorder would write it.
-fn line(act: &Act) -> String {
-    match &act.request {
-        Asked::Cloudflare { call, .. } => {
-            format!("{} {} {}", call.method, call.uri(), call.body.clone().unwrap_or_default())
-        }
-        Asked::Kubernetes(asked) => {
-            let plural = match asked.target {
-                plan::model::act::Target::Kind(name) => kinds::kind(name).map_or("", |kind| kind.plural),
-                plan::model::act::Target::Secret => "secrets",
-                plan::model::act::Target::Lease => "leases",
-                plan::model::act::Target::Ingress | plan::model::act::Target::IngressStatus => "ingresses",
-            };
-            let name = Some(&asked.key.name).filter(|_| asked.verb != Verb::Create);
-            let path = name.map_or_else(|| format!("/{plural}"), |name| format!("/{plural}/{name}"));
-            write(asked.verb.method(), &path, asked.body.to_string().as_bytes())
-        }
-    }
-}
-
-/// Splits a batch into single requests, because the grouping depends on timing.
-fn single(line: &str) -> Vec<String> {
-    let batch = line.split_once("/batch ").and_then(|(path, body)| {
-        let body: Value = serde_json::from_str(body).ok()?;
-        Some((path.strip_prefix("POST ")?.to_owned(), body))
-    });
-    let Some((path, body)) = batch else { return vec![line.to_owned()] };
-    let part = |method: &str, mut part: Value| match part.as_object_mut().and_then(|part| part.remove("id")) {
-        Some(id) if method == "DELETE" => format!("{method} {path}/{} null", id.as_str().unwrap_or_default()),
-        Some(id) => format!("{method} {path}/{} {part}", id.as_str().unwrap_or_default()),
-        None => format!("{method} {path} {part}"),
-    };
-    let parts = [("posts", "POST"), ("patches", "PATCH"), ("puts", "PUT"), ("deletes", "DELETE")];
-    let all = parts.iter().flat_map(|(name, method)| {
-        body[*name].as_array().into_iter().flatten().map(|entry| part(method, entry.clone()))
-    });
-    all.collect()
 }
 
 /// A recorded request with stand-ins for the IDs that were not known before.

@@ -60,6 +60,10 @@ pub(super) fn may_touch(claim: &Claim<'_>, change: &Change) -> bool {
     // A label or status that a person wrote is a claim, too.
     let by_hand = first.author == Author::Scene || life.was_tampered_with();
     let adopts = ["adopt", "adopt-or-create"].contains(&annotation(&first.object, names::ADOPTION_POLICY));
+    // An observed resource adopts its object once it is managed.
+    let is_observed = |object| annotation(object, names::MANAGEMENT_POLICY) == "observe";
+    let adopts =
+        adopts || is_observed(&first.object) && life.at(change.at).is_some_and(|now| !is_observed(now));
     let names_it = annotation(&first.object, names::ADOPT_ID) == change.id;
     if !(by_hand || adopts || names_it) {
         return false;

@@ -69,11 +69,9 @@ pub(super) fn record_mismatches(subject: &Subject<'_>) -> Option<String> {
     let is_set = |field: &&&str| path(spec, &format!("/{field}")).is_some();
     let compared = ALWAYS.iter().chain(OPTIONAL.iter().filter(is_set));
     // Quotes around TXT content do not change what the record answers.
-    let is_quoted = |field: &str| {
-        spec["type"] == "TXT"
-            && field == "content"
-            && record[field] == format!("\"{}\"", text(&wanted, "/content"))
-    };
+    let unquoted = |record: &Value| text(record, "/content").replace("\" \"", "").replace('"', "");
+    let is_quoted =
+        |field: &str| spec["type"] == "TXT" && field == "content" && unquoted(record) == unquoted(&wanted);
     let mut differing = compared.filter(|field| wanted[**field] != record[**field] && !is_quoted(field));
     if let Some(field) = differing.next() {
         return Some(format!("its {field} is {} in Cloudflare, not {}", record[*field], wanted[*field]));

@@ -102,9 +102,10 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     }
     if let (Some(before), Some(after)) = (&change.before, &change.after) {
         // A deletion may have been waiting for a reference that the spec no longer has.
-        let dropped = before.references.iter().filter(|reference| !after.references.contains(reference));
-        let dropped = dropped.map(|(kind, key)| MemberId { kind, key: key.clone() });
-        woken.extend(dropped.filter(|target| cache.is_going(target)));
+        // A Worker keeps such a reference until its next upload, so any change counts.
+        let former = before.references.iter().filter(|_| before.references != after.references);
+        let former = former.map(|(kind, key)| MemberId { kind, key: key.clone() });
+        woken.extend(former.filter(|target| cache.is_going(target)));
     }
     if let (Some(before), Some(after)) = (&change.before, &change.after)
         && after.claim.is_some()

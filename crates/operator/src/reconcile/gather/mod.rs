@@ -193,9 +193,7 @@ pub async fn credentials(
         if let Some(place) = token_place(member).filter(|place| needs_token(member, place)) {
             places.insert(id.clone(), place);
             // The garbage collector removes the Secret of a deleted resource.
-            kept.extend(
-                kept_secrets(member).filter(|_| !member.object.is_deleting() && !policy::is_observed(member)),
-            );
+            kept.extend(kept_secrets(member).filter(|_| !member.object.is_deleting()));
         }
         if member.kind.secret.is_some() {
             let own = protection::referenced(member).into_iter().chain(protection::recorded(member));
@@ -259,7 +257,11 @@ pub async fn credentials(
 
 /// Returns the Secrets that kflare manages for a member: the desired one and any recorded under an earlier name.
 fn kept_secrets(member: &Member) -> impl Iterator<Item = Key> + use<> {
-    issued_secret::wanted(member).into_iter().chain(issued_secret::recorded(member))
+    let is_managed = !policy::is_observed(member);
+    issued_secret::wanted(member)
+        .into_iter()
+        .chain(issued_secret::recorded(member))
+        .filter(move |_| is_managed)
 }
 
 /// Looks up the token at a Secret key, first in the known tokens and then in the Secrets just read.

@@ -66,6 +66,9 @@ impl<'c> CacheView<'c> {
             }
         }
         member.account = self.account(member.kind, &member.object);
+        if member.account == Lookup::Missing && member.unwatched.is_none() {
+            member.unwatched = self.unwatched_account(member);
+        }
         let namespace = &member.object.metadata.namespace;
         member.namespace = if namespace.is_empty() {
             Lookup::Found(BTreeMap::new())
@@ -80,6 +83,15 @@ impl<'c> CacheView<'c> {
         if member.object.is_deleting() {
             self.fill_dependents(member);
         }
+    }
+
+    /// Returns the account of the member's parent, if it is outside the scope.
+    fn unwatched_account(&self, member: &Member) -> Option<Box<MemberId>> {
+        let reference = member.kind.parent()?;
+        let parent = member.references.get(reference.field)?.found()?;
+        let above = kinds::kind(reference.kind)?.parent()?;
+        let account = MemberId { kind: above.kind, key: above.targets(parent).next()?.1 };
+        self.cache.is_unwatched(&account).then(|| Box::new(account))
     }
 
     fn fill_dependents(&mut self, member: &mut Member) {

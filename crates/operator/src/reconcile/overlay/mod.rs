@@ -182,6 +182,12 @@ impl Overlay {
 
     /// Simulates an act, records its effect in the overlay, and returns the predicted outcome.
     pub fn act(&self, snapshot: &Snapshot, act: &Act, shared: &Shared) -> Outcome {
+        if let (Request::Kubernetes(patch), [part]) = (&act.request, act.parts.as_slice())
+            && part.write == Write::HandOver
+        {
+            // The successor is in the cache, but need not be in the snapshot.
+            return self.patch(act, patch, shared);
+        }
         let outcome = predict::predict(act, snapshot);
         let mut inner = self.lock();
         inner.acts.push((snapshot.unit.clone(), act.clone()));

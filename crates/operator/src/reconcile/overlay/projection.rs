@@ -54,7 +54,7 @@ impl Overlay {
         }
     }
 
-    fn patch(&self, act: &Act, patch: &Patch, shared: &Shared) -> Outcome {
+    pub(super) fn patch(&self, act: &Act, patch: &Patch, shared: &Shared) -> Outcome {
         let state = shared.lock();
         let base = match patch.target {
             Target::Kind(kind) => state.cache.get(kind, &patch.key).found().cloned(),

@@ -11,7 +11,7 @@ use crate::ingress::class::{ClassNames, Classes};
 use crate::ingress::exposure::{HoldReason, IngressState};
 use crate::ingress::host_ownership::{self, HostOwnership};
 use crate::ingress::objects::{Ingress, IngressClass, Service};
-use crate::ingress::observation::is_frozen;
+use crate::ingress::observation::{is_frozen, is_observed};
 use crate::ingress::{ExposedIngress, ExposureContext, Notice, Selection, expose, select};
 use crate::model::snapshot::Lookup;
 use kinds::cloudflared::PathExpression;
@@ -172,6 +172,10 @@ impl RoutingView {
             }
             return;
         }
+        // An observed Ingress that no tunnel has served has nothing to keep, and must not hold up others of its hosts.
+        if is_observed(object) && !expose(&json, around).was_served_elsewhere(None) {
+            return;
+        }
         let leaves = index.is_unsaid()
             && selection == Selection::Flags
             && index.before(&expose(&json, around)).is_some();
@@ -328,7 +332,7 @@ impl Index {
             Selection::Tunnel(tunnel) => match self.leads.as_ref().map(|leads| leads.get(&tunnel)) {
                 Some(Some(source)) => Destination::To(source.clone()),
                 Some(None) => Destination::Nowhere(format!(
-                    "the IngressClass references Tunnel {tunnel}, which does not exist; create it, and check that --controllers includes resources"
+                    "the IngressClass references Tunnel {tunnel}, which does not exist; create it, and check that --controllers includes resources and that kflare watches it"
                 )),
                 None => Destination::Unknown(format!("Tunnel {tunnel} has not been listed yet")),
             },
