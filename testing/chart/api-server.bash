@@ -140,7 +140,7 @@ scoped_operators_keep_to_their_namespaces() {
         ready -n "$team" tunnel/edge
         quietly get -n "$team" secret/edge
     done
-    field_is '{..finalizers}{..status}' "" -n c tunnel/edge cloudflareaccount/c || fail "a resource outside both scopes was touched"
+    field_is '{..finalizers}{..conditions}' "" -n c tunnel/edge cloudflareaccount/c || fail "a resource outside both scopes was touched"
     if tail -n "+$((lines + 1))" "$audit" | grep -E '"username":"[a-z:-]*:kflare-(aa|bb)"' | grep -F '"code":403' >"$scratch/forbidden"; then
         fail "the namespaced roles forbade these requests: $(cut -c1-900 "$scratch/forbidden")"
     fi

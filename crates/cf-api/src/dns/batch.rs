@@ -62,7 +62,8 @@ impl BatchResponse {
     ///
     /// # Errors
     /// [`BatchError::Count`] or [`BatchError::Foreign`] if they cannot be matched unambiguously.
-    pub fn read(body: &BatchBody, answer: &ApiResponse) -> Result<BatchResponse, BatchError> {
+    pub fn read(body: &BatchBody, mut answer: ApiResponse) -> Result<BatchResponse, BatchError> {
+        let answer = &mut answer;
         let ids = |changes: &[(String, Value)]| changes.iter().map(|(id, _)| id.clone()).collect::<Vec<_>>();
         Ok(BatchResponse {
             deletes: by_id("deletes", &body.deletes, answer)?,
@@ -73,17 +74,15 @@ impl BatchResponse {
     }
 
     /// The records in the order in which Cloudflare ran the operations: deletes, patches, puts, posts.
-    pub fn in_order(&self) -> impl Iterator<Item = &Value> {
-        self.deletes.iter().chain(&self.patches).chain(&self.puts).chain(&self.posts)
+    pub fn in_order(self) -> impl Iterator<Item = Value> {
+        self.deletes.into_iter().chain(self.patches).chain(self.puts).chain(self.posts)
     }
 }
 
-fn records<'a>(
-    list: &'static str,
-    wanted: usize,
-    answer: &'a ApiResponse,
-) -> Result<&'a [Value], BatchError> {
-    let records = answer.result.get(list).and_then(Value::as_array).map_or(&[][..], Vec::as_slice);
+/// Moves the records out of the response, because a copy of a full batch takes megabytes.
+fn records(list: &'static str, wanted: usize, answer: &mut ApiResponse) -> Result<Vec<Value>, BatchError> {
+    let records =
+        answer.result.get_mut(list).and_then(Value::as_array_mut).map(std::mem::take).unwrap_or_default();
     if records.len() == wanted {
         Ok(records)
     } else {
@@ -91,26 +90,26 @@ fn records<'a>(
     }
 }
 
-fn by_id(list: &'static str, ids: &[String], answer: &ApiResponse) -> Result<Vec<Value>, BatchError> {
-    let records = records(list, ids.len(), answer)?;
+fn by_id(list: &'static str, ids: &[String], answer: &mut ApiResponse) -> Result<Vec<Value>, BatchError> {
+    let mut records = records(list, ids.len(), answer)?;
     let id_of = |record: &Value, id: &str| record.get("id").and_then(Value::as_str) == Some(id);
     let mut sorted = Vec::with_capacity(ids.len());
     for (at, id) in ids.iter().enumerate() {
         // The record is nearly always at the same index. The search handles a response in a different order.
-        let record = records.get(at).filter(|record| id_of(record, id));
-        let record = record.or_else(|| records.iter().find(|record| id_of(record, id)));
-        sorted.push(record.ok_or(BatchError::Foreign { list, at })?.clone());
+        let found = Some(at).filter(|at| id_of(&records[*at], id));
+        let found = found.or_else(|| records.iter().position(|record| id_of(record, id)));
+        sorted.push(records[found.ok_or(BatchError::Foreign { list, at })?].take());
     }
     Ok(sorted)
 }
 
-fn by_place(posts: &[Value], answer: &ApiResponse) -> Result<Vec<Value>, BatchError> {
+fn by_place(posts: &[Value], answer: &mut ApiResponse) -> Result<Vec<Value>, BatchError> {
     let records = records("posts", posts.len(), answer)?;
-    for (at, (post, record)) in posts.iter().zip(records).enumerate() {
+    for (at, (post, record)) in posts.iter().zip(&records).enumerate() {
         let has_id = record.get("id").and_then(Value::as_str).is_some_and(|id| !id.is_empty());
         if !has_id || post.get("type") != record.get("type") {
             return Err(BatchError::Foreign { list: "posts", at });
         }
     }
-    Ok(records.to_vec())
+    Ok(records)
 }

@@ -43,12 +43,12 @@ fn answered() -> Value {
 
 #[test]
 fn a_batch_answer_is_read_back_to_its_operations() {
-    let read = BatchResponse::read(&changes(), &ApiResponse::of(answered())).unwrap();
-    let ids: Vec<&str> = read.in_order().map(|record| record["id"].as_str().unwrap()).collect();
+    let read = BatchResponse::read(&changes(), ApiResponse::of(answered())).unwrap();
+    let ids: Vec<Value> = read.in_order().map(|record| record["id"].clone()).collect();
     assert_eq!(ids, ["d1", "d2", "p1", "u1", "u2", "n1", "n2"]);
     let one = BatchBody { posts: vec![json!({ "type": "A" })], ..BatchBody::default() };
     let answer = json!({ "deletes": null, "patches": [], "posts": [{ "id": "n1", "type": "A" }] });
-    assert_eq!(BatchResponse::read(&one, &ApiResponse::of(answer)).unwrap().posts.len(), 1);
+    assert_eq!(BatchResponse::read(&one, ApiResponse::of(answer)).unwrap().posts.len(), 1);
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn a_batch_answer_that_does_not_fit_is_not_guessed() {
     let read = |change: fn(&mut Value)| {
         let mut answer = answered();
         change(&mut answer);
-        BatchResponse::read(&changes(), &ApiResponse::of(answer)).unwrap_err()
+        BatchResponse::read(&changes(), ApiResponse::of(answer)).unwrap_err()
     };
     let count = |list, wanted, got| BatchError::Count { list, wanted, got };
     let foreign = |list, at| BatchError::Foreign { list, at };

@@ -179,7 +179,7 @@ impl Sender {
                 let controller = act.parts.first().map_or("", |part| part.member.kind);
                 let terms = CallOptions { class, time, send_by: act.send_by, is_outdated, controller, cred };
                 match self.cloudflare.call(secret, call, terms).await {
-                    Ok(answer) if act.parts.len() > 1 => batch_reply(call, &answer),
+                    Ok(answer) if act.parts.len() > 1 => batch_reply(call, answer),
                     Ok(answer) => Outcome::Done(Reply::Cloudflare(answer.result)),
                     Err(CallError::Api(error)) => Outcome::Refused(error),
                     Err(CallError::NoAnswer(cause)) if cause.may_have_happened() => Outcome::Unknown(cause),
@@ -361,10 +361,10 @@ pub(crate) fn is_forbidden(error: &kube::Error) -> bool {
 }
 
 /// Matches the results of a batch to the act's parts, which are in Cloudflare's execution order.
-fn batch_reply(call: &Call, answer: &ApiResponse) -> Outcome {
+fn batch_reply(call: &Call, answer: ApiResponse) -> Outcome {
     let read = BatchResponse::read(&batch_body(call), answer);
     match read {
-        Ok(read) => Outcome::Done(Reply::Batch(read.in_order().cloned().collect())),
+        Ok(read) => Outcome::Done(Reply::Batch(read.in_order().collect())),
         Err(error) => {
             tracing::warn!(route = call.route, %error, "the batch response does not match the request");
             // The batch was probably applied, but only a read can confirm that.

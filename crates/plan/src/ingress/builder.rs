@@ -81,6 +81,8 @@ impl<'a> ExposureBuilder<'a> {
                 self.exposed.notices.push(Notice::LookupFailed(why));
             }
         }
+        // Every Ingress is held at once, and most have one path.
+        self.exposed.exposures.shrink_to_fit();
         self.exposed
     }
 
