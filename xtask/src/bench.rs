@@ -31,7 +31,7 @@ pub(crate) struct Options {
     /// Report missed timing targets without failing, for machines that run other work
     #[arg(long)]
     shared_machine: bool,
-    /// Benchmarks to run (see `kflare sandbox bench --help`); defaults to all
+    /// Benchmarks to run (see `kflare sandbox bench --help`); defaults to all but `scale`
     #[arg(value_name = "ROW")]
     rows: Vec<String>,
 }

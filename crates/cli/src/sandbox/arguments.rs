@@ -169,7 +169,7 @@ fn record_count() -> RangedU64ValueParser<u32> {
 
 fn rows_help() -> String {
     let names = harness::bench::ROWS.join(", ");
-    format!("Benchmarks to run: {names}; defaults to all")
+    format!("Benchmarks to run: {names}; defaults to all but scale")
 }
 
 /// The flags of `kflare sandbox sim`.

@@ -155,9 +155,6 @@ async fn measured(
     if is_sandbox && order.wants(&["binary"]) {
         table.rows.push(rows::binary()?);
     }
-    if order.rows.iter().any(|row| row == scale::NAME) {
-        table.rows.extend(scale::measure(order.server, tell).await?);
-    }
     let place = Environment::new(order.server).await?.enterprise();
     table.server = place.name().await;
     let of_records = ["curve", "create", "drift", "edit", "restart", "memory"];
@@ -168,6 +165,10 @@ async fn measured(
             let is_largest = index + 1 == sizes.len();
             table.take(one_size(&place, *records, is_largest, order, tell).await?);
         }
+    }
+    // Last, because removing its records from a real API server takes minutes.
+    if order.rows.iter().any(|row| row == scale::NAME) {
+        table.rows.extend(scale::measure(order.server, tell).await?);
     }
     let place_of = |name: &str| ROWS.iter().position(|known| *known == name);
     table.rows.retain(|row| order.wants(&[row.name]));
