@@ -2,8 +2,10 @@
 
 use std::time::Duration;
 
+use k8s_openapi::api::core::v1::Namespace;
 use kinds::Kind;
-use kube::Client;
+use kube::api::ListParams;
+use kube::{Api, Client};
 use operator::Config;
 use operator::watch::missing_crd::is_absent_from_discovery;
 
@@ -29,10 +31,13 @@ pub(super) async fn check(
     if config.ingress.is_some() {
         cluster::check_ingresses(client, server, config).await?;
     }
-    for listed in config.scope.namespaces.union(&config.settings.secret_namespaces) {
-        if let Err(ClusterError::NoSuchNamespace(name)) =
-            cluster::check_namespace(client, server, listed).await
-        {
+    for name in config.scope.namespaces.union(&config.settings.secret_namespaces) {
+        // The roles allow listing namespaces, but getting only kflare's own.
+        let params = ListParams::default().fields(&format!("metadata.name={name}"));
+        let api = Api::<Namespace>::all(client.clone());
+        let found =
+            cluster::timed_request(server, format!("namespace {name}"), api.list_metadata(&params)).await;
+        if found.is_ok_and(|found| found.items.is_empty()) {
             tracing::warn!(
                 namespace = name,
                 "a namespace in --watch-namespaces or --secret-namespaces does not exist"
