@@ -549,6 +549,10 @@ spec:
               observedGeneration: -1
             description: The observed state of the CacheRule.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders
                   the rule while Cloudflare rejects a newer spec.
@@ -1174,6 +1178,10 @@ spec:
               observedGeneration: -1
             description: The observed state of the ConfigurationRule.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders
                   the rule while Cloudflare rejects a newer spec.
@@ -1272,7 +1280,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 80e9fca72081566534254595d0086b8bc07ad11b4d254434695b48ea49cd5403)
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 b5459a92a32059ccd5535433c697c5d3a65e8c7e16ec584a028124ceb0966646)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -2588,6 +2596,10 @@ spec:
               observedGeneration: -1
             description: The observed state of the ManagedRuleset.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders
                   the rule while Cloudflare rejects a newer spec.
@@ -3072,6 +3084,10 @@ spec:
               observedGeneration: -1
             description: The observed state of the OriginRule.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders
                   the rule while Cloudflare rejects a newer spec.
@@ -3170,7 +3186,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 1e93c17a40c4d47012aecb70604fc4914aa988425daff512417a42615733a046)
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 52c11614c003e88754435f57cb22f2e880fef0dd1c9bfeb6efc081f3247a7f74)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare
@@ -3872,6 +3888,10 @@ spec:
               observedGeneration: -1
             description: The observed state of the RateLimitRule.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders
                   the rule while Cloudflare rejects a newer spec.
@@ -4139,6 +4159,10 @@ spec:
               observedGeneration: -1
             description: The observed state of the RedirectRule.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders
                   the rule while Cloudflare rejects a newer spec.
@@ -4488,6 +4512,10 @@ spec:
               observedGeneration: -1
             description: The observed state of the TransformRule.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders
                   the rule while Cloudflare rejects a newer spec.
@@ -5464,6 +5492,10 @@ spec:
               observedGeneration: -1
             description: The observed state of the WAFCustomRule.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders
                   the rule while Cloudflare rejects a newer spec.
@@ -5790,7 +5822,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 84f487a6cb905f4421935f7f2266bcd6c5cb95d7a12d6fd8eb3d0a4d32351527)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 d209e6308357f041e496c99319d7fdefaab72f3cd634082275a563438883d7ec)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare

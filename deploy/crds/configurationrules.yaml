@@ -211,6 +211,9 @@ spec:
               observedGeneration: -1
             description: The observed state of the ConfigurationRule.
             properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
               appliedPriority:
                 description: The priority at which the rule was last in sync. It orders the rule while Cloudflare rejects a newer spec.
                 format: int32

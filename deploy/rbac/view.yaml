@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 7c0bb64b7275d717e0d9fd7d2711e1a3653b18522237b2f6929907f50dca6b03) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 5ef04e59677bbda0982d9bdf0e848d51edaef20a4c2514bc1e1a34766879cc18) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

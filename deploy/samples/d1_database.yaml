@@ -1,4 +1,4 @@
-# Generated from kinds/d1_database.toml (sha256 80e9fca72081566534254595d0086b8bc07ad11b4d254434695b48ea49cd5403) by kindgen, do not edit.
+# Generated from kinds/d1_database.toml (sha256 b5459a92a32059ccd5535433c697c5d3a65e8c7e16ec584a028124ceb0966646) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: D1Database
 metadata:

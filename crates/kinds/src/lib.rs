@@ -4,6 +4,7 @@
 
 pub mod cloudflared;
 pub mod duration;
+pub mod export;
 pub mod hooks;
 pub mod limits;
 pub mod names;

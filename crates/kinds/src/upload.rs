@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
+use crate::hooks::worker_script::short_hash;
 use crate::table::Source;
 
 /// Placeholder in a request body for a secret value that is filled in when the request is sent.
@@ -47,6 +48,13 @@ pub struct File {
     pub bytes: Arc<[u8]>,
 }
 
+impl File {
+    /// The parts of the file that a hash covers.
+    pub(crate) fn pieces(&self) -> [&[u8]; 3] {
+        [self.name.as_bytes(), self.content_type.as_bytes(), &self.bytes]
+    }
+}
+
 /// Everything that one upload sends.
 #[derive(Clone, Default, PartialEq)]
 pub struct Upload {
@@ -60,6 +68,19 @@ pub struct Upload {
     pub receipt: Map<String, Value>,
     /// The status field and value that the Go kflare stored after the same upload, if it could make it.
     pub go_receipt: Option<(&'static str, String)>,
+}
+
+impl Upload {
+    /// Returns the value of [`EXPORTED_HASH`](crate::names::EXPORTED_HASH) for an object that has this content and was last
+    /// modified at this time. It does not depend on the values of secrets.
+    #[must_use]
+    pub fn exported_hash(&self, modified: &str) -> String {
+        let mut metadata = self.metadata.clone();
+        metadata.sort_all_objects();
+        let metadata = metadata.to_string();
+        let files = self.files.iter().flat_map(File::pieces);
+        short_hash([modified.as_bytes(), metadata.as_bytes()].into_iter().chain(files))
+    }
 }
 
 impl fmt::Debug for Upload {

@@ -30,7 +30,7 @@
 //! find that its DNS record was deleted.
 //!
 //! A large unit does not have to be in the snapshot all at once. The caller can apply a [`List`] to one portion of the
-//! members at a time and drop those for which [`is_in_sync, lacks_only_status`] returns a report. In a dry run, the caller gets each
+//! members at a time and drop those for which [`is_in_sync`] returns a report. In a dry run, the caller gets each
 //! outcome from [`predict()`] instead of sending the act.
 //!
 //! # Modules
@@ -45,6 +45,7 @@
 //! | [`report`](mod@report) | Computes each resource's status, Event and next reconcile time |
 //! | [`audit`] | Describes each change in Cloudflare and its cause, for the change log |
 //! | [`predict`](mod@predict) | Predicts API responses for `kflare plan` |
+//! | [`inventory`] | Lists all objects of a kind, for `kflare export` and for what a deletion loses |
 //! | [`ingress`] | Turns Ingresses into tunnel rules and DNS records. Start here to follow an Ingress edit |
 //! | [`connector`] | Plans the Kubernetes objects that run cloudflared |
 //! | [`limits`] | Limits, timeouts and retry intervals |
@@ -55,6 +56,7 @@ pub mod audit;
 pub mod connector;
 pub mod decide;
 pub mod ingress;
+pub mod inventory;
 pub mod limits;
 pub mod model;
 pub mod observe;

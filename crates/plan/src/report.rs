@@ -340,7 +340,9 @@ fn mirror_object(member: &Member, status: &mut Value) {
     }
     let parent = reading_context(member).map(|context| context.parent.to_owned()).unwrap_or_default();
     // The status of an uploaded object describes kflare's last upload. A list may still show an earlier one.
-    let is_current = member.kind.routes.upload.is_none() || member.progress.uploaded;
+    let is_current = member.kind.routes.upload.is_none()
+        || member.progress.uploaded
+        || !policy::is_observed(member) && upload::is_as_exported(member, &live);
     for field in member.kind.status.iter().filter(|_| is_current) {
         let shown = match field.wire {
             "{parent}" => Some(Value::String(parent.clone())),

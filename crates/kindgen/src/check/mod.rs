@@ -131,7 +131,7 @@ fn identity(kind: &Kind, manager: &Manager) -> Result<(), TableError> {
         let problem = format!("the label {label} is not ours; begin it with {prefix}");
         return Err(TableError::BadValue { file: kind.path.clone(), place, problem });
     }
-    if kind.table.adopts() && identity.key.is_empty() {
+    if kind.table.has_key() && identity.key.is_empty() {
         let fix = "list the spec fields by which an existing object is found";
         return Err(TableError::Missing { file: kind.path.clone(), place, missing: "key", fix });
     }

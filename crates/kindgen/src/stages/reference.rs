@@ -30,11 +30,11 @@ fn page(project: &Project, kind: &Kind) -> String {
     rules(&mut text, kind);
     text.push_str("\n## Status\n\n| Field | Type | Description |\n| --- | --- | --- |\n");
     table.status.iter().for_each(|field| status_row(&mut text, "", field));
-    if table.adopts() {
+    if table.has_key() {
         text.push_str("| `appliedFields` | set of strings | The optional spec fields that kflare has written to Cloudflare. If you remove one from the spec, kflare resets it in Cloudflare. |\n");
-        text.push_str("| `adoptedID` | string | The ID of the Cloudflare object, if kflare adopted it instead of creating it. Deleting this resource keeps an adopted object, unless the resource is annotated with `kflare.dev/deletion-policy: delete`. |\n");
     }
     if table.lifecycle == Lifecycle::Managed {
+        text.push_str("| `adoptedID` | string | The ID of the Cloudflare object, if kflare adopted it instead of creating it. Deleting this resource keeps an adopted object, unless the resource is annotated with `kflare.dev/deletion-policy: delete`. |\n");
         text.push_str("| `syncedHash` | string | A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change. |\n");
     }
     text.push_str("| `observedGeneration` | integer | The `metadata.generation` that this status describes. It is -1 until kflare first writes the status, and 0 if the resource has been paused since it was created. |\n");
@@ -229,8 +229,9 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
     if kind.table.is_rule() {
         text.push_str(
             "kflare finds this resource's rule by its ref, which is derived from the kind, namespace and name. It never \
-             changes, moves or deletes a rule that no resource manages, and adoption annotations have no effect. \
-             Deleting this resource deletes the rule, unless the deletion policy is `retain`.\n",
+             changes, moves or deletes a rule that no resource manages. To [adopt](../rules.md#adopt-a-rule) one, set \
+             `kflare.dev/adopt-id`. Deleting this resource deletes the rule, unless it was adopted or the deletion \
+             policy is `retain`.\n",
         );
     }
     if !identity.key.is_empty() {
@@ -318,7 +319,7 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     } else {
         names.push("InvalidAllowedNamespaces");
     }
-    if kind.table.adopts() {
+    if kind.table.has_key() {
         names.extend(shared.adoption.iter().map(String::as_str));
     }
     if kind.table.is_rule() {

@@ -46,7 +46,7 @@ fn common(table: &Table) -> Map<String, Value> {
         "description": "The generation that this status describes, or -1 until kflare first writes the status.",
     });
     fields.insert("observedGeneration".to_owned(), generation);
-    if table.adopts() {
+    if table.has_key() {
         let applied = json!({
             "type": "array",
             "description": "The optional spec fields that kflare has written to Cloudflare. If one is removed from the spec, kflare resets it.",
@@ -54,13 +54,13 @@ fn common(table: &Table) -> Map<String, Value> {
             "x-kubernetes-list-type": "set",
         });
         fields.insert("appliedFields".to_owned(), applied);
+    }
+    if table.lifecycle == Lifecycle::Managed {
         let adopted = json!({
             "type": "string",
             "description": "The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.",
         });
         fields.insert("adoptedID".to_owned(), adopted);
-    }
-    if table.lifecycle == Lifecycle::Managed {
         let synced = json!({
             "type": "string",
             "description": "A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.",

@@ -71,6 +71,8 @@ pub struct Field {
     pub required: bool,
     /// Filled in by the API server.
     pub default: Option<Value>,
+    /// The value that Cloudflare gives a new object, which `kflare export` leaves out.
+    pub initial: Option<Value>,
     /// Cannot change once set.
     #[serde(default)]
     pub immutable: bool,

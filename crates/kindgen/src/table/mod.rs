@@ -103,9 +103,9 @@ impl Table {
         self.routes.ruleset.is_some()
     }
 
-    /// Whether a resource can adopt an existing object, and manage only some of its fields. A rule is always created by
-    /// kflare and written whole.
-    pub(crate) fn adopts(&self) -> bool {
+    /// Whether a resource finds an existing object by its key, and manages only some of its fields. A rule has no key
+    /// and is written whole.
+    pub(crate) fn has_key(&self) -> bool {
         self.lifecycle == Lifecycle::Managed && !self.is_rule()
     }
 }

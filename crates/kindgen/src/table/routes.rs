@@ -159,12 +159,14 @@ pub enum ReadBy {
     List,
 }
 
-/// An object that is written by a multipart upload and cannot be read back.
+/// An object that is written by a multipart upload and is not compared with its content.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Upload {
     /// Path template of its settings.
     pub settings: String,
+    /// Path template of its files, which `kflare export` downloads.
+    pub content: String,
     /// Path template for deleting one of its secrets.
     pub secret: String,
     /// JSON pointer to its modification time.

@@ -99,12 +99,12 @@ fn a_nested_field_can_override_its_name_in_cloudflare() {
 }
 
 #[test]
-fn only_pages_of_rules_lack_adoption_and_have_positions() {
+fn only_pages_of_rules_lack_keys_and_have_positions() {
     let project = real();
     for (page, is_rule) in [("origin-rule", true), ("managed-transform", false)] {
         let text = generated(&project, &format!("docs/reference/{page}.md"));
         assert_eq!(text.contains("`PositionNotFound`"), is_rule, "{page}");
-        for word in ["`AlreadyExists`", "`adoptedID`", "`appliedFields`"] {
+        for word in ["`AdoptionAmbiguous`", "`appliedFields`"] {
             assert_eq!(text.contains(word), !is_rule, "{page}: {word}");
         }
     }

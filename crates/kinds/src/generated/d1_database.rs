@@ -1,4 +1,4 @@
-// Generated from kinds/d1_database.toml (sha256 80e9fca72081566534254595d0086b8bc07ad11b4d254434695b48ea49cd5403) by kindgen, do not edit.
+// Generated from kinds/d1_database.toml (sha256 b5459a92a32059ccd5535433c697c5d3a65e8c7e16ec584a028124ceb0966646) by kindgen, do not edit.
 //! The metadata of D1Database.
 
 use crate::Reason;
@@ -79,6 +79,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "name",
             wire: "/name",
             unset: WhenUnset::Required,
+            initial: None,
             immutable: true,
             own_call: None,
             sent: Sent::Create,
@@ -92,6 +93,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "jurisdiction",
             wire: "/jurisdiction",
             unset: WhenUnset::Kept,
+            initial: None,
             immutable: true,
             own_call: None,
             sent: Sent::Create,
@@ -105,6 +107,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "primaryLocationHint",
             wire: "/primary_location_hint",
             unset: WhenUnset::Kept,
+            initial: None,
             immutable: true,
             own_call: None,
             sent: Sent::Create,
@@ -118,6 +121,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "readReplication",
             wire: "/read_replication/mode",
             unset: WhenUnset::Kept,
+            initial: Some("\"disabled\""),
             immutable: false,
             own_call: None,
             sent: Sent::Always,

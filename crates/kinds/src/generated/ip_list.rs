@@ -97,6 +97,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "name",
             wire: "/name",
             unset: WhenUnset::Required,
+            initial: None,
             immutable: true,
             own_call: None,
             sent: Sent::Create,
@@ -110,6 +111,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "description",
             wire: "/description",
             unset: WhenUnset::Required,
+            initial: None,
             immutable: false,
             own_call: None,
             sent: Sent::Always,
@@ -123,6 +125,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "items",
             wire: "/items",
             unset: WhenUnset::Required,
+            initial: None,
             immutable: false,
             own_call: Some(OwnCall {
                 path: "/accounts/{parent}/rules/lists/{id}/items",

@@ -78,6 +78,7 @@ pub(crate) static KIND: Kind = Kind {
         name: "title",
         wire: "/title",
         unset: WhenUnset::Required,
+        initial: None,
         immutable: false,
         own_call: None,
         sent: Sent::Always,

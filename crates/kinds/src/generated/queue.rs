@@ -1,4 +1,4 @@
-// Generated from kinds/queue.toml (sha256 1e93c17a40c4d47012aecb70604fc4914aa988425daff512417a42615733a046) by kindgen, do not edit.
+// Generated from kinds/queue.toml (sha256 52c11614c003e88754435f57cb22f2e880fef0dd1c9bfeb6efc081f3247a7f74) by kindgen, do not edit.
 //! The metadata of Queue.
 
 use crate::Reason;
@@ -89,6 +89,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "name",
             wire: "/queue_name",
             unset: WhenUnset::Required,
+            initial: None,
             immutable: true,
             own_call: None,
             sent: Sent::Always,
@@ -102,6 +103,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "deliveryDelay",
             wire: "/settings/delivery_delay",
             unset: WhenUnset::Unmanaged { clear: "0" },
+            initial: None,
             immutable: false,
             own_call: None,
             sent: Sent::Update,
@@ -115,6 +117,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "messageRetentionPeriod",
             wire: "/settings/message_retention_period",
             unset: WhenUnset::Kept,
+            initial: Some("345600"),
             immutable: false,
             own_call: None,
             sent: Sent::Update,

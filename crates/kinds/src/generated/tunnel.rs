@@ -87,6 +87,7 @@ pub(crate) static KIND: Kind = Kind {
         name: "name",
         wire: "/name",
         unset: WhenUnset::Required,
+        initial: None,
         immutable: false,
         own_call: None,
         sent: Sent::Always,

@@ -74,6 +74,7 @@ pub(crate) static KIND: Kind = Kind {
         name: "ingress",
         wire: "/config/ingress",
         unset: WhenUnset::Required,
+        initial: None,
         immutable: false,
         own_call: None,
         sent: Sent::Always,

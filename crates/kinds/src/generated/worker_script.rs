@@ -1,4 +1,4 @@
-// Generated from kinds/worker_script.toml (sha256 84f487a6cb905f4421935f7f2266bcd6c5cb95d7a12d6fd8eb3d0a4d32351527) by kindgen, do not edit.
+// Generated from kinds/worker_script.toml (sha256 d209e6308357f041e496c99319d7fdefaab72f3cd634082275a563438883d7ec) by kindgen, do not edit.
 //! The metadata of WorkerScript.
 
 use crate::Reason;
@@ -98,6 +98,7 @@ pub(crate) static KIND: Kind = Kind {
         headers: &[],
         upload: Some(UploadRoute {
             settings: "/accounts/{parent}/workers/scripts/{id}/settings",
+            content: "/accounts/{parent}/workers/scripts/{id}/content/v2",
             secret: "/accounts/{parent}/workers/scripts/{id}/secrets/{name}",
             modified: "/modified_on",
         }),
@@ -210,6 +211,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "name",
             wire: "/id",
             unset: WhenUnset::Required,
+            initial: None,
             immutable: true,
             own_call: None,
             sent: Sent::Create,
@@ -223,6 +225,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "crons",
             wire: "/schedules",
             unset: WhenUnset::Kept,
+            initial: None,
             immutable: false,
             own_call: Some(OwnCall {
                 path: "/accounts/{parent}/workers/scripts/{id}/schedules",

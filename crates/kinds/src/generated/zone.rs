@@ -72,6 +72,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "name",
             wire: "/name",
             unset: WhenUnset::Required,
+            initial: None,
             immutable: true,
             own_call: None,
             sent: Sent::Always,
@@ -85,6 +86,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "plan",
             wire: "/plan/legacy_id",
             unset: WhenUnset::Kept,
+            initial: None,
             immutable: false,
             own_call: Some(OwnCall {
                 path: "/zones/{id}/subscription",
@@ -106,6 +108,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "type",
             wire: "/type",
             unset: WhenUnset::Default("\"full\""),
+            initial: None,
             immutable: false,
             own_call: None,
             sent: Sent::Always,

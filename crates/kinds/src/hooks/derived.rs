@@ -7,6 +7,7 @@ use serde_json::{Map, Value};
 
 use super::json_field::{present, rendered};
 use crate::Kind;
+use crate::export::{Export, Exported};
 use crate::table::{IdFormat, Parents, WhenUnset};
 
 /// Builds the [`Hooks`](crate::table::Hooks) that follow from the table in a `static` [`Kind`].
@@ -54,6 +55,28 @@ pub(crate) fn canonical(kind: &Kind, wire: &Value) -> Value {
         put(&mut canonical, field.wire, value.or_else(unset).unwrap_or_default());
     }
     canonical
+}
+
+/// The inverse of [`body`]. Leaves out the values that are empty, or that a new object has anyway.
+pub(crate) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
+    let (kind, canonical) = (export.kind, export.canonical(wire));
+    let mut spec = Map::new();
+    for field in kind.fields.iter().filter(|field| !field.write_only) {
+        let clear = if let WhenUnset::Unmanaged { clear } = field.unset { Some(clear) } else { None };
+        let mut omitted = ["null", "\"\"", "[]"].into_iter().chain(clear).chain(field.initial);
+        let value = canonical.pointer(field.wire).unwrap_or(&Value::Null);
+        if omitted.any(|json| serde_json::from_str(json).is_ok_and(|omitted: Value| omitted == *value)) {
+            continue;
+        }
+        let value = match kind.references.iter().find(|reference| reference.field == field.name) {
+            Some(reference) => export
+                .reference(reference.kind, &rendered(Some(value)))
+                .ok_or_else(|| format!("it needs the {} {value}, which is not exported", reference.kind))?,
+            None => value.clone(),
+        };
+        spec.insert(field.name.to_owned(), value);
+    }
+    Ok((!spec.is_empty()).then(|| Value::Object(spec).into()))
 }
 
 /// Returns the values of the table's key fields.

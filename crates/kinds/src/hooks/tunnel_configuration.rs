@@ -7,13 +7,14 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value, json};
 
 use super::domain_name;
-use super::json_field::{count, invalid, present, text};
+use super::json_field::{count, invalid, items, present, text};
 use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
+use crate::export::{Export, Exported};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for TunnelConfiguration. A tunnel has exactly one configuration, so duplicates are impossible.
 pub static HOOKS: Hooks =
-    Hooks { body, canonical, key, loose_key: key, described, refused, remark, ..Hooks::NONE };
+    Hooks { body, canonical, key, loose_key: key, described, refused, remark, export, ..Hooks::NONE };
 
 /// The spec field that references the Tunnel.
 const TUNNEL: &str = "tunnelRef";
@@ -115,6 +116,28 @@ fn copy_texts(into: &mut Map<String, Value>, from: &Value, names: &[&str]) {
 fn copy_flags(into: &mut Map<String, Value>, from: &Value, names: &[&str]) {
     let on = names.iter().filter(|name| from.get(**name).and_then(Value::as_bool) == Some(true));
     into.extend(on.map(|name| ((*name).to_owned(), json!(true))));
+}
+
+fn export(wire: &Value, _export: &Export<'_>) -> Result<Option<Exported>, String> {
+    let rules = items(&wire["config"], "ingress");
+    let is_known = |name: &str| [&TEXTS[..], &NUMBERS, &FLAGS, &["access"]].concat().contains(&name);
+    let is_set = |value: &Value| ![json!(null), json!(false), json!(""), json!(0), json!([])].contains(value);
+    let mut settings = rules.iter().filter_map(|rule| rule["originRequest"].as_object()).flatten();
+    if let Some((name, _)) = settings.find(|(name, value)| !is_known(name) && is_set(value)) {
+        return Err(format!(
+            "a rule has the origin setting {name:?}, which a TunnelConfiguration cannot keep"
+        ));
+    }
+    let mut rules: Vec<Value> = rules.iter().map(rule).collect();
+    let last = rules.pop_if(|last| last.as_object().is_some_and(|members| members.len() == 1));
+    if rules.is_empty() {
+        return Ok(None);
+    }
+    let mut spec = json!({ "ingress": rules });
+    if let Some(last) = last {
+        spec["defaultService"] = last["service"].clone();
+    }
+    Ok(Some(spec.into()))
 }
 
 /// Maximum number of rules listed in a message. The rest become "and N more".

@@ -8,11 +8,12 @@ use serde_json::{Value, json};
 
 use super::domain_name;
 use super::json_field::{self, invalid};
+use crate::export::{Export, Exported};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for Zone. Cloudflare rejects a second zone with the same name in any account (error 1061).
 pub static HOOKS: Hooks =
-    Hooks { body, canonical, key, loose_key: key, unusable, recheck, is_pending, ..Hooks::NONE };
+    Hooks { body, canonical, key, loose_key: key, unusable, recheck, is_pending, export, ..Hooks::NONE };
 
 /// Cloudflare's default zone type.
 const TYPE_DEFAULT: &str = "full";
@@ -37,6 +38,12 @@ fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
         "plan": { "legacy_id": text_or_null("/plan/legacy_id") },
         "account": { "id": text_or_null("/account/id") },
     })
+}
+
+/// The plan is left out. With it in the spec, kflare would buy it again after a downgrade in the dashboard.
+fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
+    let zone = export.canonical(wire);
+    Ok(Some(json!({ "name": zone["name"], "type": zone["type"] }).into()))
 }
 
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {

@@ -26,6 +26,11 @@ pub const ADOPTION_POLICY: &str = "kflare.dev/adoption-policy";
 pub const ADOPT_ID: &str = "kflare.dev/adopt-id";
 /// Annotation set to `"true"` on a resource whose Cloudflare object kflare did not create.
 pub const ADOPTED: &str = "kflare.dev/adopted";
+/// Label with the ID of an adopted rule, which cannot be given one of kflare's refs.
+pub const RULE_ID: &str = "kflare.dev/rule-id";
+/// Annotation that `kflare export` puts on a Worker, with a hash of the deployment that it read. While both the spec and
+/// the deployment match it, adopting the Worker needs no upload.
+pub const EXPORTED_HASH: &str = "kflare.dev/exported-hash";
 /// Annotation that decides whether the Cloudflare object is deleted with the resource: `delete` or `retain`.
 pub const DELETION_POLICY: &str = "kflare.dev/deletion-policy";
 /// Annotation that users change to trigger a reconcile. kflare never reads the value: any metadata change triggers one.
@@ -48,6 +53,7 @@ pub const ANNOTATIONS: &[&str] = &[
     ADOPTION_POLICY,
     ADOPT_ID,
     ADOPTED,
+    EXPORTED_HASH,
     DELETION_POLICY,
     RECONCILE_AT,
     CREATING,
@@ -99,9 +105,11 @@ mod tests {
 
     #[test]
     fn all_keys_start_with_our_domain_and_differ() {
-        let keys =
-            [&[FINALIZER, TOKEN_PROTECTION_FINALIZER, TUNNEL_LABEL, TOKEN_HASH, APPLIED_HASH], ANNOTATIONS]
-                .concat();
+        let keys = [
+            &[FINALIZER, TOKEN_PROTECTION_FINALIZER, RULE_ID, TUNNEL_LABEL, TOKEN_HASH, APPLIED_HASH],
+            ANNOTATIONS,
+        ]
+        .concat();
         let distinct: std::collections::BTreeSet<_> = keys.iter().collect();
         assert_eq!(distinct.len(), keys.len());
         assert!(keys.iter().all(|key| key.strip_prefix(GROUP).is_some_and(|rest| rest.starts_with('/'))));

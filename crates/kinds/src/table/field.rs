@@ -30,6 +30,8 @@ pub struct Field {
     pub wire: &'static str,
     /// The meaning of omitting the field.
     pub unset: WhenUnset,
+    /// The JSON value that Cloudflare gives a new object, if the spec has no default for it.
+    pub initial: Option<&'static str>,
     /// Whether the field is immutable. Adoption requires immutable fields to match.
     pub immutable: bool,
     /// Set if the field is written by a separate request instead of in the object's body.

@@ -7,6 +7,7 @@ use std::time::Duration;
 use serde_json::Value;
 
 use crate::Resource;
+use crate::export::{Export, Exported};
 use crate::upload::{Change, Inputs, Upload};
 
 /// A spec validation error that the CRD's own validation cannot detect.
@@ -67,6 +68,13 @@ pub struct Hooks {
     pub remark: fn(spec: &Value) -> Option<String>,
     /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
     pub incompatible: fn(wire: &Value) -> Option<String>,
+    /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
+    pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
+    /// Names a normalized object for people, if the values of its key do not.
+    pub title: fn(canonical: &Value) -> Option<String>,
+    /// The inverse of `body`: builds the spec of an existing object, without the reference to its parent. Returns `None`
+    /// if there is nothing to manage, and an error if no spec can describe the object.
+    pub export: fn(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>,
     /// For a kind with [`super::Routes::upload`]: builds the upload that creates the object.
     pub upload: fn(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError>,
     /// For a kind with [`super::Routes::upload`]: adds what must be preserved of an existing object to the upload, and
@@ -96,6 +104,9 @@ impl Hooks {
         host: |_, _| None,
         remark: |_| None,
         incompatible: |_| None,
+        excludes: |_, _, _| false,
+        title: |_| None,
+        export: crate::hooks::derived::export,
         upload: |_, _, _| Ok(Upload::default()),
         replace: |_, _, _, _| Vec::new(),
         leftovers: |_, _, _| Vec::new(),

@@ -8,6 +8,8 @@ mod routes;
 
 use std::fmt;
 
+use serde_json::Value;
+
 pub use self::field::{
     Field, Form, Member, Operation, OwnCall, OwnRead, Sent, Shape, StatusField, WhenUnset,
 };
@@ -262,6 +264,30 @@ impl Kind {
         // The Go kflare may have recorded an upload by its time alone.
         let uploaded = || self.uploaded_at(resource).and_then(|_| self.name_id(resource));
         labelled.or_else(|| resource.status_str(self.identity.status)).or_else(uploaded)
+    }
+
+    /// The label that an adoption writes the object's ID to.
+    #[must_use]
+    pub fn adoption_label(&self) -> Option<&'static str> {
+        self.identity.label.or(self.routes.ruleset.map(|_| crate::names::RULE_ID))
+    }
+
+    /// Names a Cloudflare object for people, such as `A www.example.com 192.0.2.1`.
+    #[must_use]
+    pub fn title(&self, wire: &Value) -> String {
+        let canonical = (self.hooks.canonical)(wire, &Parents::new());
+        let of_key = || Vec::from_iter((self.hooks.key)(&canonical).into_values()).join(" ");
+        (self.hooks.title)(&canonical).unwrap_or_else(of_key)
+    }
+
+    /// Parses the OpenAPI schema of the spec from the kind's CRD.
+    #[must_use]
+    pub fn spec_schema(&self) -> Value {
+        let crd = crate::KINDS.iter().zip(crate::CRDS).find(|(kind, _)| kind.name == self.name);
+        let mut crd: Value = crd.and_then(|(_, crd)| serde_json::from_str(crd).ok()).unwrap_or_default();
+        crd["spec"]["versions"]
+            .get_mut(0)
+            .map_or(Value::Null, |version| version["schema"]["openAPIV3Schema"]["properties"]["spec"].take())
     }
 
     /// The modification time of the resource's last upload, from its status.

@@ -150,12 +150,14 @@ impl Paging {
     }
 }
 
-/// Describes an object whose content cannot be read back, such as a Worker. One multipart PUT to [`Routes::item`]
+/// Describes an object whose content is not compared, such as a Worker. One multipart PUT to [`Routes::item`]
 /// creates or replaces it. It is in sync if neither the content nor its modification time has changed since then.
 #[derive(Clone, Copy, Debug)]
 pub struct UploadRoute {
     /// Path template of the GET request for the settings, which an upload may have to preserve.
     pub settings: &'static str,
+    /// Path template of the GET request for the files. Only `kflare export` reads them.
+    pub content: &'static str,
     /// Path template of the DELETE request for a secret. Its placeholders are the parent, the ID and the secret's name.
     pub secret: &'static str,
     /// JSON pointer to the modification time in Cloudflare's object. A status field must copy it.

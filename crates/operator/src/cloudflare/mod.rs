@@ -4,6 +4,7 @@
 //! retries; `plan` decides whether a request is safe to repeat.
 
 pub mod budgets;
+pub mod reader;
 pub mod transport;
 
 use std::borrow::Cow;
@@ -14,11 +15,13 @@ use bytes::Bytes;
 use cf_api::budget::{Class, Decision};
 use cf_api::envelope::{self, ApiResponse, ListResponse, RateLimit};
 use cf_api::error::{self, ApiError, TransportFailure};
+use cf_api::page::Pages;
 use cf_api::request::Request;
 use cf_api::token::Secret;
 use http::HeaderMap;
 use http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, HeaderValue, USER_AGENT};
 use jiff::Timestamp;
+use kinds::table::Paging;
 use plan::CredId;
 use tokio::time::Instant;
 use tower::ServiceExt;
@@ -287,6 +290,16 @@ impl Cloudflare {
             drop(budget);
             self.metrics.rate_limit.rate_limited(cred);
         }
+    }
+}
+
+/// Starts reading a list in the way that its endpoint divides it.
+pub(crate) fn pages(request: Request, paging: Paging) -> Pages {
+    match paging {
+        Paging::Pages(size) => Pages::new(request, size),
+        Paging::Cursor(size) => Pages::cursor(request.query("per_page", size.to_string())),
+        // A response without a cursor is the last page.
+        Paging::Single => Pages::cursor(request),
     }
 }
 

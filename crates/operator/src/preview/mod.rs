@@ -40,7 +40,7 @@ use crate::queue::{Queue, Requeue, RequeueCause, Slice, routing};
 use crate::reconcile::dispatcher::next_slice;
 use crate::reconcile::effects::Effects;
 use crate::reconcile::overlay::Overlay;
-pub use crate::reconcile::overlay::PhaseOrder;
+pub use crate::reconcile::overlay::{Contents, PhaseOrder};
 use crate::reconcile::send::Sender;
 use crate::reconcile::{self, Context};
 use crate::state::{Shared, State};
@@ -91,6 +91,10 @@ pub struct Preview {
     pub phases: Vec<PhaseOrder>,
     /// The rules that Cloudflare was to validate, but could not.
     pub unvalidated: Vec<MemberId>,
+    /// The objects that are lost with each deleted one.
+    pub lost: BTreeMap<MemberId, Contents>,
+    /// The resources whose create Cloudflare would reject, each with the title of the object that is in the way.
+    pub clashes: BTreeMap<MemberId, String>,
 }
 
 /// Runs a dry run and returns the planned changes. `cluster` is used only to read Secrets.
@@ -152,7 +156,9 @@ pub async fn preview(
     let mut acts = overlay.acts();
     acts.retain(|act| !routes.as_ref().is_some_and(|routes| routes.is_unsaid(act)));
     let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
-    Preview { objects, acts, reads: count.get(), restless: reconciles.restless, routes, phases, unvalidated }
+    let (reads, restless, lost, clashes) =
+        (count.get(), reconciles.restless, overlay.lost(), overlay.clashes());
+    Preview { objects, acts, reads, restless, routes, phases, unvalidated, lost, clashes }
 }
 
 /// Counts how often each member was reconciled.

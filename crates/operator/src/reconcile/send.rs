@@ -15,7 +15,6 @@ use k8s_openapi::api::coordination;
 use k8s_openapi::api::core::v1;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::{ByteString, NamespaceResourceScope};
-use kinds::table::Paging;
 use kinds::{Resource, names};
 use kube::api::{DeleteParams, GetParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
 use kube::{Api, Client};
@@ -26,7 +25,7 @@ use plan::{Act, Outcome, Patch, Read, ReadResponse, Reply, Request};
 use serde_json::{Value, json};
 
 use crate::cache::object::{self, Object};
-use crate::cloudflare::{CallError, CallOptions, Cloudflare};
+use crate::cloudflare::{CallError, CallOptions, Cloudflare, pages};
 use crate::credentials::Tokens;
 use crate::ingress::{Watched, watched_resource};
 use crate::leader::Lease;
@@ -314,15 +313,6 @@ impl Sender {
             Ok(Err(error)) => Err(write_error(&error)),
             Err(_) => Err(WriteError::Unknown(TransportFailure::Timeout)),
         }
-    }
-}
-
-fn pages(request: Call, paging: Paging) -> Pages {
-    match paging {
-        Paging::Pages(size) => Pages::new(request, size),
-        Paging::Cursor(size) => Pages::cursor(request.query("per_page", size.to_string())),
-        // A response without a cursor is the last page.
-        Paging::Single => Pages::cursor(request),
     }
 }
 

@@ -12,6 +12,7 @@ use crate::decide::api_error::hold_from_fault;
 use crate::decide::lifecycle::{conflict, ensure_no_conflict};
 use crate::decide::patches::adopt;
 use crate::decide::read_only;
+use crate::inventory::id_of;
 use crate::model::context::{Context, Desired};
 use crate::model::hold::Hold;
 use crate::model::policy::{self, Adoption};
@@ -63,7 +64,11 @@ pub(crate) fn take_over(
         let claims = member.kind.identity.claims.then_some(&snapshot.claims)?;
         claims.get(external).and_then(|claims| holder(claims)).filter(|other| *other != id)
     };
-    if let Some(other) = candidates.iter().filter(|object| key_of(object) == desired.key).find_map(claimant) {
+    let adopt_id = member.object.annotation(names::ADOPT_ID);
+    // Where Cloudflare has several objects with one key, each may be adopted by its ID.
+    let is_named = |object: &Value| adopt_id == Some(id_of(member.kind, object));
+    let mut equal = candidates.iter().filter(|object| key_of(object) == desired.key);
+    if let Some(other) = equal.clone().find_map(claimant).filter(|_| !equal.any(is_named)) {
         return Err(conflict(snapshot, id, other));
     }
     if let Some(other) = snapshot.memory.made.get(&desired.key).filter(|other| *other != id) {
@@ -74,7 +79,6 @@ pub(crate) fn take_over(
     }
     let adoption = policy::adoption(&member.object)?;
     let adoption = if policy::is_observed(member) { Adoption::Adopt } else { adoption };
-    let adopt_id = member.object.annotation(names::ADOPT_ID);
     if let Some(external) = adopt_id.filter(|external| !singleton::is_of(member, context, external)) {
         return Err(Hold::new(
             Reason::AdoptionMismatch,

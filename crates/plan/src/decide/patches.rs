@@ -42,7 +42,7 @@ pub(crate) fn adopt(member: &Member, external: &str) -> Step {
         "annotations": {names::ADOPTED: "true", names::CREATING: null},
     }});
     add_finalizer(member, &mut body);
-    if let Some(label) = member.kind.identity.label {
+    if let Some(label) = member.kind.adoption_label() {
         body["metadata"]["labels"][label] = Value::String(external.to_owned());
     }
     Step::Kubernetes(Write::Prepare, patch(member, body))

@@ -105,12 +105,22 @@ pub fn retains_object(kind: &Kind, resource: &Resource, default: Deletion) -> Re
     }
 }
 
-/// Returns true if any Cloudflare object that the resource refers to was adopted. Rules never are.
+/// Returns true if any Cloudflare object that the resource refers to was adopted.
 #[must_use]
 pub fn is_adopted(kind: &Kind, resource: &Resource) -> bool {
+    if kind.routes.ruleset.is_some() {
+        return adopted_rules(resource).next().is_some();
+    }
     let named = [kind.external_id(resource), resource.status_str(kind.identity.status)];
-    kind.routes.ruleset.is_none()
-        && named.into_iter().flatten().any(|external| adopted_object(resource, external))
+    named.into_iter().flatten().any(|external| adopted_object(resource, external))
+}
+
+/// Returns the IDs of the rule that a resource has adopted. The label comes first, because it is written first. It counts
+/// only with the annotation that kflare writes with it.
+pub(crate) fn adopted_rules(resource: &Resource) -> impl Iterator<Item = &str> {
+    let labelled =
+        resource.label(names::RULE_ID).filter(|_| resource.annotation(names::ADOPTED) == Some("true"));
+    labelled.into_iter().chain(resource.status_str(ADOPTED_ID))
 }
 
 /// Returns true if the resource adopted the object with this ID. Checks both the status and the annotation, because
@@ -122,7 +132,8 @@ pub(crate) fn adopted_object(resource: &Resource, external: &str) -> bool {
 /// Like [`adopted_object`], but false if this reconcile has replaced the adopted object with a new one of the same ID,
 /// as happens where the name is the ID.
 pub(crate) fn is_still_adopted(member: &Member, external: &str) -> bool {
-    !member.progress.created
-        && member.kind.routes.ruleset.is_none()
-        && adopted_object(&member.object, external)
+    match member.kind.routes.ruleset {
+        Some(_) => adopted_rules(&member.object).any(|adopted| adopted == external),
+        None => !member.progress.created && adopted_object(&member.object, external),
+    }
 }

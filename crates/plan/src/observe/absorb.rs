@@ -184,7 +184,7 @@ fn patched(snapshot: &mut Snapshot, part: &Part, object: &Resource, now: Timesta
     }
 }
 
-/// Makes the object that was just claimed the member's live object. A rule is found by its ref instead.
+/// Makes the object that was just claimed the member's live object. A rule was already assigned when its phase was read.
 fn taken(member: &mut Member) {
     let claimed = member.external_id().filter(|_| member.kind.routes.ruleset.is_none());
     let Some(external) = claimed.map(str::to_owned) else { return };

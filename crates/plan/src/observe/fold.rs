@@ -75,7 +75,8 @@ fn each(snapshot: &mut Snapshot, read: &Read, change: impl Fn(&mut Member)) {
 }
 
 /// The error for a response that has an unexpected shape.
-pub(crate) fn unexpected_response() -> ReadFault {
+#[must_use]
+pub fn unexpected_response() -> ReadFault {
     ReadFault::Api(ApiError::new(200, Vec::new()))
 }
 

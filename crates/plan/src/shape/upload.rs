@@ -1,4 +1,4 @@
-//! Handles objects that are uploaded as a whole and cannot be read back, such as Workers.
+//! Handles objects that are uploaded as a whole and whose content is not read back, such as Workers.
 //!
 //! After an upload, the status stores a receipt with hashes of the content, and the object's modification time. The
 //! object is uploaded again if the content no longer matches the receipt, or if Cloudflare reports a later time.
@@ -33,8 +33,21 @@ fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(
     let status = &member.object.status;
     let is_same = upload.receipt.iter().all(|(field, value)| status[field] == *value)
         || upload.go_receipt.as_ref().is_some_and(|(field, value)| status[field] == *value);
-    let is_current = member.progress.uploaded || is_same && !is_modified(member, &route, live);
+    let is_current = member.progress.uploaded
+        || is_same && !is_modified(member, &route, live)
+        || is_as_exported(member, live);
     (!is_current).then_some((route, upload))
+}
+
+/// Whether the status records no upload yet, and neither the spec nor the object has changed since `kflare export`
+/// wrote one from the other. The Secrets are then assumed to hold the values that the object has.
+pub(crate) fn is_as_exported(member: &Member, live: &Value) -> bool {
+    let hash = || {
+        let modified = live.pointer(member.kind.routes.upload?.modified)?.as_str()?;
+        Some(member.upload()?.exported_hash(modified))
+    };
+    member.kind.uploaded_at(&member.object).is_none()
+        && member.object.annotation(names::EXPORTED_HASH).is_some_and(|it| hash().as_deref() == Some(it))
 }
 
 fn time(text: Option<&str>) -> Option<Timestamp> {

@@ -212,6 +212,7 @@ fn routes(routes: &Routes) -> Code {
             "UploadRoute",
             vec![
                 ("settings", settings),
+                ("content", Code::text(&upload.content)),
                 ("secret", Code::text(&upload.secret)),
                 ("modified", Code::text(&upload.modified)),
             ],
@@ -294,6 +295,7 @@ fn field(table: &Table, field: &Field) -> Option<Code> {
             ("name", Code::text(&field.name)),
             ("wire", Code::text(wire)),
             ("unset", Code::atom(unset)),
+            ("initial", text(&field.initial.as_ref().map(ToString::to_string))),
             ("immutable", boolean(field.immutable)),
             ("own_call", Code::option(field.own_call.as_ref().map(|call| own_call(table, call)))),
             ("sent", variant("Sent", field.sent)),

@@ -19,7 +19,7 @@ const TTL_SECONDS: RangeInclusive<u64> = 30..=86_400;
 const PRIORITY_MAX: u64 = 65_535;
 
 /// The kind that `tunnelRef` names.
-const TUNNEL_KIND: &str = "Tunnel";
+pub(super) const TUNNEL_KIND: &str = "Tunnel";
 /// Suffix that turns a tunnel ID into the tunnel's hostname.
 pub(super) const TUNNEL_HOSTS: &str = ".cfargotunnel.com";
 

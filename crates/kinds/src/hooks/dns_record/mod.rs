@@ -6,6 +6,7 @@ mod address;
 mod body;
 mod canonical;
 mod encoding;
+mod export;
 mod layout;
 mod line;
 mod parameters;
@@ -42,6 +43,9 @@ pub static HOOKS: Hooks = Hooks {
     unsafe_to_adopt,
     host,
     remark,
+    excludes,
+    title,
+    export: export::export,
     ..Hooks::NONE
 };
 
@@ -111,6 +115,24 @@ fn remark(spec: &Value) -> Option<String> {
          or use spec.tunnelRef"
             .to_owned()
     })
+}
+
+/// A CNAME cannot share its name with an address, and a delegated name has nothing but NS and DS records.
+fn excludes(one: &Value, other: &Value, zone: &Resource) -> bool {
+    let is_apex =
+        zone.spec_str("/name").is_some_and(|zone| one["name"] == super::domain_name::canonical(zone));
+    let [one, other] = [one, other].map(|record| json_field::text(record, "type"));
+    [(one, other), (other, one)].into_iter().any(|types| match types {
+        ("CNAME", "A" | "AAAA") => true,
+        ("NS", other) => !is_apex && !matches!(other, "NS" | "DS"),
+        _ => false,
+    })
+}
+
+fn title(canonical: &Value) -> Option<String> {
+    let text = |field| json_field::text(canonical, field).to_owned();
+    let content = key(canonical).remove("content").unwrap_or_else(|| text("content"));
+    Some(format!("{} {} {content}", text("type"), text("name")))
 }
 
 fn loose_key(canonical: &Value) -> BTreeMap<&'static str, String> {

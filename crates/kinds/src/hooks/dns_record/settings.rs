@@ -9,7 +9,7 @@ use crate::table::SpecError;
 use super::RecordType;
 
 /// Each setting's name in the spec and in the API.
-const SETTINGS: [(&str, &str); 3] =
+pub(super) const SETTINGS: [(&str, &str); 3] =
     [("ipv4Only", "ipv4_only"), ("ipv6Only", "ipv6_only"), ("flattenCname", "flatten_cname")];
 
 /// The enabled settings, or `None` if there are none.

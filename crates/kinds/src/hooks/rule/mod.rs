@@ -3,6 +3,7 @@
 
 mod body;
 mod canonical;
+mod export;
 mod expression;
 #[cfg(test)]
 mod tests;
@@ -11,6 +12,7 @@ use sha2::{Digest, Sha256};
 
 pub(crate) use self::body::body;
 pub(crate) use self::canonical::canonical;
+pub(crate) use self::export::{export, title};
 pub(crate) use self::expression::lists;
 use crate::Key;
 
@@ -20,6 +22,8 @@ macro_rules! rule_hooks {
         $crate::table::Hooks {
             body: |spec, _| Ok($crate::hooks::rule::body(&$kind, spec)),
             canonical: |wire, _| $crate::hooks::rule::canonical(&$kind, wire),
+            title: $crate::hooks::rule::title,
+            export: $crate::hooks::rule::export,
             ..$crate::table::Hooks::NONE
         }
     };

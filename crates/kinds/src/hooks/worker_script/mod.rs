@@ -2,6 +2,7 @@
 //! settings are sent in one upload, whose hash is stored in the status because Cloudflare does not return secrets.
 
 mod bindings;
+mod export;
 mod go_hash;
 mod modules;
 mod replace;
@@ -13,6 +14,7 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
 
+use self::export::export;
 use self::replace::{leftovers, replace};
 use super::derived::derived_hooks;
 use super::json_field::{items, present, text};
@@ -21,7 +23,8 @@ use crate::table::{Hooks, Parents, SpecError};
 use crate::upload::{Inputs, Upload};
 
 /// The hooks for WorkerScript.
-pub static HOOKS: Hooks = Hooks { body, canonical, upload, replace, leftovers, ..derived_hooks!(KIND) };
+pub static HOOKS: Hooks =
+    Hooks { body, canonical, export, upload, replace, leftovers, ..derived_hooks!(KIND) };
 
 /// The status field with the hash of the whole upload.
 const APPLIED_HASH: &str = "appliedHash";
@@ -88,7 +91,7 @@ fn hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
     format!("{:x}", hasher.finalize())
 }
 
-fn short_hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
+pub(crate) fn short_hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
     let mut hash = hash(pieces);
     hash.truncate(SHORT_DIGITS);
     hash

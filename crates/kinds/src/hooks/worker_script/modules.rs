@@ -10,7 +10,7 @@ use crate::table::{Source, SpecError};
 use crate::upload::{File, Inputs};
 
 /// The file name of a Worker that has only one file.
-const SINGLE_FILE: &str = "worker.js";
+pub(super) const SINGLE_FILE: &str = "worker.js";
 
 /// The name of the upload's JSON part, which no file may have.
 const RESERVED: &str = "metadata";
@@ -60,7 +60,19 @@ pub(super) fn files(spec: &Value, inputs: &Inputs) -> Result<Vec<File>, SpecErro
     Ok(others)
 }
 
-fn media_type(declared: &str, name: &str) -> &'static str {
+/// Returns the `type` in the spec for the media type of a downloaded module.
+pub(super) fn module_type(media_type: &str) -> Option<&'static str> {
+    match media_type {
+        ESM | "text/javascript+module" => Some("esm"),
+        SCRIPT | "text/javascript" => Some("commonjs"),
+        WASM => Some("wasm"),
+        DATA => Some("data"),
+        TEXT => Some("text"),
+        _ => None,
+    }
+}
+
+pub(super) fn media_type(declared: &str, name: &str) -> &'static str {
     let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
     match (declared, extension) {
         ("esm", _) | ("", "js" | "mjs") => ESM,
@@ -73,8 +85,7 @@ fn media_type(declared: &str, name: &str) -> &'static str {
 
 /// Describes the code for the status and for plans, such as `sha256:1f0c… (2 files, 512 bytes)`.
 pub(super) fn summary(files: &[File]) -> String {
-    let pieces =
-        files.iter().flat_map(|file| [file.name.as_bytes(), file.content_type.as_bytes(), &file.bytes]);
+    let pieces = files.iter().flat_map(File::pieces);
     let bytes: usize = files.iter().map(|file| file.bytes.len()).sum();
     let count = if files.len() == 1 { String::new() } else { format!("{} files, ", files.len()) };
     format!("sha256:{} ({count}{bytes} bytes)", short_hash(pieces))

@@ -9,7 +9,7 @@ use crate::hooks::json_field::{items, present, text};
 use crate::upload::{Change, HIDDEN, Upload};
 
 /// The binding types that no spec can restore if an upload drops them.
-const INHERITED: [&str; 3] = [SECRET, "secret_key", "assets"];
+pub(super) const INHERITED: [&str; 3] = [SECRET, "secret_key", "assets"];
 
 /// The settings that an upload resets unless it repeats them.
 const PRESERVED: [&str; 5] = ["observability", "logpush", "tail_consumers", "tags", "limits"];

@@ -4,6 +4,7 @@
 //! from the overlay or adjusted by it, so they show Cloudflare and Kubernetes as if the writes had been applied. The
 //! overlay has no API client and cannot send requests.
 
+mod neighbours;
 mod phases;
 mod predicted;
 mod projection;
@@ -25,6 +26,8 @@ use plan::predict::{self, KNOWN_AFTER_APPLY};
 use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, Snapshot, UnitKey, Write};
 use serde_json::{Value, json};
 
+pub use self::neighbours::Contents;
+use self::neighbours::Neighbours;
 pub use self::phases::PhaseOrder;
 pub(crate) use self::predicted::PredictedState;
 use crate::cache::object;
@@ -71,6 +74,7 @@ struct Inner {
     /// The number of entries in `acts` that belong to finished rounds.
     settled: usize,
     predicted: PredictedState,
+    neighbours: Neighbours,
 }
 
 /// The simulated content of a Secret that kflare manages for a resource.
@@ -147,10 +151,11 @@ impl Overlay {
     /// Applies the simulated writes to a list or quota usage response from Cloudflare.
     #[must_use]
     pub fn corrected(&self, snapshot: &Snapshot, read: &Read, answer: ReadResponse) -> ReadResponse {
-        match collection_of(snapshot, read) {
-            Some(place) => self.corrected_at(&place, read, answer),
-            None => answer,
+        let Some(place) = collection_of(snapshot, read) else { return answer };
+        if let (ReadTarget::List, ReadResponse::Many { items, .. }) = (read.what, &answer) {
+            self.lock().neighbours.lists.insert(place.clone(), items.clone());
         }
+        self.corrected_at(&place, read, answer)
     }
 
     fn corrected_at(&self, place: &Collection, read: &Read, answer: ReadResponse) -> ReadResponse {
@@ -340,6 +345,9 @@ impl Inner {
         let Some(id) = result.pointer(member.kind.identity.wire).and_then(Value::as_str) else { return };
         if matches!(part.write, Write::Create(_)) && member.kind.identity.format == IdFormat::Name {
             self.named.insert((place(member), id.to_owned()));
+        }
+        if matches!(part.write, Write::Create(_)) {
+            self.note_create(member, id, result);
         }
         let known = self.objects.entry(place(member)).or_default().entry(id.to_owned()).or_default();
         match (&part.write, known) {

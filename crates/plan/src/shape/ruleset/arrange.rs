@@ -87,7 +87,8 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
             let (Some(live), Ok(context)) = (member.live.seen(), context::for_apply(member)) else { return };
             if let Ok(call) = target.rule(Method::Patch, member, live) {
                 let (moving, body) = (Write::Move(text(live, "id").to_owned()), json!({POSITION: position}));
-                *step = write(&context, moving, call.body(body), diff.into_iter().collect(), proof(live));
+                *step =
+                    write(&context, moving, call.body(body), diff.into_iter().collect(), proof(member, live));
             }
         }
         Step::Kubernetes(..) | Step::Ended | Step::Reading => {}

@@ -12,7 +12,8 @@ use crate::model::act::FieldDiff;
 const OTHER_SETTINGS: &str = "otherSettings";
 
 /// Returns the differences between two rules in canonical form. The result is empty exactly if they are equal.
-pub(super) fn differences(kind: &Kind, live: &Value, desired: &Value) -> Vec<FieldDiff> {
+#[must_use]
+pub fn differences(kind: &Kind, live: &Value, desired: &Value) -> Vec<FieldDiff> {
     if live == desired {
         return Vec::new();
     }

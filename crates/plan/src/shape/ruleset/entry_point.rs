@@ -15,6 +15,8 @@ pub struct Phase {
     pub entry_point: Observed<EntryPoint>,
     /// The member that each ref belongs to.
     pub(crate) owners: BTreeMap<String, MemberId>,
+    /// The member that each adopted rule belongs to, by the rule's ID.
+    pub(crate) adopted: BTreeMap<String, MemberId>,
     /// The IDs of the rules that this reconcile deleted. A read that lags may still show them.
     pub(crate) deleted: BTreeSet<String>,
     /// Set once Cloudflare has rejected a create because the phase is full, which applies to every other create too.
@@ -76,7 +78,7 @@ impl Phase {
 
     /// Returns the resource that a rule belongs to.
     pub(crate) fn owner(&self, rule: &Value) -> Option<&MemberId> {
-        self.owners.get(text(rule, "ref"))
+        self.owners.get(text(rule, "ref")).or_else(|| self.adopted.get(text(rule, "id")))
     }
 
     /// Summarizes the rules of an entry point of this phase.

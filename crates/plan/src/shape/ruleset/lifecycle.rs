@@ -6,6 +6,7 @@ use kinds::hooks::rule::refs;
 use kinds::{Reason, names};
 use serde_json::{Value, json};
 
+use super::adoption;
 use super::arrange::anchor;
 use super::difference::differences;
 use super::entry_point::text;
@@ -26,6 +27,7 @@ use crate::model::snapshot::{Member, Observed, Snapshot};
 use crate::model::step::{Planned, Step};
 use crate::model::unit::MemberId;
 use crate::observe::lag::recently_written;
+use crate::ownership::claim::proof_of;
 use crate::ownership::fingerprint::digest;
 
 /// The action of a failed read, worded to follow "cannot".
@@ -44,7 +46,11 @@ pub(crate) fn apply(
     let live = member.live.seen();
     if policy::is_observed(member) {
         let [reference, _] = refs(member.kind.name, &member.object.key());
-        live.ok_or_else(|| read_only::not_found(member, &format!("ref={reference}")))?;
+        let asked = member.object.annotation(names::ADOPT_ID);
+        let key = asked.map_or_else(|| format!("ref={reference}"), |asked| format!("id={asked}"));
+        live.ok_or_else(|| read_only::not_found(member, &key))?;
+    } else if let Some(step) = adoption::step(snapshot, id, member)? {
+        return Ok(step);
     } else if live.is_some() && !member.object.has_finalizer() {
         return Ok(prepare(member, Vec::new(), None));
     } else if live.is_some() && CreateIntent::of(&member.object).is_some() {
@@ -70,7 +76,7 @@ pub(crate) fn apply(
     ensure_due(member)?;
     let rule = with_ref(desired, text(live, "ref"));
     let call = target.rule(Method::Patch, member, live)?.body(rule.clone());
-    Ok(write(context, Write::Update(text(live, "id").to_owned(), rule), call, why, proof(live)))
+    Ok(write(context, Write::Update(text(live, "id").to_owned(), rule), call, why, proof(member, live)))
 }
 
 /// Returns the step that deletes the member's rule, or removes its finalizer once nothing of it is left.
@@ -91,7 +97,7 @@ pub(crate) fn delete(
                 Write::Delete(text(live, "id").to_owned()),
                 call,
                 Vec::new(),
-                proof(live),
+                proof(member, live),
             ));
         }
         Observed::Absent(began) if !member.progress.deleted => {
@@ -170,7 +176,10 @@ fn create(
     let [reference, _] = refs(member.kind.name, &member.object.key());
     if member.progress.marked.is_none() {
         let intent = CreateIntent::for_create(format!("ref={reference}"), digest(&desired.canonical), now);
-        return Ok(prepare(member, vec![(names::CREATING, json!(intent.to_string()))], None));
+        let mut annotations = vec![(names::CREATING, json!(intent.to_string()))];
+        // The new rule is created by kflare, even if the missing one that it replaces was adopted.
+        annotations.extend(member.object.annotation(names::ADOPTED).map(|_| (names::ADOPTED, Value::Null)));
+        return Ok(prepare(member, annotations, Some((names::RULE_ID, Value::Null))));
     }
     let rule = with_ref(desired, &reference);
     let call = target.create(member, rule.clone())?;
@@ -201,17 +210,19 @@ fn ensure_exclusive(
         return Ok(());
     };
     let Some(value) = desired.body.pointer(pointer) else { return Ok(()) };
-    let phase = &snapshot.phase;
-    let mut others = phase.rules().iter().filter(|rule| phase.owner(rule) != Some(id));
+    let (phase, own) = (&snapshot.phase, member.live.seen().map(|live| &live["id"]));
+    let mut others =
+        phase.rules().iter().filter(|rule| phase.owner(rule) != Some(id) && Some(&rule["id"]) != own);
     let Some(other) = others.find(|rule| rule.pointer(pointer) == Some(value)) else { return Ok(()) };
     let message = match phase.owner(other) {
         Some(owner) => {
             format!("{owner} already deploys {value} in this zone; delete one of the two resources")
         }
         None => format!(
-            "the rule {}, which no resource manages, already deploys {value} in this zone; delete that rule or this \
-             resource",
-            text(other, "id")
+            "the rule {}, which no resource manages, already deploys {value} in this zone; delete that rule, or adopt \
+             it with annotation {}",
+            text(other, "id"),
+            names::ADOPT_ID
         ),
     };
     Err(Hold::new(member.kind.identity.conflict, message))
@@ -219,12 +230,17 @@ fn ensure_exclusive(
 
 fn with_ref(desired: &Desired, reference: &str) -> Value {
     let mut rule = desired.body.clone();
-    rule["ref"] = json!(reference);
+    if !reference.is_empty() {
+        rule["ref"] = json!(reference);
+    }
     rule
 }
 
-pub(super) fn proof(rule: &Value) -> Proof {
-    Proof::RuleRef(text(rule, "ref").to_owned())
+pub(super) fn proof(member: &Member, rule: &Value) -> Proof {
+    match policy::is_still_adopted(member, text(rule, "id")) {
+        true => proof_of(member, text(rule, "id")),
+        false => Proof::RuleRef(text(rule, "ref").to_owned()),
+    }
 }
 
 pub(super) fn write(

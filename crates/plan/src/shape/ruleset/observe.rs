@@ -8,6 +8,7 @@ use kinds::Reason;
 use kinds::hooks::rule::refs;
 use serde_json::{Value, json};
 
+use super::adoption;
 use super::arrange::has_moved;
 use super::entry_point::{EntryPoint, text};
 use super::lifecycle::READING;
@@ -18,6 +19,7 @@ use crate::model::hold::Hold;
 use crate::model::read::{Read, ReadResponse, ReadTarget};
 use crate::model::request::reading_context;
 use crate::model::snapshot::{Member, Observed, ReadFault, Snapshot};
+use crate::model::unit::MemberId;
 use crate::observe::absorb::unanswered;
 use crate::observe::fold::{shared_read_failed, unexpected_response};
 use crate::observe::read::is_idle;
@@ -90,17 +92,24 @@ fn show(snapshot: &mut Snapshot, mut entry_point: Option<EntryPoint>, at: Timest
         let members = snapshot.members.keys();
         phase.owners = members.flat_map(|id| refs(id.kind, &id.key).map(|it| (it, id.clone()))).collect();
     }
+    phase.adopted.clear();
     let mut rules = BTreeMap::new();
     if let Some(entry_point) = &mut entry_point {
         entry_point.rules.retain(|rule| !phase.deleted.contains(text(rule, "id")));
+        let mut own: BTreeMap<MemberId, &Value> = BTreeMap::new();
         for (owner, rule) in entry_point.rules.iter().filter_map(|rule| Some((phase.owner(rule)?, rule))) {
-            let mut rule = rule.clone();
-            rule["ruleset_id"] = json!(entry_point.id);
             // If both spellings of a ref exist, the choice must not depend on their order, which kflare changes.
-            let kept = rules.entry(owner.clone()).or_insert(Value::Null);
-            if text(&rule, "ref") > text(kept, "ref") {
+            let kept = own.entry(owner.clone()).or_insert(rule);
+            if text(rule, "ref") > text(kept, "ref") {
                 *kept = rule;
             }
+        }
+        let others = snapshot.members.iter().filter(|(id, _)| !own.contains_key(*id));
+        let adopted = adoption::assign(phase, others, &entry_point.rules);
+        for (owner, rule) in own.into_iter().chain(adopted) {
+            let mut rule = rule.clone();
+            rule["ruleset_id"] = json!(entry_point.id);
+            rules.insert(owner, rule);
         }
     }
     for (id, member) in &mut snapshot.members {

@@ -13,7 +13,7 @@ use crate::model::unit::UnitKey;
 
 const RULESETS: &str = "/zones/{parent}/rulesets";
 const RULESET: &str = "/zones/{parent}/rulesets/{ruleset}";
-const ENTRY_POINT: &str = "/zones/{parent}/rulesets/phases/{phase}/entrypoint";
+pub(crate) const ENTRY_POINT: &str = "/zones/{parent}/rulesets/phases/{phase}/entrypoint";
 
 /// The name that the dashboard gives to an entry point.
 const ENTRY_POINT_NAME: &str = "default";

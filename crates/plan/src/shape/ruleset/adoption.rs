@@ -1,0 +1,105 @@
+//! Lets a resource adopt the rule that its `adopt-id` annotation names.
+//!
+//! Cloudflare does not allow a ref to change, so an adopted rule is known by the ID in the resource's label and status.
+
+use std::collections::BTreeMap;
+
+use kinds::{Reason, names};
+use serde_json::Value;
+
+use super::entry_point::{Phase, text};
+use crate::decide::lifecycle::conflict;
+use crate::decide::patches::adopt;
+use crate::model::context;
+use crate::model::hold::Hold;
+use crate::model::policy::{self, Adoption};
+use crate::model::snapshot::{Member, Snapshot};
+use crate::model::step::Step;
+use crate::model::unit::MemberId;
+
+/// Returns the rule that the member has adopted, or else the one that it asks to adopt.
+fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {
+    // The annotation alone never makes a deletion delete a rule.
+    let may_adopt = |_: &&str| !member.object.is_deleting() && context::for_apply(member).is_ok();
+    let asked = member.object.annotation(names::ADOPT_ID).filter(may_adopt);
+    policy::adopted_rules(&member.object)
+        .chain(asked)
+        .find_map(|id| rules.iter().find(|rule| rule["id"] == id))
+}
+
+/// Gives each of these members, which have no rule with their own ref, the rule that it names, and records the owners in
+/// the phase. An observed member gets its rule without owning it.
+pub(super) fn assign<'m, 'r>(
+    phase: &mut Phase,
+    members: impl Iterator<Item = (&'m MemberId, &'m Member)>,
+    rules: &'r [Value],
+) -> BTreeMap<MemberId, &'r Value> {
+    let mut claims: Vec<_> =
+        members.filter_map(|(id, member)| Some((id, member, named(member, rules)?))).collect();
+    claims.sort_by_key(|(id, Member { object, .. }, rule)| {
+        let external = Some(text(rule, "id"));
+        let (is_recorded, is_labelled) =
+            (object.status_str(policy::ADOPTED_ID) == external, object.label(names::RULE_ID) == external);
+        (!is_recorded, !is_labelled, object.metadata.creation_timestamp, *id)
+    });
+    let mut assigned = BTreeMap::new();
+    for (id, member, rule) in claims {
+        if !policy::is_observed(member) {
+            if phase.owner(rule).is_some() {
+                continue;
+            }
+            phase.adopted.insert(text(rule, "id").to_owned(), id.clone());
+        }
+        assigned.insert(id.clone(), rule);
+    }
+    assigned
+}
+
+/// Returns the patch that records an adoption, if one is due. Fails if the member asks for a rule that it cannot have.
+pub(super) fn step(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Result<Option<Step>, Hold> {
+    let (phase, object) = (&snapshot.phase, &member.object);
+    let Some(live) = member.live.seen() else {
+        return ensure_may_create(snapshot, id, member).map(|()| None);
+    };
+    let external = text(live, "id");
+    if !phase.adopted.contains_key(external) {
+        return Ok(None);
+    }
+    if !policy::adopted_rules(object).any(|adopted| adopted == external) {
+        policy::adoption(object)?;
+        ensure_same_action(member, live)?;
+    }
+    let is_labelled =
+        object.label(names::RULE_ID) == Some(external) && object.annotation(names::ADOPTED) == Some("true");
+    Ok((!is_labelled || !object.has_finalizer()).then(|| adopt(member, external)))
+}
+
+fn ensure_may_create(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Result<(), Hold> {
+    if let Some(other) = named(member, snapshot.phase.rules()).and_then(|rule| snapshot.phase.owner(rule)) {
+        return Err(conflict(snapshot, id, other));
+    }
+    let Some(external) = member.object.annotation(names::ADOPT_ID) else { return Ok(()) };
+    if policy::adoption(&member.object)? == Adoption::AdoptOrCreate {
+        return Ok(());
+    }
+    let (annotation, phase) = (names::ADOPT_ID, member.kind.phase(&member.object).unwrap_or_default());
+    let message = format!(
+        "annotation {annotation} is {external:?}, but the zone has no rule with this ID in the phase {phase}; correct \
+         the annotation, or remove it to create a new rule"
+    );
+    Err(Hold::new(Reason::NotFound, message))
+}
+
+/// Keeps a kind with a fixed action from overwriting another type of rule in its phase, such as a WAF exception.
+fn ensure_same_action(member: &Member, live: &Value) -> Result<(), Hold> {
+    let action = text(live, "action");
+    let Some(only) = member.kind.routes.ruleset.and_then(|it| it.action).filter(|only| *only != action)
+    else {
+        return Ok(());
+    };
+    let (external, kind, annotation) = (text(live, "id"), member.kind.name, names::ADOPT_ID);
+    let message = format!(
+        "the rule {external} has the action {action:?}, but {kind} needs {only:?}; correct annotation {annotation}"
+    );
+    Err(Hold::new(Reason::AdoptionMismatch, message))
+}
