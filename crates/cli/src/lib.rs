@@ -7,6 +7,7 @@ mod cluster;
 pub mod command_line;
 pub mod completions;
 pub mod crds;
+pub mod export;
 mod failure;
 pub mod flags;
 mod manifest;

@@ -8,7 +8,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::failure::{FAILED, failed};
-use crate::{completions, crds, plan, run, sandbox, uninstall};
+use crate::{completions, crds, export, plan, run, sandbox, uninstall};
 
 /// The command line of `kflare`.
 #[derive(Parser, Debug)]
@@ -28,6 +28,9 @@ Examples:
   # show what a manifest would change, or what has drifted
   kflare plan -f record.yaml
   kflare plan --all
+
+  # write manifests that adopt an existing zone
+  kflare export --account-id ID --zone example.com -o cloudflare/
 
   # run the operator on your machine; in a cluster, use deploy/charts/kflare
   kflare crds | kubectl apply -f -
@@ -51,6 +54,8 @@ pub enum Command {
     Run(Box<run::RunArguments>),
     /// Show what manifests would change, without changing anything
     Plan(Box<plan::PlanArguments>),
+    /// Write manifests that adopt the objects of a Cloudflare account
+    Export(Box<export::ExportArguments>),
     /// Delete what kflare created for Ingresses, without needing the operator
     Uninstall(Box<uninstall::UninstallArguments>),
     /// Print the CustomResourceDefinitions
@@ -65,7 +70,7 @@ impl Command {
     fn answers(&self) -> bool {
         match self {
             Self::Sandbox(arguments) => arguments.command.is_some() || arguments.serve.once,
-            Self::Run(_) | Self::Plan(_) | Self::Uninstall(_) => true,
+            Self::Run(_) | Self::Plan(_) | Self::Export(_) | Self::Uninstall(_) => true,
             Self::Crds(_) | Self::Completions(_) => false,
         }
     }
@@ -90,6 +95,7 @@ pub fn main() -> ExitCode {
             let checked = crate::flags::cloudflare_url::check(&arguments.cloudflare_api_url);
             checked.map_err(Into::into).and_then(|()| plan::execute(&arguments))
         }
+        Command::Export(arguments) => export::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Uninstall(arguments) => uninstall::execute(&arguments),
         Command::Crds(arguments) => crds::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Completions(arguments) => {

@@ -5,5 +5,6 @@ pub mod deletion_policy;
 pub mod duration;
 pub(crate) mod ingress;
 pub mod log_format;
+pub mod manifests;
 pub mod scope;
 pub(crate) mod selector;

@@ -15,6 +15,29 @@ const ENTRIES_KEPT: usize = 100;
 /// The characters that are kept of each string. A multiple of 4, so that base64 stays valid.
 const CHARACTERS_KEPT: usize = 1_024;
 
+/// Metadata fields that only the API server sets.
+const SERVER_FIELDS: &[&str] = &[
+    "creationTimestamp",
+    "deletionGracePeriodSeconds",
+    "deletionTimestamp",
+    "generation",
+    "managedFields",
+    "resourceVersion",
+    "selfLink",
+    "uid",
+];
+
+/// Removes the status and the server-set metadata from an object.
+pub(crate) fn strip_server_fields(mut object: Value) -> Value {
+    if let Some(members) = object.as_object_mut() {
+        members.remove("status");
+    }
+    if let Some(metadata) = object.get_mut("metadata").and_then(Value::as_object_mut) {
+        metadata.retain(|field, _| !SERVER_FIELDS.contains(&field.as_str()));
+    }
+    object
+}
+
 /// Whether the object needs `kubectl apply --server-side`.
 pub(crate) fn is_too_large(object: &Value) -> bool {
     object.to_string().len() > ANNOTATIONS_BYTES_MAX

@@ -1,13 +1,15 @@
 //! Parses JSON manifests. A file may contain several concatenated values, and each keeps its line number. The size and
 //! depth limits are the same as for YAML.
 
-use std::cell::Cell;
+use std::cell::RefCell;
 use std::fmt;
 
-use serde::de::{DeserializeSeed, Error as _, IgnoredAny, MapAccess, SeqAccess, Visitor};
+use serde::de::{DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::{Deserializer, Map, Value};
 
-use super::yaml::{DEPTH_MAX, NODES_MAX, YamlError, too_deep, too_many, twice};
+use super::budget::Budget;
+use super::scalar;
+use super::yaml::{LineMessage, Parsed, twice};
 
 /// The text of one JSON value and its first line number, starting at 1.
 #[derive(Debug, PartialEq, Eq)]
@@ -21,7 +23,7 @@ pub(crate) struct Part<'t> {
 pub(crate) struct SyntaxError {
     /// The number of complete values before the error.
     pub(crate) values: usize,
-    pub(crate) fault: YamlError,
+    pub(crate) fault: LineMessage,
 }
 
 /// Splits a text into its top-level JSON values.
@@ -47,44 +49,39 @@ pub(crate) fn split(text: &str) -> Result<Vec<Part<'_>>, SyntaxError> {
     }
 }
 
-/// Parses one value. A duplicate key is an error, as in YAML.
-pub(crate) fn parse(text: &str) -> Result<Value, YamlError> {
-    let left = Cell::new(NODES_MAX);
-    let seed = Bounded { left: &left, depth: 0 };
-    seed.deserialize(&mut Deserializer::from_str(text)).map_err(|error| fault(&error, ""))
+/// Parses one value. The last of two equal keys wins, as in YAML.
+pub(super) fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, LineMessage> {
+    let state = RefCell::new((budget, Vec::new()));
+    let value = Bounded { state: &state, depth: 0 }.deserialize(&mut Deserializer::from_str(text));
+    Ok((value.map_err(|error| fault(&error, ""))?, state.into_inner().1))
 }
 
 /// Converts a parser error. The position is removed from the message, because the caller reports the line in the file.
-fn fault(error: &serde_json::Error, before: &str) -> YamlError {
+fn fault(error: &serde_json::Error, before: &str) -> LineMessage {
     let text = error.to_string();
     let said = text.rsplit_once(" at line ").map_or(text.as_str(), |(said, _)| said);
-    YamlError { line: Some(error.line()).filter(|line| *line > 0), said: format!("{before}{said}") }
+    LineMessage { line: Some(error.line()).filter(|line| *line > 0), said: format!("{before}{said}") }
 }
 
 /// Deserializes a value while enforcing the size and depth limits.
 #[derive(Clone, Copy)]
-struct Bounded<'c> {
-    /// The number of values and keys that are still allowed.
-    left: &'c Cell<usize>,
+struct Bounded<'s, 'b> {
+    /// The budget, and the warnings so far.
+    state: &'s RefCell<(&'b mut Budget, Vec<LineMessage>)>,
     depth: usize,
 }
 
-impl Bounded<'_> {
+impl Bounded<'_, '_> {
     fn count<E: serde::de::Error>(self) -> Result<(), E> {
-        let left = self.left.get().checked_sub(1).ok_or_else(|| E::custom(too_many()))?;
-        self.left.set(left);
-        Ok(())
+        self.state.borrow_mut().0.node(self.depth).map_err(E::custom)
     }
 
-    fn within<E: serde::de::Error>(self) -> Result<Self, E> {
-        if self.depth == DEPTH_MAX {
-            return Err(E::custom(too_deep()));
-        }
-        Ok(Self { depth: self.depth + 1, ..self })
+    const fn within(self) -> Self {
+        Self { depth: self.depth + 1, ..self }
     }
 }
 
-impl<'de> DeserializeSeed<'de> for Bounded<'_> {
+impl<'de> DeserializeSeed<'de> for Bounded<'_, '_> {
     type Value = Value;
 
     fn deserialize<D: serde::Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
@@ -93,7 +90,7 @@ impl<'de> DeserializeSeed<'de> for Bounded<'_> {
     }
 }
 
-impl<'de> Visitor<'de> for Bounded<'_> {
+impl<'de> Visitor<'de> for Bounded<'_, '_> {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -117,7 +114,7 @@ impl<'de> Visitor<'de> for Bounded<'_> {
     }
 
     fn visit_f64<E>(self, value: f64) -> Result<Value, E> {
-        Ok(value.into())
+        Ok(scalar::float(value).unwrap_or_default())
     }
 
     fn visit_str<E>(self, value: &str) -> Result<Value, E> {
@@ -125,7 +122,7 @@ impl<'de> Visitor<'de> for Bounded<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
-        let within = self.within()?;
+        let within = self.within();
         let mut list = Vec::new();
         while let Some(item) = items.next_element_seed(within)? {
             list.push(item);
@@ -134,12 +131,12 @@ impl<'de> Visitor<'de> for Bounded<'_> {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Value, A::Error> {
-        let within = self.within()?;
+        let within = self.within();
         let mut map = Map::new();
         while let Some(key) = fields.next_key::<String>()? {
             self.count()?;
             if map.contains_key(&key) {
-                return Err(A::Error::custom(twice(Some(&key))));
+                self.state.borrow_mut().1.push(LineMessage { line: None, said: twice(&key) });
             }
             map.insert(key, fields.next_value_seed(within)?);
         }
@@ -152,6 +149,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::manifest::budget::{DEPTH_MAX, NODES_MAX};
 
     #[test]
     fn values_know_their_lines() {
@@ -169,14 +167,14 @@ mod tests {
 
     #[test]
     fn what_json_can_say_is_read_within_bounds() {
-        let text = "{\t\"a\": [1, -2, 0.5, true, null, \"\\ud83d\\ude00\\/\"]}";
-        assert_eq!(parse(text).unwrap(), json!({"a": [1, -2, 0.5, true, null, "😀/"]}));
-        let twice = parse("{\"a\": {\"b\": 1,\n\"b\": 2}}").unwrap_err();
-        assert_eq!(twice.line, Some(2));
-        assert_eq!(twice.said, r#"the key "b" appears twice in one mapping: remove one of them"#);
-        let deep = format!("{}{}", "[".repeat(DEPTH_MAX + 1), "]".repeat(DEPTH_MAX + 1));
-        assert!(parse(&deep).unwrap_err().said.starts_with("nested more than 64 levels deep"));
+        let read = |text: &str| parse(text, &mut Budget::default());
+        let text = "{\t\"a\": [1, -2, 0.5, 60.0, true, null, \"\\ud83d\\ude00\\/\"]}";
+        assert_eq!(read(text).unwrap().0, json!({"a": [1, -2, 0.5, 60, true, null, "😀/"]}));
+        let (value, warnings) = read("{\"a\": {\"b\": 1,\n\"b\": 2}}").unwrap();
+        assert_eq!((value, &warnings[0].said), (json!({"a": {"b": 2}}), &twice("b")));
+        let deep = format!("{}{}", "[".repeat(DEPTH_MAX + 2), "]".repeat(DEPTH_MAX + 2));
+        assert!(read(&deep).unwrap_err().said.starts_with("nested more than 64 levels deep"));
         let long = format!("[{}0]", "0,".repeat(NODES_MAX));
-        assert!(parse(&long).unwrap_err().said.starts_with("the document has more than"));
+        assert!(read(&long).unwrap_err().said.starts_with("the input has more than 4000000 values"));
     }
 }

@@ -6,11 +6,18 @@ fn error(text: &str) -> String {
     parse("a.yaml", text).unwrap_err().to_string()
 }
 
+fn read_files(paths: &[PathBuf]) -> Result<Vec<Manifest>, ManifestError> {
+    read(paths, &ManifestArguments::default())
+}
+
 #[test]
 fn the_samples_are_those_of_deploy() {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy/samples");
-    let found: Vec<_> =
-        files(&directory).unwrap().into_iter().map(|file| file.file_name().unwrap().to_owned()).collect();
+    let found: Vec<_> = source::files(&directory, false)
+        .unwrap()
+        .into_iter()
+        .map(|file| file.file_name().unwrap().to_owned())
+        .collect();
     let mut known: Vec<_> = SAMPLES.iter().map(|(name, _)| *name).collect();
     known.sort_unstable();
     assert_eq!(found, known);
@@ -95,8 +102,8 @@ fn errors_name_file_document_and_line() {
     let broken = error(&format!("{good}---\nkind: x\nmetadata: [a\n"));
     assert!(broken.starts_with("a.yaml: document 2 (line "), "{broken}");
     assert!(broken.contains(": invalid YAML: "), "{broken}");
-    let twice = error("kind: x\nkind: y\n");
-    assert!(twice.starts_with("a.yaml: document 1 (line 2): the key \"kind\" "), "{twice}");
+    let after = error(&format!("{good}--- {{}}\n"));
+    assert!(after.starts_with("a.yaml: document 2 (line 5): only a comment may follow ---"), "{after}");
 }
 
 #[test]
@@ -105,18 +112,18 @@ fn names_of_others_stay_on_their_line() {
     assert!(failed.starts_with(r"a\u{a}b\u{1b}.yaml: document 1"), "{failed}");
     let text = "{apiVersion: v1, kind: Namespace, metadata: {name: \"a\\nb\"}}";
     assert_eq!(parse("a.yaml", text).unwrap()[0].title(), r"Namespace a\u{a}b");
-    let missing = read(&[PathBuf::from("no/such\nfile")]).unwrap_err().to_string();
+    let missing = read_files(&[PathBuf::from("no/such\nfile")]).unwrap_err().to_string();
     assert!(missing.starts_with(r"cannot read no/such\u{a}file: "), "{missing}");
 }
 
 #[test]
 fn a_path_that_is_not_there_is_named() {
-    let error = read(&[PathBuf::from("no/such/file.yaml")]).unwrap_err();
+    let error = read_files(&[PathBuf::from("no/such/file.yaml")]).unwrap_err();
     assert_eq!(
         error.to_string(),
         "cannot read no/such/file.yaml: it does not exist: pass a file, a directory or - for standard input"
     );
-    let url = read(&[PathBuf::from("https://example.com/a.yaml")]).unwrap_err();
+    let url = read_files(&[PathBuf::from("https://example.com/a.yaml")]).unwrap_err();
     assert_eq!(
         url.to_string(),
         "cannot read manifests from a URL: pipe them in, as in `curl -fsSL https://example.com/a.yaml | kflare plan -f -`"
@@ -129,10 +136,10 @@ fn files_without_objects_are_named() {
     std::fs::create_dir_all(&directory).unwrap();
     let file = directory.join("a.yaml");
     std::fs::write(&file, "# nothing yet\n").unwrap();
-    let error = read(std::slice::from_ref(&file)).unwrap_err();
+    let error = read_files(std::slice::from_ref(&file)).unwrap_err();
     std::fs::remove_dir_all(&directory).unwrap();
     assert!(matches!(&error, ManifestError::NoObjects(paths) if *paths == [file]), "{error}");
-    assert_eq!(read(&[]).unwrap(), []);
+    assert_eq!(read_files(&[]).unwrap(), []);
 }
 
 #[test]
@@ -161,4 +168,62 @@ fn broken_json_is_told_as_json() {
     let later =
         said("{\"apiVersion\": \"v1\", \"kind\": \"x\", \"metadata\": {\"name\": \"a\"}}\n{\"kind\": }\n");
     assert!(later.ends_with("(line 2): invalid JSON: expected value"), "{later}");
+}
+
+#[test]
+fn a_typed_list_gives_its_items_their_kind_and_their_warnings() {
+    let text =
+        "apiVersion: v1\nkind: SecretList\nitems:\n- metadata: {name: a}\n- metadata: {name: a, name: b}\n";
+    let manifests = parse("a.yaml", text).unwrap();
+    assert_eq!(manifests.iter().map(Manifest::title).collect::<Vec<_>>(), ["Secret a", "Secret b"]);
+    let notes: Vec<String> = manifests.iter().flat_map(Manifest::notes).collect();
+    assert_eq!(
+        notes,
+        [r#"a.yaml:5: Secret b: the key "name" appears twice in one mapping; the last value is used"#]
+    );
+}
+
+#[test]
+fn the_limits_apply_to_all_documents_together() {
+    let object = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
+    let aliases = format!("{object}data: {{a: &a {}, b: [{}]}}\n", "x".repeat(50_000), "*a,".repeat(100));
+    assert_eq!(parse("a.yaml", &aliases).unwrap().len(), 1);
+    assert!(error(&aliases.repeat(120)).contains("document 7 (line 35): anchors and aliases"));
+    let item = r#"{"metadata":{"name":"a"}}"#;
+    let items = vec![item; budget::OBJECTS_MAX + 1].join(",");
+    let many = error(&format!(r#"{{"apiVersion":"v1","kind":"SecretList","items":[{items}]}}"#));
+    assert!(
+        many.ends_with("the input has more than 50000 objects: pass fewer at a time, such as one zone"),
+        "{many}"
+    );
+}
+
+#[test]
+fn directories_and_encodings_are_read_as_kubectl_reads_them() {
+    let directory = std::env::temp_dir().join(format!("kflare-recursive-{}", std::process::id()));
+    std::fs::create_dir_all(directory.join("b")).unwrap();
+    let text =
+        |name: &str| format!("\u{feff}apiVersion: v1\r\nkind: Namespace\r\nmetadata: {{name: {name}}}\r\n");
+    let utf16 =
+        |name, bytes: fn(u16) -> [u8; 2]| text(name).encode_utf16().flat_map(bytes).collect::<Vec<u8>>();
+    for (file, bytes) in [
+        ("a.yaml", utf16("a", u16::to_le_bytes)),
+        ("b/b.yml", utf16("b", u16::to_be_bytes)),
+        ("c.json", text("c").into_bytes()),
+        ("d.txt", text("d").into_bytes()),
+    ] {
+        std::fs::write(directory.join(file), bytes).unwrap();
+    }
+    let names = |recursive| {
+        let manifests =
+            read(std::slice::from_ref(&directory), &ManifestArguments { recursive, kustomize: None });
+        manifests.map(|all| all.iter().map(Manifest::title).collect::<Vec<_>>().join(", "))
+    };
+    let (flat, deep) = (names(false), names(true));
+    std::fs::write(directory.join("kustomization.yaml"), "resources: [a.yaml]\n").unwrap();
+    let kustomization = names(false);
+    std::fs::remove_dir_all(&directory).unwrap();
+    assert_eq!(flat.unwrap(), "Namespace a, Namespace c");
+    assert_eq!(deep.unwrap(), "Namespace a, Namespace b, Namespace c");
+    assert!(kustomization.unwrap_err().to_string().ends_with("pass its directory with -k instead of -f"));
 }

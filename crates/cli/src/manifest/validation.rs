@@ -7,7 +7,7 @@ use harness::text::nearest::nearest;
 use sandbox::kubernetes::{Reason, Status};
 use serde_json::Value;
 
-use super::{Location, Manifest, field};
+use super::{Location, Manifest, field, scalar};
 use crate::output::terminal;
 
 /// The text that precedes each unknown field in the API server's message.
@@ -19,6 +19,19 @@ const NO_FIELD: &str = "<nil>";
 /// The maximum length of one message. It fits kflare's longest validation message, and is needed because the API server
 /// quotes rejected values in full.
 const MESSAGE_CHARACTERS: usize = 1_000;
+
+/// The API group of Ingresses.
+const NETWORKING: &str = "networking.k8s.io";
+
+/// The built-in kinds that kflare reads, each with the only API version that Kubernetes serves for it.
+const READ_KINDS: [(&str, &str); 6] = [
+    ("networking.k8s.io/v1", "Ingress"),
+    ("networking.k8s.io/v1", "IngressClass"),
+    ("v1", "Service"),
+    ("v1", "Secret"),
+    ("v1", "ConfigMap"),
+    ("v1", "Namespace"),
+];
 
 /// The reasons why a manifest is invalid, displayed one per line.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -40,6 +53,11 @@ impl fmt::Display for ValidationError {
 }
 
 impl ValidationError {
+    /// The messages, without their locations.
+    pub(crate) fn complaints(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().map(|(_, complaint)| complaint.as_str())
+    }
+
     /// An error about the manifest as a whole.
     pub(crate) fn of(manifest: &Manifest, complaint: &str) -> Self {
         Self(vec![(manifest.location.clone(), format!("{}: {complaint}", manifest.title()))])
@@ -67,7 +85,7 @@ impl ValidationError {
         if !unknown.is_empty() {
             return Self(unknown.into_iter().map(|path| unknown_field(manifest, path)).collect());
         }
-        if status.reason == Reason::NotFound && status.message.starts_with("no matches") {
+        if is_unserved(status) {
             return Self::of_kind(manifest);
         }
         if status.reason == Reason::NotFound && status.details.kind == "namespaces" {
@@ -133,7 +151,12 @@ fn unquoted(manifest: &Manifest) -> Vec<(Location, String)> {
                 Value::Array(_) => format!("is a list: {word} values must be strings"),
                 Value::Object(_) => format!("is a mapping: {word} values must be strings"),
                 plain => {
-                    format!("is {plain} without quotes: {word} values must be strings, so write {name}: \"{plain}\"")
+                    let is_it = |text: &&str| scalar::resolve(text).as_ref() == Some(plain);
+                    let text = manifest.spelling(location.line, name).filter(is_it);
+                    let text = text.map_or_else(|| plain.to_string(), str::to_owned);
+                    format!(
+                        "is {text} without quotes: {word} values must be strings, so write {name}: \"{text}\""
+                    )
                 }
             };
             (location, format!("{}: {word} {name} {said}", manifest.title()))
@@ -152,6 +175,24 @@ pub(crate) fn looks_like_kflare_resource(manifest: &Manifest) -> bool {
     };
     let first = |group: &'_ str| group.split('.').next().unwrap_or_default().to_owned();
     nearest(group, [ours]).is_some() || nearest(&first(group), [first(ours).as_str()]).is_some()
+}
+
+/// Whether the API server rejected an object because it does not know its kind or API version.
+pub(crate) fn is_unserved(status: &Status) -> bool {
+    status.reason == Reason::NotFound && status.message.starts_with("no matches")
+}
+
+/// Returns the API version and kind that a manifest probably means, if it is one of [`READ_KINDS`] with a wrong version
+/// or a typo. kubectl rejects such a manifest, so skipping it as unrelated would hide an error.
+pub(crate) fn misspelled_builtin(manifest: &Manifest) -> Option<(&'static str, &'static str)> {
+    let word = |field: &str| manifest.object[field].as_str().unwrap_or_default();
+    let (api_version, kind) = (word("apiVersion"), word("kind"));
+    // The group of a custom resource has a dot, and other projects have kinds such as Service too.
+    let group = api_version.split_once('/').map_or("", |(group, _)| group);
+    let meant = nearest(kind, READ_KINDS.map(|(_, kind)| kind))?;
+    let meant = READ_KINDS.into_iter().find(|(_, kind)| *kind == meant)?;
+    let is_builtin = !group.contains('.') || nearest(group, [NETWORKING]).is_some();
+    (is_builtin && meant != (api_version, kind)).then_some(meant)
 }
 
 /// Whether a manifest has one of kflare's kinds and the supported API version.
@@ -179,8 +220,15 @@ fn unknown_kind(manifest: &Manifest) -> String {
     if names().any(|name| name == kind) {
         return format!("{kind} requires apiVersion {}, not {api_version}", kinds::names::API_VERSION);
     }
-    if !looks_like_kflare_resource(manifest) {
-        return format!("unknown kind {kind} in {api_version}");
+    match misspelled_builtin(manifest) {
+        Some((version, name)) if name == kind => {
+            return format!("{kind} requires apiVersion {version}, not {api_version}");
+        }
+        Some((_, name)) => return format!("unknown kind {kind} in {api_version}; did you mean {name}?"),
+        None if !looks_like_kflare_resource(manifest) => {
+            return format!("unknown kind {kind} in {api_version}");
+        }
+        None => {}
     }
     match nearest(kind, names()) {
         Some(name) => format!("unknown kind {kind} in {api_version}; did you mean {name}?"),
@@ -197,7 +245,7 @@ mod tests {
     use kinds::names::API_VERSION;
 
     use crate::manifest;
-    use crate::plan::Admission;
+    use crate::manifest::admission::Admission;
 
     /// Returns the validation error for a document.
     fn refused(text: &str) -> String {
@@ -211,7 +259,10 @@ mod tests {
         let of = |api_version: &str, kind: &str| {
             refused(&format!("apiVersion: {api_version}\nkind: {kind}\nmetadata: {{name: a}}\n"))
         };
-        assert_eq!(of("v1", "Sekret"), "a.yaml: document 1 (line 2): unknown kind Sekret in v1");
+        assert_eq!(
+            of("v1", "Sekret"),
+            "a.yaml: document 1 (line 2): unknown kind Sekret in v1; did you mean Secret?"
+        );
         assert!(of("v1", "Zone").ends_with(&format!("Zone requires apiVersion {API_VERSION}, not v1")));
         assert!(of(API_VERSION, "Zones").ends_with("did you mean Zone?"));
         let names: Vec<&str> = kinds::KINDS.iter().map(|kind| kind.name).collect();
@@ -221,18 +272,18 @@ mod tests {
     #[test]
     fn a_label_or_annotation_without_quotes_is_named_with_its_line() {
         let said = refused(
-            "apiVersion: kflare.dev/v1alpha1\nkind: DNSRecord\nmetadata:\n  name: a\n  labels:\n    n: 1.5\n  annotations:\n\
-             \x20   kflare.dev/paused: true\n    empty:\n    list: [a]\n",
+            "apiVersion: kflare.dev/v1alpha1\nkind: DNSRecord\nmetadata:\n  name: a\n  labels:\n    v: 1.50\n  annotations:\n\
+             \x20   kflare.dev/paused: on # now\n    empty:\n    list: [a]\n",
         );
         assert_eq!(
             said.lines().collect::<Vec<_>>(),
             [
-                "a.yaml: document 1 (line 6): DNSRecord a: label n is 1.5 without quotes: label values must be strings, \
-                 so write n: \"1.5\"",
+                "a.yaml: document 1 (line 6): DNSRecord a: label v is 1.50 without quotes: label values must be strings, \
+                 so write v: \"1.50\"",
                 "a.yaml: document 1 (line 9): DNSRecord a: annotation empty has no value: use \"\" for an empty string, \
                  or remove it",
-                "a.yaml: document 1 (line 8): DNSRecord a: annotation kflare.dev/paused is true without quotes: \
-                 annotation values must be strings, so write kflare.dev/paused: \"true\"",
+                "a.yaml: document 1 (line 8): DNSRecord a: annotation kflare.dev/paused is on without quotes: \
+                 annotation values must be strings, so write kflare.dev/paused: \"on\"",
                 "a.yaml: document 1 (line 10): DNSRecord a: annotation list is a list: annotation values must be strings",
             ]
         );
@@ -253,6 +304,31 @@ mod tests {
         // OpenShift has a kind of this name, and so have others.
         for api_version in ["ingress.operator.openshift.io/v1", "cloudflare.upbound.io/v1alpha1", "apps/v1"] {
             assert!(!meant(api_version, "DNSRecord"), "{api_version}");
+        }
+    }
+
+    #[test]
+    fn a_kind_that_kflare_reads_is_recognized_under_a_wrong_version() {
+        let meant = |(api_version, kind): (&str, &str)| {
+            let text = format!("apiVersion: {api_version}\nkind: {kind}\nmetadata: {{name: a}}\n");
+            super::misspelled_builtin(&manifest::parse("a.yaml", &text).unwrap()[0]).map(|(_, kind)| kind)
+        };
+        for version in ["networking.k8s.io/v1beta1", "extensions/v1beta1", "networking.k8.io/v1", "v1"] {
+            assert_eq!(meant((version, "Ingress")), Some("Ingress"), "{version}");
+        }
+        assert_eq!(
+            [("core/v1", "Service"), ("v1", "configmap")].map(meant),
+            [Some("Service"), Some("ConfigMap")]
+        );
+        let others = [
+            ("serving.knative.dev/v1", "Service"),
+            ("networking.internal.knative.dev/v1alpha1", "Ingress"),
+            ("networking.k8s.io/v1", "ServiceCIDR"),
+            ("v1", "ServiceAccount"),
+            ("v1", "Node"),
+        ];
+        for valid in others.into_iter().chain(super::READ_KINDS) {
+            assert_eq!(meant(valid), None, "{valid:?}");
         }
     }
 

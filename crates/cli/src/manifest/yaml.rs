@@ -1,168 +1,299 @@
-//! Parses one YAML document with limits on size, depth and alias expansion, and rewrites the parser's errors for the
-//! author of the manifest.
+//! Builds the value of one YAML document from the parser's events, as kubectl does: the last of two equal keys wins, a
+//! merge key overrides the keys before it, and keys are converted to strings.
 
-use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::Value;
-use serde_saphyr::budget::BudgetBreach;
-use serde_saphyr::{Error, Options, Spanned};
+use std::collections::BTreeMap;
 
+use base64::Engine as _;
+use serde_json::{Map, Value};
+use serde_saphyr::granit_parser::{ErrorKind, Event, Parser, ScalarStyle, ScanError, StrInput, Tag};
+
+use super::budget::{Budget, Exceeded};
+use super::scalar;
 use crate::output::terminal;
 
-/// The maximum number of values and keys in one document. It allows a List of 20,000 exported objects with 200 each,
-/// and bounds memory use at about 100 bytes per node.
-pub(crate) const NODES_MAX: usize = 4_000_000;
-
-/// The maximum number of parser events. A list or mapping is one node but two events, its start and its end.
-const EVENTS_MAX: usize = 2 * NODES_MAX + EVENTS_AROUND;
-
-/// The start and end events of the stream and of the document.
-const EVENTS_AROUND: usize = 4;
-
-/// The maximum nesting depth, which bounds stack use. Kubernetes objects are less than half as deep.
-pub(crate) const DEPTH_MAX: usize = 64;
-
-/// The maximum number of events that all aliases in a document may expand to. Real manifests use few aliases, but a few
-/// lines of nested aliases can take seconds to expand.
-const REPEATED_MAX: usize = 100_000;
-
-/// The maximum lengths of a quoted key and of a parser message. Both can contain arbitrary user input.
-const KEY_CHARACTERS: usize = 80;
+/// The maximum lengths of a quoted key or value and of a parser message. All can contain arbitrary user input.
+const QUOTED_CHARACTERS: usize = 80;
 const MESSAGE_CHARACTERS: usize = 500;
 
-/// A syntax error or an exceeded limit in one document.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct YamlError {
+/// The memory that a value or key takes in addition to its text, roughly.
+const NODE_BYTES: usize = 64;
+
+/// A message about one place in a document.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LineMessage {
     /// The line in the document, starting at 1, if known.
     pub(crate) line: Option<usize>,
     /// The problem and how to fix it.
     pub(crate) said: String,
 }
 
-/// Parses one document.
-pub(crate) fn parse(text: &str) -> Result<Value, YamlError> {
-    serde_saphyr::from_str_with_options(text, options()).map_err(|error| {
-        let error = error.without_snippet();
-        let line = error.location().and_then(|location| usize::try_from(location.line()).ok());
-        YamlError { line, said: said(error) }
-    })
+/// The value of a document, and warnings about what kubectl accepts but its author may not have meant.
+pub(super) type Parsed = (Value, Vec<LineMessage>);
+
+/// Parses one document. Like kubectl, it ignores whatever follows an end marker (`...`).
+pub(super) fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, LineMessage> {
+    let parser = Parser::new_from_str(text);
+    let mut builder = Builder { parser, budget, anchors: BTreeMap::new(), warnings: Vec::new(), line: 1 };
+    let value = builder.document().map_err(|problem| match problem {
+        Problem::Syntax(error) => LineMessage { line: Some(error.marker().line()), said: syntax(&error) },
+        Problem::Other(said) => LineMessage { line: Some(builder.line), said },
+    })?;
+    Ok((value, builder.warnings))
 }
 
-/// A Kubernetes `List`, reduced to the positions of its items.
-#[derive(Deserialize)]
-struct List {
-    items: Vec<Spanned<IgnoredAny>>,
+enum Problem {
+    Syntax(ScanError),
+    Other(String),
+}
+
+impl From<Exceeded> for Problem {
+    fn from(exceeded: Exceeded) -> Self {
+        Self::Other(exceeded.to_string())
+    }
+}
+
+struct Builder<'t, 'b> {
+    parser: Parser<'t, StrInput<'t>>,
+    budget: &'b mut Budget,
+    anchors: BTreeMap<usize, Value>,
+    warnings: Vec<LineMessage>,
+    /// The line of the last event.
+    line: usize,
+}
+
+impl<'t> Builder<'t, '_> {
+    /// Returns the next event that starts or ends a value.
+    fn next(&mut self) -> Result<Event<'t>, Problem> {
+        while let Some(event) = self.parser.next_event() {
+            let (event, span) = event.map_err(Problem::Syntax)?;
+            if event.is_node() || matches!(event, Event::SequenceEnd | Event::MappingEnd | Event::DocumentEnd)
+            {
+                self.line = span.start.line();
+                return Ok(event);
+            }
+        }
+        Ok(Event::StreamEnd)
+    }
+
+    fn document(&mut self) -> Result<Value, Problem> {
+        let first = self.next()?;
+        self.value(first, 0)
+    }
+
+    fn value(&mut self, event: Event<'t>, depth: usize) -> Result<Value, Problem> {
+        self.budget.node(depth)?;
+        let anchor = event.anchor_id();
+        let value = match event {
+            Event::Scalar(text, style, _, tag) => self.scalar(&text, style, tag.as_deref())?,
+            Event::SequenceStart(..) => self.sequence(depth + 1)?,
+            Event::MappingStart(..) => self.mapping(depth + 1)?,
+            Event::Alias(id) => {
+                let problem = "an alias (*) refers to a value that contains it: write out the value instead";
+                let value = self.anchors.get(&id).ok_or_else(|| Problem::Other(problem.to_owned()))?;
+                charge_copy(self.budget, value, depth)?;
+                return Ok(value.clone());
+            }
+            _ => Value::Null,
+        };
+        if let Some(anchor) = anchor {
+            charge_copy(self.budget, &value, depth)?;
+            self.anchors.insert(anchor, value.clone());
+        }
+        Ok(value)
+    }
+
+    fn scalar(&mut self, text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Result<Value, Problem> {
+        let invalid = |problem: &str| Problem::Other(format!("{} {problem}", quoted(text)));
+        let resolved =
+            || scalar::resolve(text).ok_or_else(|| invalid("is not a finite number: put it in quotes"));
+        let is_of_type = match tag.map(|tag| tag.suffix_in_namespace("tag:yaml.org,2002:")) {
+            None if style == ScalarStyle::Plain => |_: &Value| true,
+            Some(Some(name)) if name == "int" => |value: &Value| value.is_i64() || value.is_u64(),
+            Some(Some(name)) if name == "float" => Value::is_number,
+            Some(Some(name)) if name == "bool" => Value::is_boolean,
+            Some(Some(name)) if name == "null" => Value::is_null,
+            Some(Some(name)) if name == "binary" => {
+                let bytes = base64::engine::general_purpose::STANDARD.decode(text.replace(['\r', '\n'], ""));
+                return Ok(String::from_utf8_lossy(&bytes.map_err(|_| invalid("is not base64"))?).into());
+            }
+            _ => return Ok(text.into()),
+        };
+        let value = Some(resolved()?)
+            .filter(is_of_type)
+            .ok_or_else(|| invalid("does not fit its tag: remove the tag"))?;
+        if scalar::is_misleading_octal(text, &value) {
+            self.warn(format!(
+                "{} is octal and means {value}; remove the leading zero or quote it",
+                quoted(text)
+            ));
+        }
+        Ok(value)
+    }
+
+    fn sequence(&mut self, depth: usize) -> Result<Value, Problem> {
+        let mut items = Vec::new();
+        loop {
+            match self.next()? {
+                event if event.is_node() => items.push(self.value(event, depth)?),
+                _ => return Ok(Value::Array(items)),
+            }
+        }
+    }
+
+    fn mapping(&mut self, depth: usize) -> Result<Value, Problem> {
+        let (mut members, mut has_merged) = (Map::new(), false);
+        loop {
+            let event = self.next()?;
+            if !event.is_node() {
+                return Ok(Value::Object(members));
+            }
+            let is_merge = event.scalar() == Some(("<<", ScalarStyle::Plain));
+            let key = match self.value(event, depth)? {
+                Value::String(key) => key,
+                key @ (Value::Bool(_) | Value::Number(_)) => key.to_string(),
+                _ => {
+                    return Err(Problem::Other(
+                        "a key is null, a list or a mapping: put it in quotes".to_owned(),
+                    ));
+                }
+            };
+            // Overriding a merged key is the purpose of a merge.
+            if !has_merged && members.contains_key(&key) {
+                self.warn(twice(&key));
+            }
+            let event = self.next()?;
+            let value = self.value(event, depth)?;
+            has_merged |= is_merge;
+            if is_merge { merge(&mut members, value)? } else { drop(members.insert(key, value)) }
+        }
+    }
+
+    fn warn(&mut self, said: String) {
+        self.warnings.push(LineMessage { line: Some(self.line), said });
+    }
+}
+
+/// Copies the members of a mapping, or of a list of mappings in which the first takes precedence.
+fn merge(members: &mut Map<String, Value>, value: Value) -> Result<(), Problem> {
+    let mappings = if let Value::Array(mappings) = value { mappings } else { vec![value] };
+    for mapping in mappings.into_iter().rev() {
+        let Value::Object(mapping) = mapping else {
+            return Err(Problem::Other("the value of << must be a mapping or a list of mappings".to_owned()));
+        };
+        members.extend(mapping);
+    }
+    Ok(())
+}
+
+/// Charges the budget for a copy of a value at this depth, before the copy is made.
+fn charge_copy(budget: &mut Budget, value: &Value, depth: usize) -> Result<(), Exceeded> {
+    budget.node(depth)?;
+    budget.copy(NODE_BYTES + value.as_str().map_or(0, str::len))?;
+    for (key, member) in value.as_object().into_iter().flatten() {
+        budget.copy(NODE_BYTES + key.len())?;
+        charge_copy(budget, member, depth + 1)?;
+    }
+    value.as_array().into_iter().flatten().try_for_each(|item| charge_copy(budget, item, depth + 1))
 }
 
 /// The line of each entry in a document's `items`, starting at 1. Also works for JSON.
-pub(crate) fn lines_of_items(text: &str) -> Option<Vec<usize>> {
-    let list: List = serde_saphyr::from_str_with_options(text, options()).ok()?;
-    let line = |item: &Spanned<IgnoredAny>| usize::try_from(item.referenced.line()).ok();
-    list.items.iter().map(line).collect::<Option<Vec<_>>>().filter(|lines| lines.iter().all(|line| *line > 0))
+pub(super) fn lines_of_items(text: &str) -> Vec<usize> {
+    let (mut lines, mut depth, mut top_key) = (Vec::new(), 0_usize, None);
+    for (event, span) in Parser::new_from_str(text).map_while(Result::ok) {
+        if depth == 2 && event.is_node() && top_key.as_deref() == Some("items") {
+            lines.push(span.start.line());
+        }
+        match event {
+            Event::SequenceStart(..) | Event::MappingStart(..) => depth += 1,
+            Event::SequenceEnd | Event::MappingEnd => depth = depth.saturating_sub(1),
+            Event::Scalar(text, ..) if depth == 1 => top_key = Some(text),
+            _ => {}
+        }
+    }
+    lines
 }
 
-fn options() -> Options {
-    serde_saphyr::options! {
-        budget: serde_saphyr::budget! {
-            max_nodes: NODES_MAX,
-            max_events: EVENTS_MAX,
-            max_depth: DEPTH_MAX,
-        },
-        alias_limits: serde_saphyr::alias_limits! { max_total_replayed_events: REPEATED_MAX },
+/// Rewrites a parser error for users.
+fn syntax(error: &ScanError) -> String {
+    match error.kind() {
+        ErrorKind::UnknownAnchor => {
+            "an alias (*) refers to an undefined anchor (&): define the anchor first, or quote text that starts with *"
+                .to_owned()
+        }
+        ErrorKind::RecursionLimitExceeded => Exceeded::Depth.to_string(),
+        _ => terminal::cut(&terminal::escaped(&format!("invalid YAML: {}", error.info())), MESSAGE_CHARACTERS).into_owned(),
     }
 }
 
-/// Rewrites a parser error for users. The library's own messages are written for programmers.
-fn said(error: &Error) -> String {
-    match error {
-        Error::WithSnippet { error, .. } | Error::AliasError { error, .. } => said(error),
-        Error::Budget { breach, .. } => breached(breach),
-        Error::DuplicateMappingKey { key, .. } => twice(key.as_deref()),
-        Error::RecursiveReferencesRequireWeakTypes { .. } => {
-            "an alias (*) refers to a value that contains it: write out the value instead".to_owned()
-        }
-        Error::UnknownAnchor { .. } => {
-            "an alias (*) refers to an undefined anchor (&): define the anchor first, or quote text that starts with *".to_owned()
-        }
-        Error::AliasReplayLimitExceeded { .. }
-        | Error::AliasExpansionLimitExceeded { .. }
-        | Error::AliasReplayStackDepthExceeded { .. } => TOO_MANY_ALIASES.to_owned(),
-        error => {
-            let text = error.to_string();
-            let first = text.lines().next().unwrap_or_default();
-            // Drop the line in the document, because the caller reports the line in the file.
-            let said = first.split(" at line ").next().unwrap_or(first);
-            terminal::cut(&format!("invalid YAML: {said}"), MESSAGE_CHARACTERS).into_owned()
-        }
-    }
+fn quoted(text: &str) -> String {
+    format!("{:?}", terminal::cut(text, QUOTED_CHARACTERS))
 }
 
-const TOO_MANY_ALIASES: &str =
-    "anchors and aliases (&, *, <<) exceed the expansion limit: write out the values instead";
-
-fn breached(breach: &BudgetBreach) -> String {
-    match breach {
-        BudgetBreach::Depth { .. } => too_deep(),
-        BudgetBreach::Aliases { .. }
-        | BudgetBreach::Anchors { .. }
-        | BudgetBreach::MergeKeys { .. }
-        | BudgetBreach::AliasAnchorRatio { .. }
-        | BudgetBreach::RecordedAnchorEvents { .. }
-        | BudgetBreach::RecordedAnchorBytes { .. } => TOO_MANY_ALIASES.to_owned(),
-        _ => too_many(),
-    }
-}
-
-/// The message for a duplicate key.
-pub(crate) fn twice(key: Option<&str>) -> String {
-    let key = key
-        .map_or_else(|| "same key".to_owned(), |key| format!("key {:?}", terminal::cut(key, KEY_CHARACTERS)));
-    format!("the {key} appears twice in one mapping: remove one of them")
-}
-
-/// The message for exceeding [`DEPTH_MAX`].
-pub(crate) fn too_deep() -> String {
-    format!("nested more than {DEPTH_MAX} levels deep: check the brackets and the indentation")
-}
-
-/// The message for exceeding [`NODES_MAX`].
-pub(crate) fn too_many() -> String {
-    format!(
-        "the document has more than {NODES_MAX} values or 64 MiB of text: split it with --- or into several files"
-    )
+/// The warning for a duplicate key.
+pub(super) fn twice(key: &str) -> String {
+    format!("the key {} appears twice in one mapping; the last value is used", quoted(key))
 }
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
+    use crate::manifest::budget::DEPTH_MAX;
+
+    fn read(text: &str) -> Parsed {
+        parse(text, &mut Budget::default()).unwrap()
+    }
 
     fn fault(text: &str) -> String {
-        parse(text).unwrap_err().said
+        parse(text, &mut Budget::default()).unwrap_err().said
     }
 
     #[test]
-    fn twenty_thousand_records_in_one_list_are_read() {
-        let item = "- apiVersion: kflare.dev/v1alpha1\n  kind: DNSRecord\n  metadata: {name: r, namespace: app}\n  \
-                    spec: {zoneRef: {name: org}, name: r, type: A, content: 192.0.2.1}\n";
-        let list = format!("apiVersion: v1\nkind: List\nitems:\n{}", item.repeat(20_000));
-        assert_eq!(parse(&list).unwrap()["items"].as_array().map(Vec::len), Some(20_000));
+    fn keys_merges_and_tags_are_read_as_kubectl_reads_them() {
+        for (text, expected) in [
+            ("{on: a, 010: b, 1.5: c, 'n': d}", json!({"true": "a", "8": "b", "1.5": "c", "n": "d"})),
+            ("{a: 1, <<: [{a: 2, b: 2}, {b: 3, c: 3}], c: 4}", json!({"a": 2, "b": 2, "c": 4})),
+            ("{'<<': {a: 1}}", json!({"<<": {"a": 1}})),
+            ("[!!str 1, !!int '2', !!float 3, !!binary aGk=, !Ref 4]", json!(["1", 2, 3, "hi", "4"])),
+            ("a: &x {b: on}\nc: *x\n...\nd: 1\n", json!({"a": {"b": true}, "c": {"b": true}})),
+        ] {
+            assert_eq!(read(text).0, expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_duplicate_key_and_an_octal_number_are_read_with_a_warning() {
+        let (value, warnings) = read("ttl: 60\nttl: 0300\nport: 07\n");
+        assert_eq!(value, json!({"ttl": 192, "port": 7}));
+        assert_eq!(
+            warnings.iter().map(|it| (it.line, it.said.as_str())).collect::<Vec<_>>(),
+            [
+                (Some(2), r#"the key "ttl" appears twice in one mapping; the last value is used"#),
+                (Some(2), r#""0300" is octal and means 192; remove the leading zero or quote it"#),
+            ]
+        );
     }
 
     #[test]
     fn faults_name_the_problem_and_the_fix_and_no_option_of_a_library() {
-        assert_eq!(
-            fault("kind: x\nkind: y\n"),
-            r#"the key "kind" appears twice in one mapping: remove one of them"#
-        );
         assert!(fault("a: &x [*x]\n").contains("contains it: write out"), "{}", fault("a: &x [*x]\n"));
         assert!(fault("a: *x\n").contains("define the anchor first"), "{}", fault("a: *x\n"));
-        let deep = format!("a: {}{}\n", "[".repeat(DEPTH_MAX + 1), "]".repeat(DEPTH_MAX + 1));
-        assert!(fault(&deep).starts_with("nested more than 64 levels deep"), "{}", fault(&deep));
+        let nested = |depth, inner| format!("{}{inner}{}", "[".repeat(depth), "]".repeat(depth));
+        let by_alias = format!("a: &a {}\nb: {}\n", nested(40, "x"), nested(40, "*a"));
+        for deep in [nested(DEPTH_MAX + 2, ""), nested(100_000, ""), by_alias] {
+            assert!(fault(&deep).starts_with("nested more than 64 levels deep"), "{}", fault(&deep));
+        }
         let laughs = (1..12).fold("a0: &a0 [x]\n".to_owned(), |text, n| {
             let aliases = vec![format!("*a{}", n - 1); 10].join(", ");
             format!("{text}a{n}: &a{n} [{aliases}]\n")
         });
         assert!(fault(&laughs).starts_with("anchors and aliases"), "{}", fault(&laughs));
         assert!(fault("a: [b\n").starts_with("invalid YAML: "), "{}", fault("a: [b\n"));
+        for (text, problem) in
+            [("a: .inf", "finite"), ("~: a", "a key is null"), ("<<: a", "mapping"), ("!!int a", "tag")]
+        {
+            assert!(fault(text).contains(problem), "{}", fault(text));
+        }
     }
 }

@@ -4,10 +4,14 @@ use std::path::PathBuf;
 
 use clap::builder::BoolishValueParser;
 use clap::{Args, ValueEnum};
+use serde_json::Value;
+use url::Url;
 
 use crate::flags::deletion_policy::DeletionPolicy;
 use crate::flags::ingress::IngressArguments;
+use crate::flags::manifests::ManifestArguments;
 use crate::flags::scope::LeaseArguments;
+use crate::flags::selector;
 
 /// Arguments of `kflare plan`.
 #[derive(Args, Debug)]
@@ -18,6 +22,21 @@ pub struct PlanArguments {
     /// The manifests are merged over the cluster's resources, as `kubectl apply` would merge them.
     #[arg(long = "filename", short = 'f', env = "KFLARE_FILENAME", value_name = "PATH")]
     pub filename: Vec<PathBuf>,
+
+    /// The flags -R and -k.
+    #[command(flatten)]
+    pub manifests: ManifestArguments,
+
+    /// Also plan the deletion of objects that match --selector and are not among the manifests
+    ///
+    /// This shows the effect of removing a file when Argo CD or Flux prunes. It covers kflare's resources, Ingresses,
+    /// IngressClasses, Services and Namespaces, in all namespaces unless you set --namespace.
+    #[arg(long, env = "KFLARE_PRUNE", value_parser = BoolishValueParser::new(), conflicts_with_all = ["no_cluster", "delete"])]
+    pub prune: bool,
+
+    /// Label selector for --prune, such as app.kubernetes.io/part-of=cloudflare
+    #[arg(long, short = 'l', env = "KFLARE_SELECTOR", value_name = "SELECTOR", value_parser = selector::parse)]
+    pub selector: Option<Value>,
 
     /// Plan the deletion of the resources in the manifests
     #[arg(long, env = "KFLARE_DELETE", value_parser = BoolishValueParser::new(), conflicts_with = "no_cluster")]
@@ -72,8 +91,8 @@ pub struct PlanArguments {
     #[arg(long, env = "DEFAULT_DELETION_POLICY", value_name = "POLICY", default_value = "delete")]
     pub default_deletion_policy: DeletionPolicy,
 
-    /// Show the tunnel, rule and Service that would serve this URL (repeatable)
-    #[arg(long, env = "KFLARE_URL", value_name = "URL")]
+    /// Show the tunnel, rule and Service that would serve this URL or hostname (repeatable)
+    #[arg(long, env = "KFLARE_URL", value_name = "URL", value_parser = parse_url)]
     pub url: Vec<String>,
 
     /// Namespace of the operator
@@ -108,6 +127,20 @@ pub enum Output {
     Json,
     /// The same object as YAML
     Yaml,
+    /// A comment for a pull request
+    Markdown,
+}
+
+/// Checks a URL, and completes one that has no scheme.
+fn parse_url(text: &str) -> Result<String, &'static str> {
+    let has_scheme = text.split_once("://").is_some_and(|(scheme, _)| !scheme.contains('/'));
+    let url = match text.split_once("://").filter(|_| has_scheme) {
+        Some((scheme, rest)) => format!("{}://{rest}", scheme.to_ascii_lowercase()),
+        None => format!("https://{text}"),
+    };
+    let is_valid =
+        !text.starts_with('/') && Url::parse(&url).is_ok_and(|url| matches!(url.scheme(), "http" | "https"));
+    if is_valid { Ok(url) } else { Err("use a hostname or a URL such as https://app.example.com/path") }
 }
 
 /// A combination of flags that selects nothing to plan.
@@ -124,13 +157,27 @@ pub(super) enum PlanUsageError {
         "--no-cluster requires manifests: pass them with -f PATH (a file, a directory, or - for standard input)"
     )]
     NoClusterNoFiles,
+    #[error("--prune requires manifests: pass everything that should remain with -f PATH or -k DIR")]
+    PruneNoFiles,
+    #[error(
+        "--prune requires a label selector that matches only the objects from these manifests, such as \
+         -l app.kubernetes.io/part-of=cloudflare"
+    )]
+    PruneWhat,
+    #[error("--selector only selects the objects for --prune: add --prune, or remove --selector")]
+    SelectorAlone,
 }
 
 impl PlanArguments {
     /// Checks that the flags select something to plan.
     pub(super) fn check(&self) -> Result<(), PlanUsageError> {
         match self {
-            Self { filename, .. } if !filename.is_empty() => Ok(()),
+            Self { prune: true, selector: None | Some(Value::Null), .. } => Err(PlanUsageError::PruneWhat),
+            Self { prune: false, selector: Some(_), .. } => Err(PlanUsageError::SelectorAlone),
+            Self { filename, manifests, .. } if !filename.is_empty() || manifests.kustomize.is_some() => {
+                Ok(())
+            }
+            Self { prune: true, .. } => Err(PlanUsageError::PruneNoFiles),
             Self { url, no_cluster: false, delete: false, .. } if !url.is_empty() => Ok(()),
             Self { delete: true, .. } => Err(PlanUsageError::DeleteWhat),
             Self { no_cluster: true, .. } => Err(PlanUsageError::NoClusterNoFiles),
@@ -140,7 +187,7 @@ impl PlanArguments {
     }
 }
 
-const USAGE: &str = "kflare plan -f <PATH>... [OPTIONS]\n       kflare plan --all [OPTIONS]\n       kflare plan --url <URL> [OPTIONS]";
+const USAGE: &str = "kflare plan -f <PATH>... [OPTIONS]\n       kflare plan -k <DIR> [OPTIONS]\n       kflare plan --all [OPTIONS]\n       kflare plan --url <URL> [OPTIONS]";
 
 const EXAMPLES: &str = "\
 kflare plan only reads from Kubernetes and Cloudflare. It needs permission to list kflare's resources and namespaces
@@ -160,6 +207,9 @@ Examples:
 
   # Preview the effect of `kubectl delete -f dns/`
   kflare plan --delete -f dns/
+
+  # Write a pull request comment that includes the effect of removed files
+  kflare plan -k cloudflare/ --prune -l app.kubernetes.io/part-of=cloudflare -o markdown
 
   # Show drift for the whole cluster
   kflare plan --all

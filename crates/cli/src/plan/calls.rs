@@ -20,7 +20,7 @@ const NO_ROUTE: [u64; 2] = [7000, 7001];
 
 /// Counts the requests to Cloudflare and their outcomes.
 #[derive(Debug, Default)]
-pub(super) struct Calls {
+pub(crate) struct Calls {
     inner: Mutex<Inner>,
 }
 
@@ -79,7 +79,7 @@ impl CloudflareUnreachable {
 
 impl Calls {
     /// Wraps a transport so that its requests are counted and shown in the progress line.
-    pub(super) fn watch(self: &Arc<Self>, transport: Transport, handle: ProgressHandle) -> Transport {
+    pub(crate) fn watch(self: &Arc<Self>, transport: Transport, handle: ProgressHandle) -> Transport {
         let calls = Arc::clone(self);
         BoxCloneSyncService::new(tower::service_fn(move |request: Request<Bytes>| {
             let (calls, transport) = (Arc::clone(&calls), transport.clone());
@@ -120,7 +120,7 @@ impl Calls {
     }
 
     /// Fails if requests were sent and none got a response from the Cloudflare API.
-    pub(super) fn check(&self, url: &str) -> Result<(), CloudflareUnreachable> {
+    pub(crate) fn check(&self, url: &str) -> Result<(), CloudflareUnreachable> {
         let inner = self.lock();
         let url = || url.to_owned();
         match (&inner.failure, &inner.unrecognised) {

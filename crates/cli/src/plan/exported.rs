@@ -1,33 +1,8 @@
-//! Handles manifests that were exported with `kubectl get -o yaml`. Strips the fields that the API server sets, and
-//! reports a stale `uid` or `resourceVersion`, which would make `kubectl apply` fail.
-
-use serde_json::Value;
+//! Handles manifests that were exported with `kubectl get -o yaml`. Reports a stale `uid` or `resourceVersion`, which
+//! would make `kubectl apply` fail.
 
 use crate::manifest::Manifest;
 use crate::manifest::validation::ValidationError;
-
-/// Metadata fields that only the API server sets.
-const SERVER_FIELDS: &[&str] = &[
-    "creationTimestamp",
-    "deletionGracePeriodSeconds",
-    "deletionTimestamp",
-    "generation",
-    "managedFields",
-    "resourceVersion",
-    "selfLink",
-    "uid",
-];
-
-/// Removes the status and the server-set metadata from an object.
-pub(super) fn strip_server_fields(mut object: Value) -> Value {
-    if let Some(members) = object.as_object_mut() {
-        members.remove("status");
-    }
-    if let Some(metadata) = object.get_mut("metadata").and_then(Value::as_object_mut) {
-        metadata.retain(|field, _| !SERVER_FIELDS.contains(&field.as_str()));
-    }
-    object
-}
 
 /// The error for a manifest whose `uid` differs from that of the object in the cluster.
 pub(super) fn uid_mismatch(manifest: &Manifest, live: &str) -> Option<ValidationError> {

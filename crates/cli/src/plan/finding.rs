@@ -3,59 +3,18 @@
 
 use std::collections::BTreeMap;
 
-use kinds::{Key, names};
+use kinds::Key;
 use operator::preview::{PhaseOrder, Preview};
-use plan::model::act::Part;
-use plan::{Act, FieldDiff, MemberId, Request, Write};
-use serde_json::Value;
+use plan::{Act, MemberId, Request};
 
 use super::TOKEN;
+use super::action::{self, Action};
 use super::ingresses::IngressPlan;
+use super::losses::Losses;
 use super::overlay::Overlay;
 use super::phases;
-use crate::cluster::optional::is_core;
+use super::titles::Titles;
 use crate::manifest::Location;
-
-/// A change planned for one resource.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) enum Action {
-    /// Create the Cloudflare object from this request body. The fields are those that the body does not show, such as a
-    /// Worker's code, or that a second request sets.
-    Create(Value, Vec<FieldDiff>),
-    /// Update these fields of the Cloudflare object.
-    Change(Vec<FieldDiff>),
-    /// Delete the Cloudflare object with this ID.
-    Delete(String),
-    /// Adopt the Cloudflare object with this ID, which kflare did not create.
-    Adopt(String),
-    /// Record the ID of a Cloudflare object that the resource already owns.
-    Claim(String),
-    /// Assume that the resource owns the object with this ID. Ownership cannot be checked without a cluster.
-    Assume(String),
-    /// Let the resource be deleted, but keep its Cloudflare object.
-    Release,
-    /// Give the Cloudflare object to the resource with this name.
-    HandOver(String),
-    /// Delete the entry point with this ID, which has no rules left.
-    DeleteEntryPoint(String),
-    /// Add the finalizer that protects this token Secret from deletion.
-    Protect(String),
-    /// Remove that finalizer from a Secret that is not used any more.
-    Unprotect(String),
-    /// Write the credential that Cloudflare issues for the object to this Secret.
-    Issue(String),
-    /// Delete the Secret that held the credential under a previous name.
-    Withdraw(String),
-    /// Change only kflare's finalizer, labels or annotations on the resource.
-    Metadata(MetadataChanges),
-}
-
-/// The names of the finalizers, labels and annotations that kflare sets on a resource or removes from it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct MetadataChanges {
-    pub(super) set: Vec<String>,
-    pub(super) removed: Vec<String>,
-}
 
 /// The reason why a resource cannot reach its desired state.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,6 +32,8 @@ pub(super) struct Finding {
     /// The name, title or pattern of the Cloudflare object.
     pub(super) name: Option<String>,
     pub(super) actions: Vec<Action>,
+    /// What Cloudflare deletes together with the object.
+    pub(super) losses: Losses,
     pub(super) blocker: Option<Blocker>,
     /// The condition message, if the resource is paused. A paused resource does not count as blocked.
     pub(super) paused: Option<String>,
@@ -92,6 +53,8 @@ pub(super) struct Findings {
     /// The number of Cloudflare requests that the dry run sent.
     pub(super) reads: usize,
     pub(super) notes: Vec<String>,
+    /// The resource of each Cloudflare ID that other objects may refer to.
+    pub(super) owners: BTreeMap<String, MemberId>,
     /// Whether a cluster was read. Without one, deletions are unknown.
     pub(super) has_cluster: bool,
     /// The plan for Ingresses, if they are included.
@@ -108,6 +71,7 @@ pub(super) struct Counts {
     /// `None` without a cluster, as is `release`.
     pub(super) delete: Option<usize>,
     pub(super) adopt: usize,
+    pub(super) observe: usize,
     pub(super) release: Option<usize>,
     /// Resources that change only in Kubernetes.
     pub(super) mark: usize,
@@ -121,6 +85,40 @@ pub(super) struct Counts {
 }
 
 impl Finding {
+    fn of(
+        member: &MemberId,
+        mut actions: Vec<Action>,
+        preview: &Preview,
+        overlay: &Overlay,
+        titles: Titles<'_>,
+    ) -> Self {
+        let is_metadata = |deed: &Action| matches!(deed, Action::Metadata(_));
+        let (mut blocker, paused) = match preview.objects.get(member).and_then(Option::as_ref) {
+            Some(after) => blocker_or_pause(after, preview.restless.contains(member), &overlay.stand_ins),
+            None => (None, None),
+        };
+        if let Some(other) = preview.clashes.get(member) {
+            let message = format!(
+                "Cloudflare does not allow this object beside {other}; delete one of them, or use another name"
+            );
+            blocker = Some(Blocker { reason: kinds::Reason::AlreadyExists.name().to_owned(), message });
+            actions.clear();
+        }
+        // Other actions imply the metadata changes, and a rule that fails validation only gets them temporarily.
+        let is_rule = kinds::kind(member.kind).is_some_and(|kind| kind.routes.ruleset.is_some());
+        if !actions.iter().all(is_metadata) || is_rule && blocker.is_some() {
+            actions.retain(|deed| !is_metadata(deed));
+        }
+        if !overlay.has_cluster {
+            actions.retain(|deed| {
+                !is_metadata(deed) && !matches!(deed, Action::Protect(_) | Action::Unprotect(_))
+            });
+        }
+        let (location, name) = (overlay.named.get(member).cloned(), titles.of(member));
+        let losses = preview.lost.get(member).map(Losses::of).unwrap_or_default();
+        Self { member: member.clone(), location, name, actions, losses, blocker, paused }
+    }
+
     pub(super) fn has(&self, wanted: fn(&Action) -> bool) -> bool {
         self.actions.iter().any(wanted)
     }
@@ -156,40 +154,15 @@ impl Findings {
         for act in &preview.acts {
             for part in &act.parts {
                 let known = actions.entry(&part.member).or_default();
-                add(known, act, part, overlay);
+                action::add(known, act, part, overlay);
             }
         }
-        let mut objects: Vec<Finding> = preview
-            .objects
-            .iter()
-            .map(|(member, after)| {
-                let restless = preview.restless.contains(member);
-                let mut actions = actions.remove(member).unwrap_or_default();
-                if actions.iter().any(|deed| !matches!(deed, Action::Metadata(_))) {
-                    // Metadata changes are implied by the other actions.
-                    actions.retain(|deed| !matches!(deed, Action::Metadata(_)));
-                }
-                if !overlay.has_cluster {
-                    actions.retain(|deed| {
-                        !matches!(deed, Action::Metadata(_) | Action::Protect(_) | Action::Unprotect(_))
-                    });
-                }
-                let (blocker, paused) = match after {
-                    Some(after) => blocker_or_pause(after, restless, &overlay.stand_ins),
-                    None => (None, None),
-                };
-                if blocker.is_some()
-                    && kinds::kind(member.kind).is_some_and(|kind| kind.routes.ruleset.is_some())
-                {
-                    // A create that fails validation only sets and removes the creating annotation.
-                    actions.retain(|deed| !matches!(deed, Action::Metadata(_)));
-                }
-                let location = overlay.named.get(member).cloned();
-                let name =
-                    after.as_ref().or(overlay.before.get(member)).and_then(|it| object_name(member, it));
-                Finding { member: member.clone(), location, name, actions, blocker, paused }
-            })
-            .collect();
+        let titles = Titles { after: &preview.objects, before: &overlay.before };
+        let owners = titles.owners();
+        let finding = |member| {
+            Finding::of(member, actions.remove(member).unwrap_or_default(), &preview, overlay, titles)
+        };
+        let mut objects: Vec<Finding> = preview.objects.keys().map(finding).collect();
         let rank = |kind: &str| kinds::KINDS.iter().position(|known| known.name == kind);
         objects
             .sort_by(|a, b| (rank(a.member.kind), &a.member.key).cmp(&(rank(b.member.kind), &b.member.key)));
@@ -213,6 +186,7 @@ impl Findings {
             phases,
             reads,
             notes,
+            owners,
             has_cluster,
             served: None,
             lacks_ingresses: false,
@@ -228,6 +202,7 @@ impl Findings {
             change: self.objects.iter().filter(|object| object.is_changed()).count(),
             delete: self.has_cluster.then(|| count(|deed| matches!(deed, Action::Delete(_)))),
             adopt: count(|deed| matches!(deed, Action::Adopt(_) | Action::Claim(_))),
+            observe: count(|deed| matches!(deed, Action::Observe(_))),
             release: self.has_cluster.then(|| count(|deed| matches!(deed, Action::Release))),
             mark: self.objects.iter().filter(|object| object.is_metadata_only()).count(),
             paused: self.objects.iter().filter(|object| object.paused.is_some()).count(),
@@ -279,126 +254,6 @@ impl Findings {
 fn remark(member: &MemberId, after: &kinds::Resource) -> Option<String> {
     let remark = kinds::kind(member.kind)?.hooks.remark;
     remark(&after.spec).map(|remark| format!("{member}: {remark}"))
-}
-
-/// The spec field that identifies the object. The core kinds have none here, because their output is stable.
-fn object_name(member: &MemberId, resource: &kinds::Resource) -> Option<String> {
-    let field = kinds::kind(member.kind).filter(|kind| !is_core(kind.name))?.identity.key.first()?;
-    resource.spec[field].as_str().map(str::to_owned)
-}
-
-/// Returns the spec fields that a request sends as headers, such as a bucket's jurisdiction.
-fn header_fields<'a>(act: &'a Act, part: &Part) -> impl Iterator<Item = FieldDiff> + use<'a> {
-    let sent = match &act.request {
-        Request::Cloudflare { call, .. } => call.headers.as_slice(),
-        Request::Kubernetes(_) => &[],
-    };
-    let headers = kinds::kind(part.member.kind).map_or(&[][..], |kind| kind.routes.headers);
-    headers.iter().filter_map(|(header, field)| {
-        let (_, value) = sent.iter().find(|(name, _)| name == header)?;
-        Some(FieldDiff { field, from: Value::Null, to: value.as_str().into() })
-    })
-}
-
-/// Adds the action for one resource's part of a planned write.
-fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &Overlay) {
-    let made = actions.iter().any(|deed| matches!(deed, Action::Create(..)));
-    let deleted = actions.iter().any(|deed| matches!(deed, Action::Delete(_)));
-    let deed = match &part.write {
-        Write::Create(body) => {
-            Action::Create(body.clone(), header_fields(act, part).chain(part.why.clone()).collect())
-        }
-        Write::Update(..) | Write::Move(_) => {
-            // Scripts may rely on the separate change that sets a new zone's plan.
-            let known = actions.iter_mut().find_map(|deed| match deed {
-                Action::Create(_, known) if !is_core(part.member.kind) => Some(known),
-                Action::Change(known) => Some(known),
-                _ => None,
-            });
-            if let Some(known) = known {
-                known.extend(part.why.iter().cloned());
-                return;
-            }
-            Action::Change(part.why.clone())
-        }
-        Write::Delete(id) => Action::Delete(id.clone()),
-        Write::DeleteEntryPoint(id) => Action::DeleteEntryPoint(id.clone()),
-        // Covered by the delete that it prepares.
-        Write::BeforeDelete(..) => return,
-        Write::Issue => Action::Issue(patched(act)),
-        Write::Withdraw => Action::Withdraw(patched(act)),
-        Write::Protect => protection(act),
-        Write::Prepare => match label(act, part).filter(|_| adopts(act)) {
-            Some(id) if overlay.assumed.contains(&part.member) => Action::Assume(id),
-            Some(id) => Action::Adopt(id),
-            None => Action::Metadata(marks(act)),
-        },
-        Write::Claim => match label(act, part).filter(|_| !made) {
-            Some(id) => Action::Claim(id),
-            None => Action::Metadata(marks(act)),
-        },
-        Write::Release if deleted => Action::Metadata(marks(act)),
-        Write::Release => Action::Release,
-        Write::HandOver => Action::HandOver(patched(act)),
-        Write::UpdateAnnotations | Write::AnnotateDeleting | Write::Observe(_) => {
-            Action::Metadata(marks(act))
-        }
-    };
-    if !actions.contains(&deed) {
-        actions.push(deed);
-    }
-}
-
-/// The namespace and name of the Kubernetes object that an act writes.
-fn patched(act: &Act) -> String {
-    match &act.request {
-        Request::Kubernetes(patch) => patch.key.to_string(),
-        Request::Cloudflare { .. } => String::new(),
-    }
-}
-
-fn body(act: &Act) -> Option<&Value> {
-    match &act.request {
-        Request::Kubernetes(patch) => Some(&patch.body["metadata"]),
-        Request::Cloudflare { .. } => None,
-    }
-}
-
-/// The metadata that a patch sets and removes.
-fn marks(act: &Act) -> MetadataChanges {
-    let mut marks = MetadataChanges::default();
-    let Some(metadata) = body(act) else { return marks };
-    if let Some(finalizers) = metadata["finalizers"].as_array() {
-        let name = format!("finalizer {}", names::FINALIZER);
-        let is_set = finalizers.iter().any(|finalizer| finalizer == names::FINALIZER);
-        if is_set { marks.set.push(name) } else { marks.removed.push(name) }
-    }
-    for (field, word) in [("labels", "label"), ("annotations", "annotation")] {
-        for (name, value) in metadata[field].as_object().into_iter().flatten() {
-            let name = format!("{word} {name}");
-            if value.is_null() { marks.removed.push(name) } else { marks.set.push(name) }
-        }
-    }
-    marks
-}
-
-fn adopts(act: &Act) -> bool {
-    body(act).is_some_and(|metadata| metadata["annotations"][names::ADOPTED] == "true")
-}
-
-/// The Cloudflare ID that a patch writes to the kind's ID label.
-fn label(act: &Act, part: &Part) -> Option<String> {
-    let label = kinds::kind(part.member.kind)?.identity.label?;
-    body(act)?["labels"][label].as_str().map(str::to_owned)
-}
-
-fn protection(act: &Act) -> Action {
-    let Request::Kubernetes(patch) = &act.request else {
-        return Action::Metadata(MetadataChanges::default());
-    };
-    let finalizers = patch.body["metadata"]["finalizers"].as_array();
-    let protects = finalizers.into_iter().flatten().any(|name| name == names::TOKEN_PROTECTION_FINALIZER);
-    if protects { Action::Protect(patch.key.to_string()) } else { Action::Unprotect(patch.key.to_string()) }
 }
 
 /// Reads the resource's Ready condition after the dry run. Returns the blocker if it is not ready, or the message if it

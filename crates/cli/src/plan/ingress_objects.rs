@@ -9,7 +9,7 @@ use kinds::names::ingress::{CONFIGURATION_KIND, FINALIZER, PARAMETERS_KIND};
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::Config;
-use operator::cache::object::Object;
+use operator::cache::object::{self, Object};
 use operator::ingress::{DefaultTunnelAccess, IngressConfig, Watched, names_tunnels, watched_resource};
 use operator::preview::{Extent, IngressObjects};
 use operator::watch::scope::{self, EVERYWHERE};
@@ -152,6 +152,21 @@ impl Overlaid {
             for (_, key) in within.cloned().collect::<Vec<_>>() {
                 self.delete(of, &key, location, now);
             }
+        }
+    }
+
+    /// Deletes the cluster's objects that a function selects by their kind, key and labels.
+    pub(super) fn prune(
+        &mut self,
+        is_pruned: &mut impl FnMut(&str, &Key, &BTreeMap<String, String>) -> bool,
+        now: Timestamp,
+    ) {
+        let live =
+            self.live.iter().filter(|((kind, key), it)| is_pruned(kind, key, &object::labels(&it.metadata)));
+        for (of, key) in
+            live.filter_map(|((kind, key), _)| Some((watched(kind)?, key.clone()))).collect::<Vec<_>>()
+        {
+            self.delete(of, &key, &Location::PRUNED, now);
         }
     }
 
@@ -321,7 +336,7 @@ fn need(
     let is_used = has_tunnels
         || matches!(access, Some(DefaultTunnelAccess::Account(_)))
         || is_served && named.iter().any(is_beneath);
-    (is_used && named.iter().any(speaks)).then_some(Extent::OwnershipOnly)
+    (is_used && named.iter().any(speaks) || question.prune.is_some()).then_some(Extent::OwnershipOnly)
 }
 
 /// The Ingress state that was read for a plan.
@@ -356,7 +371,8 @@ impl IngressInputs {
             Err(error @ (ClusterError::ReadOnlyForbidden { .. } | ClusterError::MissingCrds(_))) => {
                 let unread =
                     Some(format!("the plan excludes Ingresses and everything that depends on them: {error}"));
-                Ok(Self { unread, is_lacking: extent != Extent::OwnershipOnly, ..Self::default() })
+                let is_lacking = extent != Extent::OwnershipOnly || question.prune.is_some();
+                Ok(Self { unread, is_lacking, ..Self::default() })
             }
             Err(error) => Err(error),
         }

@@ -9,8 +9,10 @@ use plan::predict::{KNOWN_AFTER_APPLY, shown, shown_value};
 use plan::{Act, FieldDiff, MemberId, Request};
 use serde_json::{Value, json};
 
-use super::finding::{Action, Finding, Findings};
+use super::action::Action;
+use super::finding::{Finding, Findings};
 use super::{ingresses, phases};
+use crate::manifest::Location;
 
 /// The version of the JSON format. Increase it when a change could break existing scripts, but not for new keys.
 const FORMAT_VERSION: u32 = 1;
@@ -28,6 +30,7 @@ pub(super) fn render(findings: &Findings) -> Value {
             "change": counts.change,
             "delete": counts.delete,
             "adopt": counts.adopt,
+            "observe": counts.observe,
             "release": counts.release,
             "mark": counts.mark,
             "paused": counts.paused,
@@ -53,7 +56,9 @@ pub(super) fn render(findings: &Findings) -> Value {
 
 fn object(object: &Finding) -> Value {
     let mut value = name(&object.member);
-    if let Some(location) = &object.location {
+    if object.location == Some(Location::PRUNED) {
+        value["pruned"] = json!(true);
+    } else if let Some(location) = &object.location {
         value["file"] = json!(location.file);
         value["line"] = json!(location.line);
     }
@@ -81,7 +86,11 @@ pub(super) fn name(member: &MemberId) -> Value {
 
 fn action(deed: &Action, object: &Finding) -> Value {
     let with_id = |action: &str, id: &str| {
-        with(json!({ "action": action, "id": shown(id) }), "name", object.name.as_deref().map(Value::from))
+        with(
+            json!({ "action": action, "id": shown(id) }),
+            "name",
+            object.name.as_deref().map(|name| json!(shown(name))),
+        )
     };
     let fields = |diffs: &[FieldDiff]| diffs.iter().map(difference).collect::<Value>();
     match deed {
@@ -91,11 +100,15 @@ fn action(deed: &Action, object: &Finding) -> Value {
         }
         Action::Change(diffs) => json!({ "action": "change", "fields": fields(diffs) }),
         Action::Delete(id) => {
-            with(with_id("delete", id), "warning", object.deletion_warning().map(Value::from))
+            let mut action =
+                with(with_id("delete", id), "warning", object.deletion_warning().map(Value::from));
+            object.losses.add_to(&mut action);
+            action
         }
         Action::Adopt(id) => with_id("adopt", id),
         Action::Claim(id) => with_id("claim", id),
         Action::Assume(id) => with_id("assume", id),
+        Action::Observe(id) => with_id("observe", id),
         Action::Release => json!({ "action": "release" }),
         Action::HandOver(successor) => json!({ "action": "hand-over", "successor": successor }),
         Action::DeleteEntryPoint(id) => json!({ "action": "delete-entry-point", "id": shown(id) }),

@@ -1,14 +1,14 @@
 //! The `kflare plan` command: shows what the operator would change if the given manifests were applied or deleted.
 //!
 //! It reads the cluster (`inventory`), merges the manifests over it (`overlay`), runs the operator's reconcile logic as
-//! a dry run (`operator::preview`), groups the result by resource (`finding`) and prints it (`text`, `json`). It sends
-//! no request that changes Kubernetes or Cloudflare.
+//! a dry run (`operator::preview`), groups the result by resource (`finding`) and prints it (`text`, `json`,
+//! `markdown`). It sends no request that changes Kubernetes or Cloudflare.
 
-mod admission;
+mod action;
 mod annotations;
 mod arguments;
 mod attribution;
-mod calls;
+pub(crate) mod calls;
 mod exported;
 mod fields;
 mod finding;
@@ -17,12 +17,15 @@ mod ingresses;
 mod inventory;
 mod json;
 pub(super) mod leftovers;
+mod losses;
+mod markdown;
 mod notes;
 mod overlay;
 mod phases;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod text;
+pub(crate) mod titles;
 
 use std::collections::BTreeSet;
 use std::io::{self, Write};
@@ -39,9 +42,8 @@ use operator::telemetry::log;
 use operator::watch::scope::EVERYWHERE;
 use operator::{Config, Transport};
 use plan::MemberId;
+use serde_json::Value;
 
-#[cfg(test)]
-pub(crate) use self::admission::Admission;
 pub use self::arguments::{Output, PlanArguments};
 use self::calls::Calls;
 pub(crate) use self::calls::CloudflareUnreachable;
@@ -65,7 +67,7 @@ const BLOCKED: u8 = 1;
 
 /// The environment variable with the API token for `--no-cluster`. There is no flag for it, because other users of the
 /// machine can read a process's command line.
-const TOKEN: &str = "CLOUDFLARE_API_TOKEN";
+pub(crate) const TOKEN: &str = "CLOUDFLARE_API_TOKEN";
 
 /// Computes the plan, prints it and returns the exit code.
 ///
@@ -87,6 +89,7 @@ pub fn execute(arguments: &PlanArguments) -> anyhow::Result<ExitCode> {
             let columns = terminal::size().map(|(columns, _)| columns);
             text::render(&findings, Style { colour, verbose: arguments.verbose, columns })
         }
+        Output::Markdown => markdown::render(&findings, arguments.verbose),
         Output::Json => format::json(&json::render(&findings)),
         Output::Yaml => format::yaml(&json::render(&findings))?,
     };
@@ -105,8 +108,9 @@ fn exit_code(findings: &Findings) -> ExitCode {
 }
 
 async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<Findings> {
-    let manifests = manifest::read(&arguments.filename)?;
-    let is_about_ingresses = ingress_objects::is_asked_for(&manifests) || !arguments.url.is_empty();
+    let manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
+    let is_about_ingresses =
+        ingress_objects::is_asked_for(&manifests) || !arguments.url.is_empty() || arguments.prune;
     let mut ingress = arguments.ingress.dry_run_config(&arguments.operator_namespace, is_about_ingresses)?;
     ingress.lease = arguments.lease.leader_election_id;
     let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
@@ -126,6 +130,7 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
     let question = PlanRequest {
         manifests,
         intent: if arguments.delete { Intent::Delete } else { Intent::Apply },
+        prune: arguments.selector.as_ref().filter(|_| arguments.prune),
         all: arguments.all,
         namespace: arguments.namespace.as_deref(),
         token: token.as_deref(),
@@ -191,6 +196,8 @@ async fn within(
 struct PlanRequest<'q> {
     manifests: Vec<Manifest>,
     intent: Intent,
+    /// The label selector of the objects that are deleted unless a manifest defines them (`--prune`).
+    prune: Option<&'q Value>,
     /// Whether to plan every resource in the cluster (`--all`).
     all: bool,
     /// The namespace for the manifests (`--namespace`).
@@ -213,7 +220,8 @@ async fn find(
 ) -> Result<Findings, OverlayError> {
     let IngressInputs { live, extent, unread, is_lacking } =
         IngressInputs::read(&question, inventory, config).await?;
-    let layer = Layer::new(inventory, now)?.within(question.namespace).with_traffic(live);
+    let layer =
+        Layer::new(inventory, now)?.within(question.namespace).pruning(question.prune).with_traffic(live);
     let mut overlay = layer.over(question.manifests, question.intent, question.token).await?;
     let mut laid = overlay.traffic.take();
     // Also plan the Ingresses that are deleted with their namespace or whose Service changes, as if the manifests

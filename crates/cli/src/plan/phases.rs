@@ -11,16 +11,11 @@ use plan::shape::ruleset::{ListedRule, POSITION};
 use plan::{Act, MemberId, Request};
 use serde_json::{Value, json};
 
-use super::finding::{Action, Finding};
+use super::action::Action;
+use super::finding::Finding;
 use super::json::name;
-use super::text::Style;
+use super::text::{Style, is_in_context};
 use crate::output::terminal::{Tone, harmless};
-
-/// The most rules of a phase that are all printed. Free and Pro zones cannot have more than 25.
-const RULES_SHOWN: usize = 25;
-
-/// In a longer phase, the number of unchanged rules printed on each side of a changed one.
-const CONTEXT: usize = 2;
 
 /// One line of the table. Positions count from 1.
 struct Row<'p> {
@@ -82,10 +77,7 @@ pub(super) fn text(out: &mut String, phase: &PhaseOrder, acts: &[Act], style: St
     let title = format!("Rule order in {}, phase {}", harmless(&phase.zone), phase.phase);
     let _ = writeln!(out, "{}\n    before  after", Tone::Strong.paint(&title, style.colour));
     let rows = rows(phase, acts);
-    let is_shown = |at: usize| {
-        let mut near = rows.iter().take(at + CONTEXT + 1).skip(at.saturating_sub(CONTEXT));
-        style.verbose || rows.len() <= RULES_SHOWN || near.any(|row| row.sign != ' ')
-    };
+    let is_shown = |at: usize| style.verbose || is_in_context(at, &rows, |row| row.sign != ' ');
     let position = |position: Option<usize>| position.map_or_else(|| "-".to_owned(), |it| it.to_string());
     for (at, row) in rows.iter().enumerate() {
         if is_shown(at) {

@@ -8,12 +8,19 @@ use kinds::table::Singleton;
 use plan::predict::shown;
 use plan::{Act, MemberId, Request};
 
-use super::finding::{Action, Finding, Findings, MetadataChanges};
+use super::action::{Action, MetadataChanges};
+use super::finding::{Finding, Findings};
 use super::{fields, ingresses, phases};
 use crate::output::terminal::{Tone, harmless};
 
 /// Indentation of the detail lines under a resource.
 const INDENT: &str = "      ";
+
+/// The most rules of a phase or tunnel that are all printed. Free and Pro zones cannot have more than 25 in a phase.
+const RULES_SHOWN: usize = 25;
+
+/// In a longer list, the number of unchanged rules printed on each side of a changed one.
+const CONTEXT: usize = 2;
 
 /// Options for the text output.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -27,10 +34,13 @@ pub(super) struct Style {
 
 /// Renders the whole plan, followed by the number of API requests.
 pub(super) fn render(findings: &Findings, style: Style) -> String {
+    format!("{}{}\n", changes(findings, style), request_counts(findings))
+}
+
+pub(super) fn request_counts(findings: &Findings) -> String {
     let counts = findings.counts();
     format!(
-        "{}kflare would send {} to Cloudflare and {} to Kubernetes. Planning took {}.\n",
-        changes(findings, style),
+        "kflare would send {} to Cloudflare and {} to Kubernetes. Planning took {}.",
         number(counts.calls, "write"),
         number(counts.patches, "patch"),
         number(findings.reads, "read")
@@ -39,35 +49,54 @@ pub(super) fn render(findings: &Findings, style: Style) -> String {
 
 /// Renders the changes, blocked resources, notes and summary, without the request counts.
 pub(super) fn changes(findings: &Findings, style: Style) -> String {
-    let mut out = String::new();
-    let requests = if style.verbose { requests(&findings.acts) } else { BTreeMap::new() };
-    for object in findings.objects.iter().filter(|object| style.verbose || !object.is_at_rest()) {
-        object_lines(&mut out, object, style);
-        for act in requests.get(&object.member).into_iter().flatten() {
-            let _ = writeln!(out, "{INDENT}{}", paint(Tone::Faint, &request(act), style));
-        }
-    }
+    let mut out: String = entries(findings, style).map(|(_, entry)| entry).collect();
     if !out.is_empty() {
         out.push('\n');
     }
-    for phase in &findings.phases {
-        phases::text(&mut out, phase, &findings.acts, style);
-    }
-    if let Some(served) = &findings.served {
-        let text = ingresses::text::render(served, style);
-        out.push_str(&text);
-        if !text.is_empty() {
-            out.push('\n');
-        }
-        if style.verbose {
-            sent(&mut out, &findings.acts, style);
-        }
-    }
-    for note in &findings.notes {
-        let _ = writeln!(out, "Note: {}.", harmless(note));
-    }
-    summary(&mut out, findings, style);
+    out.extend([rule_order(findings, style), ingresses(findings, style), notes(findings)]);
+    let _ = writeln!(out, "{}.", paint(Tone::Strong, &summary(findings), style));
     out
+}
+
+/// Renders each resource that the style shows.
+pub(super) fn entries(findings: &Findings, style: Style) -> impl Iterator<Item = (&Finding, String)> {
+    let requests = if style.verbose { requests(&findings.acts) } else { BTreeMap::new() };
+    findings.objects.iter().filter(move |object| style.verbose || !object.is_at_rest()).map(move |object| {
+        let mut out = String::new();
+        object_lines(&mut out, object, findings, style);
+        for act in requests.get(&object.member).into_iter().flatten() {
+            let _ = writeln!(out, "{INDENT}{}", paint(Tone::Faint, &request(act), style));
+        }
+        (object, out)
+    })
+}
+
+pub(super) fn rule_order(findings: &Findings, style: Style) -> String {
+    let mut out = String::new();
+    findings.phases.iter().for_each(|phase| phases::text(&mut out, phase, &findings.acts, style));
+    out
+}
+
+pub(super) fn ingresses(findings: &Findings, style: Style) -> String {
+    let Some(served) = &findings.served else { return String::new() };
+    let mut out = ingresses::text::render(served, style);
+    if !out.is_empty() {
+        out.push('\n');
+    }
+    if style.verbose {
+        sent(&mut out, &findings.acts, style);
+    }
+    out
+}
+
+pub(super) fn notes(findings: &Findings) -> String {
+    findings.notes.iter().map(|note| format!("Note: {}.\n", harmless(note))).collect()
+}
+
+/// Whether a row of a list of rules is printed: the list is short, or the row is near a changed one.
+pub(super) fn is_in_context<T>(at: usize, rows: &[T], is_changed: impl Fn(&T) -> bool) -> bool {
+    let mut near = rows.iter().take(at + CONTEXT + 1).skip(at.saturating_sub(CONTEXT));
+    rows.len() <= RULES_SHOWN || near.any(is_changed)
 }
 
 fn paint(tone: Tone, text: &str, style: Style) -> String {
@@ -87,20 +116,18 @@ fn sign(object: &Finding) -> (char, Tone) {
     }
 }
 
-fn object_lines(out: &mut String, object: &Finding, style: Style) {
+fn object_lines(out: &mut String, object: &Finding, findings: &Findings, style: Style) {
     let (sign, tone) = sign(object);
     let title = harmless(&object.member.to_string()).into_owned();
     let _ = write!(out, "{} {}", paint(tone, &sign.to_string(), style), paint(Tone::Strong, &title, style));
     if let Some(location) = &object.location {
-        let _ = write!(
-            out,
-            "  {}",
-            paint(Tone::Faint, &harmless(&format!("{}:{}", location.file, location.line)), style)
-        );
+        let _ = write!(out, "  {}", paint(Tone::Faint, &location.short(), style));
     }
     out.push('\n');
     for deed in &object.actions {
-        for line in lines(deed, object) {
+        let has_fields = matches!(deed, Action::Create(..) | Action::Change(_));
+        for line in lines(deed, object, style) {
+            let line = if has_fields { with_owners(line, &findings.owners) } else { line };
             let _ = writeln!(out, "{INDENT}{line}");
         }
     }
@@ -113,13 +140,22 @@ fn object_lines(out: &mut String, object: &Finding, style: Style) {
     }
 }
 
+/// Replaces each ID of another resource's object, such as a tunnel's in a CNAME, with `<ID of Kind namespace/name>`.
+fn with_owners(line: String, owners: &BTreeMap<String, MemberId>) -> String {
+    let words = line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-');
+    let known: Vec<(&String, &MemberId)> = words.filter_map(|word| owners.get_key_value(word)).collect();
+    known.into_iter().fold(line, |line, (id, owner)| {
+        line.replace(id, &format!("<ID of {}>", harmless(&owner.to_string())))
+    })
+}
+
 /// The lines that describe one action. A document, such as a tunnel's configuration, has the ID of its parent, so
 /// deleting it is shown as clearing it: the parent is not deleted.
-fn lines(deed: &Action, object: &Finding) -> Vec<String> {
+fn lines(deed: &Action, object: &Finding, style: Style) -> Vec<String> {
     let kind = kinds::kind(object.member.kind);
     let whole = kind.and_then(|kind| kind.routes.whole);
     let is_rule = kind.is_some_and(|kind| kind.routes.ruleset.is_some());
-    let title = |id: &str| title(object, id);
+    let title = |id: &str| title(object, id, style);
     match deed {
         Action::Create(body, more) => {
             let verb = if matches!(whole, Some(Singleton::Switches)) { "set" } else { "created" };
@@ -135,9 +171,16 @@ fn lines(deed: &Action, object: &Finding) -> Vec<String> {
                 None if is_rule => format!("will delete the rule {} from Cloudflare", title(id)),
                 None => format!("will delete {} from Cloudflare", title(id)),
             };
-            std::iter::once(heading).chain(object.deletion_warning()).collect()
+            std::iter::once(heading)
+                .chain(object.deletion_warning())
+                .chain(object.losses.lines(style.verbose))
+                .collect()
+        }
+        Action::Adopt(id) if whole.is_some() => {
+            vec![format!("will adopt the existing settings of {}", title(id))]
         }
         Action::Adopt(id) => vec![format!("will adopt existing object {}", title(id))],
+        Action::Observe(id) => vec![format!("will observe {} without changing it", title(id))],
         Action::Claim(id) => vec![format!("will recover {}, which it already owns", title(id))],
         Action::Assume(id) => {
             vec![format!(
@@ -177,12 +220,13 @@ fn noted(marks: &MetadataChanges) -> String {
     if known.is_empty() { "update metadata".to_owned() } else { known.join("; ") }
 }
 
-/// Formats a Cloudflare object as `name (ID)`, or as its ID if it has no other name.
-fn title(object: &Finding, id: &str) -> String {
-    match object.name.as_deref().filter(|name| *name != id) {
-        Some(name) => harmless(&format!("{name} ({})", shown(id))).into_owned(),
-        None => harmless(&shown(id)).into_owned(),
-    }
+/// Formats a Cloudflare object by its name, or by its ID if it has no other. The verbose style shows both.
+fn title(object: &Finding, id: &str, style: Style) -> String {
+    let title = match object.name.as_deref().filter(|name| *name != id) {
+        Some(name) if style.verbose => format!("{name} ({id})"),
+        name => name.unwrap_or(id).to_owned(),
+    };
+    harmless(&shown(&title)).into_owned()
 }
 
 /// Groups the planned writes by resource. A batch request is listed under each resource in it.
@@ -232,7 +276,8 @@ fn request(act: &Act) -> String {
     }
 }
 
-fn summary(out: &mut String, findings: &Findings, style: Style) {
+/// The summary line. It contains no text from users.
+pub(super) fn summary(findings: &Findings) -> String {
     let counts = findings.counts();
     let mut text = if findings.is_at_rest() {
         "No changes".to_owned()
@@ -241,6 +286,7 @@ fn summary(out: &mut String, findings: &Findings, style: Style) {
         let rest = [
             (counts.delete, "to delete", true),
             (Some(counts.adopt), "to adopt", false),
+            (Some(counts.observe), "to observe", false),
             (counts.release, "to retain", false),
             (Some(counts.mark), "to update in Kubernetes only", false),
             (Some(counts.held), "blocked", false),
@@ -252,6 +298,10 @@ fn summary(out: &mut String, findings: &Findings, style: Style) {
         }
         text
     };
+    let lost: usize = findings.objects.iter().map(|object| object.losses.count()).sum();
+    if lost > 0 {
+        let _ = write!(text, ", {} lost", number(lost, "more object"));
+    }
     if counts.paused > 0 {
         let _ = write!(text, ", {} paused", counts.paused);
     }
@@ -264,7 +314,7 @@ fn summary(out: &mut String, findings: &Findings, style: Style) {
     if !findings.has_cluster {
         text.push_str("; deletions are unknown without a cluster");
     }
-    let _ = writeln!(out, "{}.", paint(Tone::Strong, &text, style));
+    text
 }
 
 fn number(count: usize, word: &str) -> String {

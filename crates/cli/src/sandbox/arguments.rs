@@ -11,6 +11,7 @@ use sandbox::cloudflare::Plan;
 
 use super::reporter::Output;
 use crate::flags::duration;
+use crate::flags::manifests::ManifestArguments;
 
 /// The arguments of `kflare sandbox`.
 #[derive(Args, Debug)]
@@ -34,6 +35,10 @@ pub struct ServeArguments {
     /// simulated Cloudflare. Manifests therefore work unchanged if those Secrets are among the files.
     #[arg(long = "filename", short = 'f', env = "KFLARE_FILENAME", value_name = "PATH")]
     pub filename: Vec<PathBuf>,
+
+    /// The flags -R and -k.
+    #[command(flatten)]
+    pub manifests: ManifestArguments,
 
     /// Exit once everything has settled: 0 if every resource is Ready, otherwise 1
     ///

@@ -5,6 +5,7 @@
 
 mod arguments;
 mod connectors;
+mod copied;
 pub(crate) mod edge;
 mod inventory;
 mod kubeconfig;
@@ -17,6 +18,7 @@ mod scenarios;
 mod screen;
 mod seeds;
 mod session;
+mod setup;
 mod welcome;
 
 use std::cell::RefCell;

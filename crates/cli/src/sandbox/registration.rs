@@ -72,7 +72,7 @@ pub(crate) fn replace_placeholder(manifests: &mut [Manifest]) {
     }
 }
 
-fn is_account(object: &Value) -> bool {
+pub(super) fn is_account(object: &Value) -> bool {
     object["kind"] == "CloudflareAccount" && object["apiVersion"] == kinds::names::API_VERSION
 }
 
@@ -80,13 +80,13 @@ fn word(object: &Value, pointer: &str) -> Option<String> {
     object.pointer(pointer).and_then(Value::as_str).filter(|word| !word.is_empty()).map(ToOwned::to_owned)
 }
 
-fn token_secret_ref(account: &Value) -> Option<SecretKeyRef> {
+pub(super) fn token_secret_ref(account: &Value) -> Option<SecretKeyRef> {
     let field = |name: &str| word(account, &format!("/spec/tokenSecretRef/{name}"));
     Some((field("namespace")?, field("name")?, field("key").unwrap_or_else(|| TOKEN_KEY.to_owned())))
 }
 
 /// Returns the value of every key of every Secret, with whitespace trimmed as the operator trims it.
-fn secrets(manifests: &[Manifest]) -> BTreeMap<SecretKeyRef, String> {
+pub(super) fn secrets(manifests: &[Manifest]) -> BTreeMap<SecretKeyRef, String> {
     let mut values = BTreeMap::new();
     for object in
         manifests.iter().map(|manifest| &manifest.object).filter(|object| object["kind"] == "Secret")
@@ -122,7 +122,7 @@ mod tests {
 
     fn manifest(object: Value) -> Manifest {
         let location = Location { file: "a.yaml".to_owned(), document: 1, line: 1 };
-        Manifest { location, object, text: "".into() }
+        Manifest { location, object, text: "".into(), warnings: Vec::new() }
     }
 
     #[test]

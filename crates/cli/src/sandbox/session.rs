@@ -3,25 +3,23 @@
 use std::process::ExitCode;
 use std::time::Duration;
 
-use anyhow::{Context, anyhow, bail};
+use anyhow::{Context, bail};
 use harness::world::{DefaultTunnelFlags, Options, SECRET_NAMESPACE, World};
 use kinds::names::ingress::COMMENT_TEMPLATE;
-use sandbox::kubernetes::ApiServer;
 use sandbox::serve::{self, Served};
-use serde_json::json;
 use tokio::time::{Instant, MissedTickBehavior};
 
 use super::arguments::ServeArguments;
 use super::connectors::Connectors;
 use super::inventory::Calls;
 use super::kubeconfig::KubeconfigFile;
-use super::registration;
 use super::reporter::{Outcome, Reporter};
 use super::row::{self, Row};
+use super::setup;
 use super::welcome::{self, Welcome};
-use crate::manifest::validation::ValidationError;
 use crate::manifest::{self, Manifest};
 use crate::output::progress::Progress;
+use crate::output::terminal;
 use crate::process::signals::ShutdownSignals;
 use crate::sandbox::edge::Edge;
 
@@ -34,9 +32,6 @@ const IDLE_POLLS: u32 = 3;
 /// After this long without a change, the result is reported even though reconciles are still being retried. Otherwise
 /// one failing object would hide the result for all others.
 const UNCHANGED_MAX: Duration = Duration::from_secs(10);
-
-/// The most validation errors to print. More would scroll the first one off the screen.
-const ERRORS_SHOWN: usize = 10;
 
 /// The error for a closed or full standard output.
 const WRITE_FAILED: &str = "cannot write to standard output";
@@ -52,19 +47,21 @@ struct Serving {
 /// Runs the sandbox until it is interrupted or, with `--once`, until it settles or times out.
 pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> {
     let mut signals = ShutdownSignals::listen().context("cannot listen for signals")?;
-    let files = &arguments.filename;
-    let mut manifests = if files.is_empty() { manifest::samples() } else { manifest::read(files) }?;
+    let mut manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
+    if manifests.is_empty() {
+        manifests = manifest::samples()?;
+    }
     let options = options(arguments.seed);
     let mut world = {
         let progress = Progress::begin("starting the simulated APIs");
         let world = World::starting_at(operator::clock::now(), options)
             .context("cannot set up the simulated cluster")?;
-        registration::register(&world.cloudflare, &manifests, arguments.plan.into());
-        registration::replace_placeholder(&mut manifests);
-        apply(&world, &manifests, &progress)?;
+        for note in setup::load(&world, &mut manifests, arguments.plan.into(), &progress)? {
+            progress.suspend(|| eprintln!("Note: {}.", terminal::harmless(&note)));
+        }
         if arguments.no_operator {
             // An operator that is started separately keeps its Lease in this namespace.
-            create_namespace(&world, SECRET_NAMESPACE);
+            setup::create_namespace(&world, SECRET_NAMESPACE);
         }
         world
     };
@@ -89,43 +86,6 @@ fn options(seed: u64) -> Options {
         flags: DefaultTunnelFlags::None,
         connector: true,
         ..Options::default()
-    }
-}
-
-/// Applies namespaces first, then the other manifests in order. The error lists all rejected manifests.
-fn apply(world: &World, manifests: &[Manifest], progress: &Progress) -> anyhow::Result<()> {
-    let mut errors = Vec::new();
-    let (namespaces, others): (Vec<_>, Vec<_>) =
-        manifests.iter().partition(|manifest| manifest.object["kind"] == "Namespace");
-    for (done, manifest) in namespaces.into_iter().chain(others).enumerate() {
-        progress.set_message(|| format!("applying manifests: {done} of {}", manifests.len()));
-        if let Some(namespace) = manifest.object["metadata"]["namespace"].as_str() {
-            create_namespace(world, namespace);
-        }
-        if let Err(status) = manifest::apply::of_any_size(
-            &world.kubernetes,
-            manifest.object.clone(),
-            ApiServer::apply_strictly,
-        ) {
-            let error = ValidationError::read(manifest, &status).to_string();
-            errors.extend(error.lines().map(str::to_owned));
-        }
-    }
-    let more = errors.len().saturating_sub(ERRORS_SHOWN);
-    errors.truncate(ERRORS_SHOWN);
-    match errors.as_slice() {
-        [] => Ok(()),
-        shown if more > 0 => Err(anyhow!("{}\nand {more} more", shown.join("\n"))),
-        shown => Err(anyhow!("{}", shown.join("\n"))),
-    }
-}
-
-/// Creates a missing namespace, since manifests often assume that theirs exists.
-fn create_namespace(world: &World, name: &str) {
-    if world.kubernetes.get("Namespace", None, name).is_none() {
-        let namespace = json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name } });
-        // An invalid name is reported for the manifest that uses it, with its file and line.
-        let _ = world.kubernetes.apply(namespace);
     }
 }
 
@@ -283,10 +243,12 @@ fn verdict(rows: &[Row]) -> anyhow::Result<ExitCode> {
 mod tests {
     use harness::scenario::simulate;
     use sandbox::cloudflare::Plan;
+    use serde_json::json;
 
+    use super::setup::apply;
     use super::*;
     use crate::output::table::TableStyle;
-    use crate::sandbox::inventory;
+    use crate::sandbox::{inventory, registration};
 
     fn world() -> World {
         World::new(Options { empty: true, ..Options::default() }).unwrap()
@@ -332,6 +294,29 @@ spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
         let rows = rows.unwrap();
         assert_eq!(rows.len(), 3);
         assert!(verdict(&rows).is_ok(), "{rows:#?}");
+    }
+
+    #[test]
+    fn resources_copied_from_a_cluster_become_ready_and_unknown_kinds_are_skipped() {
+        let run = async |text: &str| {
+            let mut world = world();
+            let mut manifests = manifest::parse("own.yaml", text).unwrap();
+            let notes = setup::load(&world, &mut manifests, Plan::Free, &Progress::default()).unwrap();
+            world.start();
+            world.settle().await;
+            assert_eq!((row::all(&world).len(), verdict(&row::all(&world)).is_ok()), (3, true), "{text}");
+            (notes, Vec::from_iter(world.resources().into_iter().map(|(_, object)| object)))
+        };
+        simulate(async {
+            let autoscaler =
+                "---\napiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {name: h}\n";
+            let (notes, items) = run(&format!("{OWN}{autoscaler}")).await;
+            assert_eq!(notes, ["skipped 1 object of an unrelated kind: HorizontalPodAutoscaler h"]);
+            let (notes, _) =
+                run(&json!({ "apiVersion": "v1", "kind": "List", "items": items }).to_string()).await;
+            assert!(notes[0].starts_with("3 objects were copied from a cluster"), "{notes:?}");
+        })
+        .unwrap();
     }
 
     #[test]
@@ -398,7 +383,10 @@ spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
             lines[0],
             "own.yaml: document 4 (line 22): DNSRecord app/www: unknown field spec.tll; did you mean ttl?"
         );
-        assert_eq!(lines[1], "own.yaml: document 5 (line 25): unknown kind Sekret in v1");
+        assert_eq!(
+            lines[1],
+            "own.yaml: document 5 (line 25): unknown kind Sekret in v1; did you mean Secret?"
+        );
     }
 
     #[test]

@@ -25,9 +25,6 @@ const PLAIN: &str = "/-_~";
 /// Replaces the `*` of a wildcard host in an example URL.
 const ANY_LABEL: &str = "any";
 
-/// The message for a `--url` value that is not an HTTP or HTTPS URL.
-const INVALID_URL: &str = "invalid URL: use a URL such as https://app.example.com/path";
-
 /// The dry-run result for Ingresses, and the selection of it to show.
 #[derive(Debug)]
 pub(super) struct IngressPlan {
@@ -187,9 +184,6 @@ impl IngressPlan {
     }
 
     fn reach(&self, url: &str) -> Result<MatchedRule, String> {
-        if !url.starts_with("https://") && !url.starts_with("http://") {
-            return Err(INVALID_URL.to_owned());
-        }
         let found = self.routes.reached(url)?;
         let tunnel = (found.tunnel.tunnel.id.clone(), called(found.tunnel));
         Ok(MatchedRule { tunnel, number: found.number, service: found.rule.service.clone() })

@@ -14,24 +14,33 @@ use serde_json::Value;
 use super::{Difference, IngressPlan, MatchedRule, difference, is_reordered, refusal, rerouted, service_in};
 use crate::output::table::{Cell, TableStyle, lines};
 use crate::output::terminal::{Tone, harmless};
-use crate::plan::text::Style;
+use crate::plan::text::{Style, is_in_context};
 
 /// Indentation of table rows.
 const INDENT: &str = "  ";
 
-/// Renders all sections. Returns an empty string if no Ingress is affected.
+/// Renders all sections. Those without changes are left out, unless the style is verbose.
 pub(in crate::plan) fn render(served: &IngressPlan, style: Style) -> String {
     let mut out = String::new();
     if served.is_empty() {
         return out;
     }
-    for tunnel in served.tunnels() {
+    for tunnel in served.tunnels().filter(|tunnel| style.verbose || !is_unchanged(served, tunnel)) {
         rules(&mut out, served, tunnel, style);
     }
+    let has_rules = !out.is_empty();
     records(&mut out, served, style);
-    urls(&mut out, served, style);
+    urls(&mut out, served, has_rules, style);
     told(&mut out, served, style);
     out
+}
+
+fn is_unchanged(served: &IngressPlan, tunnel: &TunnelRoutes) -> bool {
+    let is_compared = matches!(tunnel.live, LiveState::Known(_)) && !tunnel.is_others;
+    is_compared
+        && !is_placeholder_id(&tunnel.tunnel.id)
+        && !served.changes(tunnel)
+        && refusal(tunnel).is_none()
 }
 
 fn title(out: &mut String, text: &str, style: Style) {
@@ -87,8 +96,13 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
         let (host, path) = (rule.host.as_deref().unwrap_or("*"), rule.path.as_deref().unwrap_or(""));
         [sign, (index + 1).to_string().into(), host.into(), path.into(), from.into(), service.into()]
     };
-    let mut rows: Vec<[Cell; 6]> =
-        tunnel.rules.iter().enumerate().map(|(index, rule)| row(index, rule)).collect();
+    let differences: Vec<Difference> = tunnel.rules.iter().map(|rule| difference(tunnel, rule)).collect();
+    let shows_all = style.verbose || is_reordered(tunnel) || !rerouted(tunnel).is_empty();
+    let is_shown =
+        |at: usize| shows_all || is_in_context(at, &differences, |it| *it != Difference::Unchanged);
+    let shown = tunnel.rules.iter().enumerate().filter(|(at, _)| is_shown(*at));
+    let mut rows: Vec<[Cell; 6]> = shown.map(|(index, rule)| row(index, rule)).collect();
+    let hidden = tunnel.rules.len() - rows.len();
     for rule in served.removed(tunnel) {
         let text = |name: &str, other: &str| {
             rule[name].as_str().filter(|text| !text.is_empty()).unwrap_or(other).to_owned()
@@ -97,6 +111,9 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
         rows.push([sign("-", Tone::Bad), "".into(), host.into(), path.into(), "".into(), service.into()]);
     }
     table(out, ["", "#", "HOST", "PATH", "INGRESS", "SERVICE"], &rows, style);
+    if hidden > 0 {
+        let _ = writeln!(out, "{INDENT}({hidden} more without changes; --verbose shows all)");
+    }
     for (key, change) in rerouted(tunnel) {
         let text = harmless(&format!("Routing changes for Ingress {key}: {change}")).to_string();
         let _ = writeln!(out, "{INDENT}{}", Tone::Unsure.paint(&text, style.colour));
@@ -111,7 +128,7 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
 fn records(out: &mut String, served: &IngressPlan, style: Style) {
     let mut rows: Vec<[Cell; 5]> = Vec::new();
     for (zone, hosts) in &served.routes.zones {
-        zone_rows(&mut rows, zone, hosts);
+        zone_rows(&mut rows, zone, hosts, style);
     }
     let unasked = served.tunnels().filter(|tunnel| tunnel.live == LiveState::Unasked && !tunnel.is_others);
     for host in unasked.flat_map(TunnelRoutes::hosts) {
@@ -128,12 +145,14 @@ fn records(out: &mut String, served: &IngressPlan, style: Style) {
     }
 }
 
-fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan]) {
+fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan], style: Style) {
     for host in hosts {
         let cells = |sign, name: &str, kind: &str, what: &str| {
             [sign, shown(name).into_owned().into(), kind.into(), zone.into(), shown(what).into_owned().into()]
         };
-        if let Some((tone, what)) = outcome(host) {
+        let is_unchanged =
+            matches!(host.outcome, HostOutcome::Served | HostOutcome::Claimed { is_elsewhere: false });
+        if let Some((tone, what)) = outcome(host).filter(|_| style.verbose || !is_unchanged) {
             let mark = if matches!(host.outcome, HostOutcome::Conflict(_) | HostOutcome::Rejected(_)) {
                 "!"
             } else {
@@ -181,8 +200,10 @@ fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
-fn urls(out: &mut String, served: &IngressPlan, style: Style) {
-    let reached = served.reached();
+/// Shows the `--url` values and, with `has_examples`, a URL for each path.
+fn urls(out: &mut String, served: &IngressPlan, has_examples: bool, style: Style) {
+    let mut reached = served.reached();
+    reached.retain(|reached| has_examples || served.urls.contains(&reached.url));
     if reached.is_empty() {
         return;
     }
@@ -199,8 +220,7 @@ fn urls(out: &mut String, served: &IngressPlan, style: Style) {
 
 fn told(out: &mut String, served: &IngressPlan, style: Style) {
     for (key, told) in served.told() {
-        let location =
-            served.named.get(&key.key()).map(|location| format!("  {}:{}", location.file, location.line));
+        let location = served.named.get(&key.key()).map(|location| format!("  {}", location.short()));
         title(out, &format!("Ingress {key}{}", location.unwrap_or_default()), style);
         for notice in told {
             let (sign, tone) = if notice.blocks_sync() { ('!', Tone::Unsure) } else { (' ', Tone::Plain) };

@@ -19,8 +19,28 @@ pub(super) fn source_of(manifest: &Manifest) -> Option<Source> {
 }
 
 impl Layer<'_> {
+    /// Applies or deletes the Secrets and ConfigMaps. Each comes with its title for the note about skipped objects.
+    pub(super) async fn inputs(
+        &mut self,
+        inputs: Vec<(Source, Manifest, String)>,
+        intent: Intent,
+    ) -> Result<(), OverlayError> {
+        let readers = self.readers();
+        for (source, manifest, title) in inputs {
+            let readers = readers.get(&(source, key_of(&manifest)));
+            // Any Secret may hold an API token. Unused ConfigMaps are not read, so they need no permission.
+            if readers.is_none() && (source, intent) != (Source::Secret, Intent::Apply) {
+                self.others.push(title);
+                continue;
+            }
+            self.overlay.readers.extend(readers.into_iter().flatten().cloned());
+            self.input(source, &manifest, intent).await?;
+        }
+        Ok(())
+    }
+
     /// Returns the resources that read each Secret and ConfigMap, such as Workers.
-    pub(super) fn readers(&self) -> BTreeMap<(Source, Key), BTreeSet<MemberId>> {
+    fn readers(&self) -> BTreeMap<(Source, Key), BTreeSet<MemberId>> {
         let mut readers: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         let staying = self.objects.iter().filter(|(_, (_, resource))| !resource.is_deleting());
         for (member, (kind, resource)) in staying {
@@ -34,7 +54,7 @@ impl Layer<'_> {
     }
 
     /// Applies a Secret or ConfigMap over the one in the cluster, or deletes it.
-    pub(super) async fn input(
+    async fn input(
         &mut self,
         source: Source,
         manifest: &Manifest,

@@ -3,11 +3,12 @@
 
 mod error;
 mod inputs;
+mod prune;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use kinds::table::{Scope, Source};
+use kinds::table::Scope;
 use kinds::{Key, Kind, Resource, names};
 use operator::cache::object::Object;
 use operator::ingress::Watched;
@@ -18,13 +19,13 @@ use plan::predict::placeholder_id;
 use serde_json::{Value, json};
 
 pub(super) use self::error::OverlayError;
-use super::admission::Admission;
 use super::ingress_objects::{self, Live, Overlaid};
 use super::inventory::Inventory;
 use super::{annotations, exported, notes};
 use crate::cluster::crds::OutdatedCrd;
+use crate::manifest::admission::Admission;
 use crate::manifest::validation::{self, ValidationError};
-use crate::manifest::{Location, Manifest};
+use crate::manifest::{Location, Manifest, skipped};
 
 /// The namespace for manifests that set none, if there is neither `--namespace` nor a cluster.
 const DEFAULT_NAMESPACE: &str = "default";
@@ -67,6 +68,8 @@ pub(super) struct Layer<'c> {
     cluster: Option<&'c Inventory>,
     /// The value of `--namespace`.
     namespace: Option<String>,
+    /// The label selector of `--prune`.
+    prune: Option<&'c Value>,
     now: Timestamp,
     overlay: Overlay,
     objects: BTreeMap<MemberId, (&'static Kind, Resource)>,
@@ -85,6 +88,7 @@ impl<'c> Layer<'c> {
             admission: Admission::new(now).map_err(OverlayError::Crds)?,
             cluster,
             namespace: None,
+            prune: None,
             // Kubernetes stores timestamps in whole seconds, and ties in age are broken by name.
             now: Timestamp::from_second(now.as_second()).unwrap_or(now),
             overlay: Overlay::default(),
@@ -133,14 +137,16 @@ impl<'c> Layer<'c> {
         token: Option<&str>,
     ) -> Result<Overlay, OverlayError> {
         let (first, rest): (Vec<_>, Vec<_>) = manifests.into_iter().partition(|m| is(m, "v1", "Namespace"));
+        let mut defined: prune::Defined = first.iter().map(prune::name_of).collect();
         for manifest in first {
             self.namespace(&manifest, intent);
         }
         let mut places: BTreeMap<(String, String), Vec<Location>> = BTreeMap::new();
         let mut inputs = Vec::new();
         for mut manifest in rest {
-            let other = notes::other(&manifest);
+            let other = skipped::title(&manifest);
             self.location(&mut manifest);
+            defined.insert(prune::name_of(&manifest));
             if intent == Intent::Apply {
                 let api_version = manifest.object["apiVersion"].as_str().unwrap_or_default().to_owned();
                 places.entry((api_version, manifest.title())).or_default().push(manifest.location.clone());
@@ -151,34 +157,28 @@ impl<'c> Layer<'c> {
                         self.refused.push(ValidationError::of_kind(&manifest))
                     }
                     Intent::Apply => {
-                        self.overlay.notes.extend(annotations::notes(&manifest));
+                        self.overlay.notes.extend(manifest.notes().chain(annotations::notes(&manifest)));
                         self.overlay.notes.extend(notes::too_large(&manifest));
                         self.apply(&manifest)?;
                     }
                     Intent::Delete => self.delete(&manifest),
                 }
+            } else if validation::misspelled_builtin(&manifest).is_some() {
+                self.refused.push(ValidationError::of_kind(&manifest));
             } else if let Some(source) = inputs::source_of(&manifest) {
                 inputs.push((source, manifest, other));
             } else if let Some(mut laid) =
                 self.overlay.traffic.take_if(|_| ingress_objects::kind_of(&manifest).is_some())
             {
+                self.overlay.notes.extend(manifest.notes());
                 self.traffic(&mut laid, &manifest, intent)?;
                 self.overlay.traffic = Some(laid);
             } else {
                 self.others.push(other);
             }
         }
-        let readers = self.readers();
-        for (source, manifest, other) in inputs {
-            let readers = readers.get(&(source, ingress_objects::key_of(&manifest)));
-            // Any Secret may hold an API token. Unused ConfigMaps are not read, so they need no permission.
-            if readers.is_none() && (source, intent) != (Source::Secret, Intent::Apply) {
-                self.others.push(other);
-                continue;
-            }
-            self.overlay.readers.extend(readers.into_iter().flatten().cloned());
-            self.input(source, &manifest, intent).await?;
-        }
+        self.prune(&defined);
+        self.inputs(inputs, intent).await?;
         if !self.refused.is_empty() {
             return Err(OverlayError::Invalid(self.refused));
         }
@@ -188,7 +188,7 @@ impl<'c> Layer<'c> {
         if self.cluster.is_none() {
             self.tokens(token)?;
         }
-        self.overlay.notes.extend(notes::skipped_notes(&self.others));
+        self.overlay.notes.extend(skipped::note(&self.others));
         self.overlay.world.objects = self.objects.into_values().collect();
         Ok(self.overlay)
     }
@@ -257,16 +257,18 @@ impl<'c> Layer<'c> {
                 }
                 Err(refusal) => self.refused.push(refusal),
             },
-            Intent::Delete => {
-                let within: Vec<MemberId> =
-                    self.objects.keys().filter(|member| member.key.namespace == name).cloned().collect();
-                for member in within {
-                    self.end(&member, manifest.location.clone());
-                }
-                if let Some(laid) = &mut self.overlay.traffic {
-                    laid.delete_namespace(&name, &manifest.location, self.now);
-                }
-            }
+            Intent::Delete => self.delete_namespace(&name, &manifest.location),
+        }
+    }
+
+    fn delete_namespace(&mut self, name: &str, location: &Location) {
+        let within: Vec<MemberId> =
+            self.objects.keys().filter(|member| member.key.namespace == name).cloned().collect();
+        for member in within {
+            self.end(&member, location.clone());
+        }
+        if let Some(laid) = &mut self.overlay.traffic {
+            laid.delete_namespace(name, location, self.now);
         }
     }
 

@@ -6,7 +6,7 @@ use super::output::{ZONE, account, record};
 use super::*;
 
 /// A world with a record, and that record, its zone and its namespace as kubectl prints them.
-async fn exported(world: &mut World) -> Vec<serde_json::Value> {
+async fn exported(world: &mut World) -> Vec<Value> {
     apply(world, &format!("{ZONE}{}", record("www", "type: A, content: 192.0.2.1, comment: mine")));
     run(world).await;
     let get = |kind: &str, namespace: Option<&str>, name: &str| {
@@ -20,7 +20,7 @@ async fn exported(world: &mut World) -> Vec<serde_json::Value> {
 }
 
 /// The documents of these objects.
-fn documents(objects: &[serde_json::Value]) -> String {
+fn documents(objects: &[Value]) -> String {
     objects.iter().map(|object| format!("---\n{object:#}\n")).collect()
 }
 

@@ -52,10 +52,9 @@ fn whatever_is_wrong_with_a_manifest_is_told_in_a_short_harmless_line() {
     let long = "x".repeat(1_024 * 1_024);
     for text in [STEERING, &long] {
         for manifest in [
-            format!("\"{text}\": 1\n\"{text}\": 2\n"),
             format!("a: *{text}\n"),
             format!("a: !!int \"{text}\"\n"),
-            format!("{{\"{text}\": 1, \"{text}\": 2}}"),
+            format!("a: !!binary \"{text}!\"\n"),
             format!("a: [\"{text}\"\n"),
             format!("a: !{text} b\n"),
         ] {

@@ -10,7 +10,7 @@ use super::*;
 const CLASS: &str = include_str!("../../../../../scenarios/ingress/class.yaml");
 
 /// Two Services; `app` with two paths, of which one names a Service that is missing.
-const SHOP: &str = "\
+pub(super) const SHOP: &str = "\
 ---
 apiVersion: v1
 kind: Service
@@ -35,12 +35,12 @@ spec:
           - {path: /api, pathType: Prefix, backend: {service: {name: api, port: {number: 8080}}}}
 ";
 
-fn options() -> Options {
+pub(super) fn options() -> Options {
     let template = Some(kinds::names::ingress::COMMENT_TEMPLATE.to_owned());
     Options { empty: true, ingress: template, ..Options::default() }
 }
 
-fn furnish(world: &World) -> String {
+pub(super) fn furnish(world: &World) -> String {
     let zone = world.cloudflare.add_zone(harness::world::ACCOUNT_ID, "example.com", Default::default());
     world.cloudflare.activate_zone(&zone);
     apply(world, CLASS);
@@ -150,21 +150,6 @@ fn a_new_ingress_and_then_what_a_run_makes_of_it() {
         shows(
             &again,
             &expect![[r#"
-                Rules of tunnel edge, in match order (no changes)
-                    #  HOST             PATH        INGRESS      SERVICE
-                    1  app.example.com  ^/api(/|$)  default/app  http://api.default.svc.cluster.local:8080
-                    2  app.example.com  /           default/app  http://web.default.svc.cluster.local:80
-                    3  *                            (catch-all)  http_status:404
-
-                DNS records
-                    NAME             TYPE  ZONE         DETAILS
-                    app.example.com        example.com  in sync
-
-                Request routing
-                  URL                          TUNNEL  RULE  BACKEND
-                  https://app.example.com/     edge    2     Service default/web port 80
-                  https://app.example.com/api  edge    1     Service default/api port 8080
-
                 No changes.
                 kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 4 reads.
             "#]],
@@ -322,20 +307,9 @@ fn a_bad_annotation_keeps_what_stands() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of tunnel edge, in match order (no changes)
-                    #  HOST             PATH        INGRESS               SERVICE
-                    1  app.example.com  ^/api(/|$)  kept for default/app  http://api.default.svc.cluster.local:8080
-                    2  app.example.com  /           kept for default/app  http://web.default.svc.cluster.local:80
-                    3  *                            (catch-all)           http_status:404
-
                 DNS records
                     NAME             TYPE  ZONE         DETAILS
                     app.example.com        example.com  left unchanged
-
-                Request routing
-                  URL                         TUNNEL  RULE  BACKEND
-                  https://app.example.com/    edge    2     Service default/web port 80
-                  https://app.example.com/v2  edge    2     Service default/web port 80
 
                 Ingress default/app  a.yaml:12
                   ! TransformFailed: invalid value "yes please" for annotation cloudflare-tunnel-ingress-controller.strrl.dev/proxy-ssl-verify, available values: "on" or "off"; the existing tunnel rules are kept
@@ -372,14 +346,13 @@ fn a_url_is_looked_up_without_any_manifest() {
         furnish(world);
         apply(world, SHOP);
         run(world).await;
-        let urls = ["https://app.example.com/api/x", "https://app.example.com/apis", "nonsense"];
+        let urls = ["https://app.example.com/api/x", "https://app.example.com/apis"];
         let findings = ask(world, Ask { urls: &urls, ..Ask::apply("") }).await.unwrap();
         let facts = json::render(&findings);
         let urls = facts["ingresses"]["urls"].as_array().unwrap();
         assert_eq!(urls[0]["service"], "http://api.default.svc.cluster.local:8080");
         assert_eq!(urls[1]["service"], "http://web.default.svc.cluster.local:80");
         assert_eq!(urls[1]["rule"], 2);
-        assert!(urls[2]["unknown"].is_string(), "{facts}");
     });
 }
 

@@ -118,6 +118,7 @@ fn a_token_of_the_environment_is_not_blamed_on_a_secret() {
             validates_rules: false,
             manifests: manifests.clone(),
             intent: Intent::Apply,
+            prune: None,
             all: false,
             namespace: None,
             token,

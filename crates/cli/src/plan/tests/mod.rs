@@ -6,6 +6,7 @@ mod hostile;
 mod ingresses;
 mod limits;
 mod output;
+mod pull_request;
 mod rejected;
 mod requests;
 mod rules;
@@ -17,6 +18,7 @@ mod workers;
 use harness::world::{Options, World};
 use operator::ingress::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};
 
+use super::action::Action;
 use super::*;
 
 /// The inputs of a test plan.
@@ -24,6 +26,7 @@ use super::*;
 struct Ask<'a> {
     manifests: &'a str,
     intent: Intent,
+    prune: Option<&'a str>,
     all: bool,
     no_cluster: bool,
     namespace: Option<&'a str>,
@@ -36,6 +39,7 @@ impl<'a> Ask<'a> {
         Self {
             manifests,
             intent: Intent::Apply,
+            prune: None,
             all: false,
             no_cluster: false,
             namespace: None,
@@ -65,11 +69,16 @@ async fn ask(world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
         ),
     };
     let token = ask.no_cluster.then_some(harness::world::TOKEN);
-    let config = with_ingresses(config, ingress_objects::is_asked_for(&manifests) || !ask.urls.is_empty());
+    let config = with_ingresses(
+        config,
+        ingress_objects::is_asked_for(&manifests) || !ask.urls.is_empty() || ask.prune.is_some(),
+    );
+    let prune = ask.prune.map(|selector| crate::flags::selector::parse(selector).unwrap());
     let urls: Vec<String> = ask.urls.iter().map(|url| (*url).to_owned()).collect();
     let question = PlanRequest {
         manifests,
         intent: ask.intent,
+        prune: prune.as_ref(),
         all: ask.all,
         namespace: ask.namespace,
         token,
@@ -79,6 +88,11 @@ async fn ask(world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
     let found = find(question, inventory.as_ref(), cloudflare, &config, world.clock.now()).await;
     assert_eq!(writes(), before, "a plan writes");
     Ok(found?)
+}
+
+/// Returns the JSON output of a plan for applying manifests.
+pub(crate) async fn planned(world: &World, manifests: &str) -> Value {
+    json::render(&ask(world, Ask::apply(manifests)).await.unwrap())
 }
 
 /// The configuration that the command would use, also when no default tunnel is set.
@@ -103,7 +117,7 @@ fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
 }
 
 /// Runs `test` in a world of its own, in virtual time.
-fn in_world<F: AsyncFnOnce(&mut World)>(options: Options, test: F) {
+pub(crate) fn in_world<F: AsyncFnOnce(&mut World)>(options: Options, test: F) {
     harness::scenario::simulate(async {
         let mut world = World::new(options).unwrap();
         test(&mut world).await;
@@ -112,20 +126,20 @@ fn in_world<F: AsyncFnOnce(&mut World)>(options: Options, test: F) {
 }
 
 /// Applies documents as kubectl would.
-fn apply(world: &World, manifests: &str) {
+pub(crate) fn apply(world: &World, manifests: &str) {
     for manifest in manifest::parse("a.yaml", manifests).unwrap() {
         world.kubernetes.apply(manifest.object).unwrap();
     }
 }
 
 /// Runs the operator until it has settled, then stops it.
-async fn run(world: &mut World) {
+pub(crate) async fn run(world: &mut World) {
     world.start();
     world.settle().await;
     world.crash();
 }
 
 /// Whether the slow tests run at their full size, as in `.ci/full tests`.
-fn is_full() -> bool {
+pub(crate) fn is_full() -> bool {
     std::env::var("FULL").is_ok_and(|value| value == "1")
 }

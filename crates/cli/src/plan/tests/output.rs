@@ -62,7 +62,7 @@ fn a_tree_from_nothing() {
                       will protect Secret kflare-system/cloudflare-token from deletion
                 + Zone default/example-com  a.yaml:21
                       will be created in Cloudflare
-                        account.id: "0123456789abcdef0123456789abcdef"
+                        account.id: "<ID of CloudflareAccount main>"
                         name: "example.com"
                         type: "full"
                 + DNSRecord default/sip  a.yaml:16
@@ -147,7 +147,7 @@ fn a_script_reads_the_same_as_json() {
             {"actions":[],"kind":"Zone","name":"example-com","namespace":"default"}
             {"actions":[{"action":"change","fields":[{"field":"ttl","from":120,"to":300},{"field":"comment","from":"mine","to":null}]}],"file":"a.yaml","kind":"DNSRecord","line":1,"name":"www","namespace":"default"}
             [{"body":{"comment":"","ttl":300},"method":"PATCH","objects":[{"kind":"DNSRecord","name":"www","namespace":"default"}],"path":"/zones/8c7654ecfd7b0b623b803e2f4e02ad1c/dns_records/84acc16af38f59d2ddeb004751e48c2d","target":"cloudflare"}]
-            {"adopt":0,"calls":1,"change":1,"create":0,"delete":0,"held":0,"mark":0,"patches":0,"paused":0,"reads":4,"release":0,"unchanged":2}"#]].assert_eq(&parts.join("\n"));
+            {"adopt":0,"calls":1,"change":1,"create":0,"delete":0,"held":0,"mark":0,"observe":0,"patches":0,"paused":0,"reads":4,"release":0,"unchanged":2}"#]].assert_eq(&parts.join("\n"));
     });
 }
 
@@ -175,7 +175,7 @@ fn adoption_conflict_pause_and_a_missing_parent() {
                 ! DNSRecord default/lost  a.yaml:16
                       ZoneNotFound: Zone default/example-org does not exist: create it, or correct spec.zoneRef
                 = DNSRecord default/old  a.yaml:1
-                      will adopt existing object 84acc16af38f59d2ddeb004751e48c2d
+                      will adopt existing object A old.example.com 192.0.2.1
                       ttl: 120 -> 300
                 | DNSRecord default/still  a.yaml:6
                       paused by annotation kflare.dev/paused: remove it to resume reconciliation
@@ -206,14 +206,16 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
             &all,
             &expect![[r#"
                 - Zone default/example-com  a.yaml:1
-                      will delete 8c7654ecfd7b0b623b803e2f4e02ad1c from Cloudflare
+                      will delete example.com from Cloudflare
+                      Lost with it:
+                        - DNSRecord A kept.example.com 192.0.2.2
                   DNSRecord default/kept  a.yaml:11
                       will be deleted from Kubernetes and retained in Cloudflare
                 - DNSRecord default/www  a.yaml:6
-                      will delete adf21c0341a4dfca3200c2668f4b0412 from Cloudflare
+                      will delete A www.example.com 192.0.2.1 from Cloudflare
 
-                Plan: 0 to create, 0 to change, 2 to delete, 1 to retain.
-                kflare would send 2 writes to Cloudflare and 4 patches to Kubernetes. Planning took 3 reads.
+                Plan: 0 to create, 0 to change, 2 to delete, 1 to retain, 1 more object lost.
+                kflare would send 2 writes to Cloudflare and 4 patches to Kubernetes. Planning took 16 reads.
             "#]],
         );
         let zone = ask(world, Ask::delete(&format!("{ZONE}{www}"))).await.unwrap();
@@ -225,7 +227,7 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
                 ! DNSRecord default/kept
                       ZoneNotReady: Zone default/example-com is being deleted
                 - DNSRecord default/www  a.yaml:6
-                      will delete adf21c0341a4dfca3200c2668f4b0412 from Cloudflare
+                      will delete A www.example.com 192.0.2.1 from Cloudflare
 
                 Plan: 0 to create, 0 to change, 1 to delete, 2 blocked.
                 kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 7 reads.
@@ -285,7 +287,7 @@ fn without_a_cluster_what_exists_counts_as_ones_own() {
             &findings,
             &expect![[r#"
                   Zone default/example-com  a.yaml:6
-                      assumed to own existing object 8c7654ecfd7b0b623b803e2f4e02ad1c (cannot be checked without a cluster)
+                      assumed to own existing object example.com (cannot be checked without a cluster)
                 + DNSRecord default/api  a.yaml:16
                       will be created in Cloudflare
                         content: "2001:db8::1"
@@ -294,7 +296,7 @@ fn without_a_cluster_what_exists_counts_as_ones_own() {
                         ttl: 1
                         type: "AAAA"
                 ~ DNSRecord default/www  a.yaml:11
-                      assumed to own existing object 84acc16af38f59d2ddeb004751e48c2d (cannot be checked without a cluster)
+                      assumed to own existing object A www.example.com 192.0.2.7 (cannot be checked without a cluster)
                       content: "192.0.2.1" -> "192.0.2.7"
 
                 Plan: 1 to create, 1 to change; deletions are unknown without a cluster.
@@ -341,15 +343,16 @@ fn an_origin_beside_the_connector_is_noted_and_in_nobodys_way() {
 
 #[test]
 fn what_is_only_marked_says_with_what() {
-    let marks = finding::MetadataChanges {
+    let marks = action::MetadataChanges {
         set: vec!["finalizer kflare.dev/finalizer".to_owned()],
         removed: vec!["annotation kflare.dev/creating".to_owned()],
     };
     let finding = finding::Finding {
         name: None,
+        losses: Default::default(),
         member: MemberId::new(kinds::KINDS[0], Key::new("", "main")),
         location: None,
-        actions: vec![finding::Action::Metadata(marks)],
+        actions: vec![Action::Metadata(marks)],
         blocker: None,
         paused: None,
     };

@@ -58,6 +58,7 @@ spec: {name: example.org, accountRef: {name: main}}
             validates_rules: false,
             manifests: tokenless,
             intent: Intent::Apply,
+            prune: None,
             all: false,
             namespace: None,
             token: None,

@@ -350,7 +350,7 @@ fn known(planned: &Findings, world: &World, mut line: String) -> String {
         let namespace = Some(member.key.namespace.as_str()).filter(|namespace| !namespace.is_empty());
         let Some(stored) = world.kubernetes.get(member.kind, namespace, &member.key.name) else { continue };
         let is_new = planned.acts.iter().any(|act| act_names(act, &placeholder_id(member)));
-        let made = object.has(|deed| matches!(deed, finding::Action::Create(..)));
+        let made = object.has(|deed| matches!(deed, Action::Create(..)));
         let resource: kinds::Resource = serde_json::from_value(stored).unwrap_or_default();
         if is_new {
             line = line.replace(&resource.metadata.uid, &placeholder_id(member));

@@ -92,12 +92,6 @@ fn a_host_that_another_tunnel_has_is_told_with_its_tunnel() {
                   +  2  web.example.com  /     default/later  http://web.default.svc.cluster.local:80
                      3  *                      (catch-all)    http_status:404
 
-                DNS records
-                    NAME             TYPE  ZONE         DETAILS
-                    a.example.com          example.com  in sync
-                    b.example.com          example.com  in sync
-                    web.example.com        example.com  in sync
-
                 Request routing
                   URL                       TUNNEL  RULE  BACKEND
                   https://web.example.com/  edge    1     Service default/web port 80
@@ -124,22 +118,6 @@ fn a_url_is_answered_with_the_tunnel_that_its_host_leads_to() {
         shows(
             &findings,
             &expect![[r#"
-                Rules of tunnel edge, in match order (no changes)
-                    #  HOST             PATH  INGRESS      SERVICE
-                    1  web.example.com  /     default/web  http://web.default.svc.cluster.local:80
-                    2  *                      (catch-all)  http_status:404
-
-                Rules of Tunnel edge/two, in match order (no changes)
-                    #  HOST           PATH  INGRESS      SERVICE
-                    1  b.example.com  /     default/b    http://web.default.svc.cluster.local:80
-                    2  *                    (catch-all)  http_status:404
-
-                DNS records
-                    NAME             TYPE  ZONE         DETAILS
-                    a.example.com          example.com  in sync
-                    b.example.com          example.com  in sync
-                    web.example.com        example.com  in sync
-
                 Request routing
                   URL                       TUNNEL    RULE  BACKEND
                   https://web.example.com/  edge      1     Service default/web port 80
@@ -170,8 +148,6 @@ fn a_class_that_goes_takes_the_rules_of_its_tunnel_and_of_no_other() {
                      NAME                         TYPE   ZONE         DETAILS
                   -  a.example.com                CNAME  example.com  will be deleted (owned through TXT record 591aa31cec30cc6701846d677da04f1c, points at…
                   -  _ctic_managed.a.example.com  TXT    example.com  will be deleted (names a managed tunnel)
-                     b.example.com                       example.com  in sync
-                     web.example.com                     example.com  in sync
 
                 Note: kflare does not serve the class of Ingress default/a: it gets no rules, and any that kflare created are removed.
                 Plan: 0 to create, 1 to change, 2 to delete, 1 to update in Kubernetes only.
@@ -191,7 +167,7 @@ fn a_tunnel_that_cannot_be_read_stops_no_other() {
         world.kubernetes.apply(account).unwrap();
         let findings = ask(world, Ask { all: true, ..Ask::apply("") }).await.unwrap();
         assert_eq!(code(&findings), BLOCKED);
-        let text = text::render(&findings, Style::default());
+        let text = text::render(&findings, Style { verbose: true, ..Style::default() });
         for said in [
             "Rules of tunnel edge, in match order (no changes)",
             "Rules of Tunnel edge/one, in match order (current rules could not be read)",

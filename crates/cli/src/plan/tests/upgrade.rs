@@ -16,6 +16,7 @@ async fn planned(world: &World, client: kube::Client, text: &str) -> Result<Find
     let question = PlanRequest {
         manifests,
         intent,
+        prune: None,
         all: false,
         namespace: None,
         token: None,

@@ -226,15 +226,15 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
         }
         expect![[r#"
             - D1Database default/orders  a.yaml:2
-                  will delete orders (ID) from Cloudflare
+                  will delete orders from Cloudflare
                   Deleting it destroys its data: every table and row in the database.
             - IPList default/office  a.yaml:49
-                  will delete office (ID) from Cloudflare
+                  will delete office from Cloudflare
             - KVNamespace default/sessions  a.yaml:14
-                  will delete sessions (ID) from Cloudflare
+                  will delete sessions from Cloudflare
                   Deleting it destroys its data: every key and value in the namespace.
             - Queue default/jobs  a.yaml:25
-                  will delete jobs (ID) from Cloudflare
+                  will delete jobs from Cloudflare
                   Deleting it destroys its data: every message that has not been consumed.
             - R2Bucket default/media  a.yaml:37
                   will delete media from Cloudflare
@@ -246,9 +246,9 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
                   will delete hello from Cloudflare
                   Deleting it also deletes its routes and any secrets that were set outside kflare.
             - Zone default/example-com  a.yaml:145
-                  will delete ID from Cloudflare
+                  will delete example.com from Cloudflare
             - WorkerRoute default/hello  a.yaml:156
-                  will delete hello.example.com/* (ID) from Cloudflare
+                  will delete hello.example.com/* from Cloudflare
 
             Note: skipped 2 objects of unrelated kinds: ConfigMap default/counter, Secret default/counter.
             Plan: 0 to create, 0 to change, 9 to delete.

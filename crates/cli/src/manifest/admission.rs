@@ -6,9 +6,9 @@ use sandbox::clock::Clock;
 use sandbox::kubernetes::{ApiServer, Status};
 use serde_json::{Value, json};
 
-use super::exported::strip_server_fields;
-use crate::manifest::validation::ValidationError;
-use crate::manifest::{Manifest, apply};
+use super::Manifest;
+use super::apply::{self, strip_server_fields};
+use super::validation::ValidationError;
 
 /// The annotation in which kubectl stores the last applied manifest.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";

@@ -1,0 +1,160 @@
+//! Command-line flags and help text of `kflare export`.
+
+use std::path::PathBuf;
+
+use anyhow::{Context, bail};
+use clap::Args;
+use clap::builder::BoolishValueParser;
+use harness::text::nearest::nearest;
+use kinds::Kind;
+use kinds::hooks::domain_name;
+
+/// Kubernetes' limit on the name of a namespace, and on each part of another name.
+const LABEL_CHARACTERS_MAX: usize = 63;
+
+/// The length of every Cloudflare account ID.
+const ID_DIGITS: usize = 32;
+
+/// Arguments of `kflare export`.
+#[derive(Args, Debug)]
+#[command(after_help = EXAMPLES, override_usage = USAGE)]
+pub struct ExportArguments {
+    /// ID of the Cloudflare account
+    ///
+    /// The API token comes from CLOUDFLARE_API_TOKEN, and needs only read permissions.
+    #[arg(long, env = "CLOUDFLARE_ACCOUNT_ID", value_name = "ID")]
+    pub account_id: Option<String>,
+
+    /// Export only this zone, and the tunnels, Workers and storage that it uses (repeatable)
+    #[arg(long, env = "KFLARE_ZONE", value_name = "NAME", value_delimiter = ',', value_parser = zone)]
+    pub zone: Vec<String>,
+
+    /// Export only these kinds and their parents, such as DNSRecord,RedirectRule
+    #[arg(long, env = "KFLARE_KINDS", value_name = "KINDS", value_delimiter = ',', value_parser = kind)]
+    pub kinds: Vec<&'static Kind>,
+
+    /// Namespace to write into the manifests
+    ///
+    /// By default they have none, so kubectl uses that of its context.
+    #[arg(long, short = 'n', env = "KFLARE_NAMESPACE", value_name = "NAME", value_parser = namespace)]
+    pub namespace: Option<String>,
+
+    /// Directory for the manifests, instead of standard output
+    ///
+    /// It gets one file per zone and kind, and a kustomization.yaml.
+    #[arg(long, short = 'o', env = "KFLARE_OUTPUT_DIR", value_name = "DIR", value_parser = directory)]
+    pub output: Option<PathBuf>,
+
+    /// Overwrite existing files
+    #[arg(long, env = "KFLARE_FORCE", value_parser = BoolishValueParser::new())]
+    pub force: bool,
+
+    /// Write resources that only observe their objects, instead of adopting them
+    #[arg(long, env = "KFLARE_OBSERVE", value_parser = BoolishValueParser::new())]
+    pub observe: bool,
+
+    /// Refer to this existing CloudflareAccount, instead of writing one
+    #[arg(long, env = "KFLARE_ACCOUNT_REF", value_name = "NAME", value_parser = resource_name)]
+    pub account_ref: Option<String>,
+
+    /// Convert a BIND zone file, or - for standard input, to DNSRecords
+    ///
+    /// This needs no account and no token. The records are adopted if they exist, and otherwise created. If the file does
+    /// not name its zone, pass --zone.
+    #[arg(long, env = "KFLARE_FROM_ZONE_FILE", value_name = "FILE", conflicts_with_all = ["kinds", "account_ref"])]
+    pub from_zone_file: Option<PathBuf>,
+
+    /// Base URL of the Cloudflare API
+    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL)]
+    pub cloudflare_api_url: String,
+}
+
+impl ExportArguments {
+    pub(super) fn account_id(&self) -> anyhow::Result<&str> {
+        let id = self.account_id.as_deref();
+        let id = id.context("nothing to export: pass --account-id ID, or --from-zone-file FILE")?;
+        // The value is not quoted, because it may be a token that was passed by mistake.
+        if id.len() != ID_DIGITS || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
+            bail!(
+                "--account-id must be {ID_DIGITS} lowercase hexadecimal digits: copy it from the dashboard's overview page"
+            );
+        }
+        Ok(id)
+    }
+
+    /// The zone of a zone file.
+    pub(super) fn only_zone(&self) -> anyhow::Result<Option<&str>> {
+        if self.zone.len() > 1 {
+            bail!("a zone file holds one zone: pass --zone only once");
+        }
+        Ok(self.zone.first().map(String::as_str))
+    }
+
+    /// Whether `--kinds` selects this kind, or one of its descendants.
+    pub(super) fn includes(&self, kind: &Kind) -> bool {
+        let ancestry = |kind| std::iter::successors(Some(kind), |it: &&Kind| kinds::kind(it.parent()?.kind));
+        self.kinds.is_empty() || self.kinds.iter().copied().flat_map(ancestry).any(|it| it.name == kind.name)
+    }
+}
+
+fn zone(text: &str) -> Result<String, String> {
+    domain_name::parse(text).map_err(|error| format!("the name {error}"))
+}
+
+fn kind(text: &str) -> Result<&'static Kind, String> {
+    let text = text.trim().to_lowercase();
+    let is_it =
+        |kind: &&Kind| [kind.singular, kind.plural].iter().chain(kind.short_names).any(|name| *name == text);
+    kinds::KINDS.iter().copied().find(is_it).ok_or_else(|| {
+        let names: Vec<&str> = kinds::KINDS.iter().map(|kind| kind.name).collect();
+        match nearest(&text, names.iter().copied()) {
+            Some(name) => format!("unknown kind; did you mean {name}?"),
+            None => format!("unknown kind; use any of {}", names.join(", ")),
+        }
+    })
+}
+
+fn namespace(text: &str) -> Result<String, &'static str> {
+    let is_valid = text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'z' | b'-'))
+        && (1..=LABEL_CHARACTERS_MAX).contains(&text.len())
+        && text.trim_matches('-') == text;
+    if is_valid {
+        Ok(text.to_owned())
+    } else {
+        Err("use at most 63 lowercase letters, digits and inner hyphens")
+    }
+}
+
+fn resource_name(text: &str) -> Result<String, &'static str> {
+    text.split('.').try_for_each(|part| namespace(part).map(drop)).map(|()| text.to_owned())
+}
+
+/// Other commands take a format after `-o`, which would silently become a directory here.
+fn directory(text: &str) -> Result<PathBuf, &'static str> {
+    match text {
+        "yaml" | "json" | "-" | "" => {
+            Err("-o takes a directory; omit it to print YAML, or start the path with ./")
+        }
+        _ => Ok(text.into()),
+    }
+}
+
+const USAGE: &str =
+    "kflare export --account-id <ID> [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]";
+
+const EXAMPLES: &str = "\
+kflare export only reads from Cloudflare, and needs no cluster. Applying the manifests of an account changes nothing
+in Cloudflare. Objects that another tool owns, that the token may not read, or that no resource can describe exactly
+are skipped and listed on standard error. They do not affect the exit code.
+
+Examples:
+  # Bring a zone under kflare
+  kflare export --account-id ID --zone example.com -o cloudflare/
+  kflare plan -k cloudflare/
+  kubectl apply -k cloudflare/
+
+  # Print the DNS records of all zones, for an existing CloudflareAccount
+  kflare export --account-id ID --kinds DNSRecord --account-ref main
+
+  # Convert the zone file of another DNS provider
+  kflare export --from-zone-file example.com.zone > records.yaml";

@@ -1,0 +1,210 @@
+//! Turns each selected object into the documents of its resource.
+
+use std::collections::BTreeMap;
+
+use anyhow::anyhow;
+use base64::Engine as _;
+use harness::world::{SECRET_NAME, SECRET_NAMESPACE};
+use kinds::export::{Export, Exported};
+use kinds::hooks::put;
+use kinds::table::{Scope, Source};
+use kinds::upload::Data;
+use kinds::{Resource, names};
+use serde_json::{Map, Value, json};
+
+use super::arguments::ExportArguments;
+use super::object::{Inventory, Object, State};
+use super::verify::Verifier;
+use super::yaml;
+use crate::manifest::apply::is_too_large;
+use crate::output::progress::ProgressHandle;
+
+/// The distance between the priorities of neighbouring rules, which leaves room to insert others.
+const PRIORITY_STEP: usize = 10;
+
+/// The manifest of one resource, preceded by that of its ConfigMap if it has one.
+#[derive(Debug)]
+pub(super) struct Document {
+    pub(super) kind: &'static kinds::Kind,
+    /// The resource name of the zone that it belongs to.
+    pub(super) zone: Option<String>,
+    /// The position of a rule, and the name. Documents are sorted by these.
+    pub(super) order: (usize, String),
+    pub(super) text: String,
+    /// The name and the keys of each Secret that the user must create for it.
+    pub(super) secrets: Vec<(String, Vec<String>)>,
+    /// Whether it needs `kubectl apply --server-side`.
+    pub(super) is_large: bool,
+}
+
+/// Converts the selected objects. Those that cannot be exported become [`State::Skipped`].
+pub(super) fn all(
+    inventory: &mut Inventory,
+    arguments: &ExportArguments,
+    progress: &ProgressHandle,
+) -> anyhow::Result<Vec<Document>> {
+    let verifier = Verifier::new(arguments.namespace.as_deref()).map_err(|status| anyhow!(status.message))?;
+    let schemas = kinds::KINDS.iter().map(|kind| (kind.name, kind.spec_schema())).collect();
+    let mut keys = BTreeMap::new();
+    inventory.objects.iter().for_each(|object| *keys.entry(scoped_key(object)).or_default() += 1);
+    let mut converter = Converter { arguments, verifier, schemas, keys, targets: inventory.targets() };
+    let (mut documents, total) = (Vec::new(), inventory.objects.len());
+    for at in 0..total {
+        progress.set_message(|| format!("checking manifests: {at} of {total}"));
+        let object = &inventory.objects[at];
+        match object.state {
+            State::Assumed => converter.verifier.assume(object),
+            State::Selected => match converter.convert(inventory, object) {
+                Ok(document) => documents.extend(document),
+                Err(why) => inventory.objects[at].state = State::Skipped(why),
+            },
+            State::Unselected | State::Skipped(_) => {}
+        }
+    }
+    // An account alone means that nothing was found, unless it was asked for.
+    if documents.iter().all(|it| it.kind.parent().is_none())
+        && arguments.kinds.iter().all(|it| it.parent().is_some())
+    {
+        documents.clear();
+    }
+    let rank = |name| kinds::KINDS.iter().position(|kind| kind.name == name);
+    documents.sort_by_cached_key(|it| (it.zone.clone(), rank(it.kind.name), it.order.clone()));
+    Ok(documents)
+}
+
+/// The kind, parent and key of an object.
+type ScopedKey = (&'static str, Option<usize>, String, BTreeMap<&'static str, String>);
+
+fn scoped_key(object: &Object) -> ScopedKey {
+    (object.kind().name, object.parent, object.partition(), object.key())
+}
+
+struct Converter<'c> {
+    arguments: &'c ExportArguments,
+    verifier: Verifier,
+    schemas: BTreeMap<&'static str, Value>,
+    /// The number of objects with each key.
+    keys: BTreeMap<ScopedKey, usize>,
+    targets: BTreeMap<(&'static str, String), usize>,
+}
+
+impl Converter<'_> {
+    /// Returns `None` if the object has nothing to manage, and the reason if it cannot be exported.
+    fn convert(&mut self, inventory: &Inventory, object: &Object) -> Result<Option<Document>, String> {
+        if let Some(obstacle) = &object.obstacle {
+            return Err(obstacle.clone());
+        }
+        let kind = object.kind();
+        let Some(Exported { mut spec, inputs }) = self.spec(inventory, object)? else { return Ok(None) };
+        strip_defaults(&mut spec, &self.schemas[kind.name]);
+        let metadata = self.metadata(&object.name, kind.scope);
+        let mut manifest = json!({ "apiVersion": names::API_VERSION, "kind": kind.name, "metadata": metadata, "spec": spec });
+        let mut annotations = self.annotations(inventory, object);
+        let (mut manifests, mut secrets) = (Vec::new(), Vec::new());
+        for ((source, name), data) in &inputs {
+            match source {
+                Source::ConfigMap => manifests.push(config_map(self.metadata(name, Scope::Namespaced), data)),
+                Source::Secret => secrets.push((name.clone(), data.entries.keys().cloned().collect())),
+            }
+        }
+        let mut text: String = manifests.iter().map(yaml::document).collect::<Result<_, _>>()?;
+        let hash = self.verifier.check(object, &manifest, &inputs)?;
+        annotations.extend(hash.map(|hash| (names::EXPORTED_HASH.to_owned(), json!(hash))));
+        if !annotations.is_empty() {
+            manifest["metadata"]["annotations"] = annotations.into();
+        }
+        text.push_str(&yaml::document(&manifest).inspect_err(|_| self.verifier.forget(object))?);
+        let is_large = manifests.iter().chain([&manifest]).any(is_too_large);
+        let order = (kind.routes.ruleset.map_or(0, |_| object.position), object.name.clone());
+        let zone = inventory.zone_of(object).map(|zone| zone.name.clone());
+        Ok(Some(Document { kind, zone, order, text, secrets, is_large }))
+    }
+
+    fn spec(&self, inventory: &Inventory, object: &Object) -> Result<Option<Exported>, String> {
+        let kind = object.kind();
+        let Some((reference, parent)) = kind.parent().zip(object.parent.map(|at| &inventory.objects[at]))
+        else {
+            return Ok(Some(account_spec(object).into()));
+        };
+        let resource = self.verifier.resource(parent);
+        let find = |kind: &'static str, word: &str| {
+            let target = &inventory.objects[*self.targets.get(&(kind, word.to_owned()))?];
+            self.verifier.resource(target).map(|_| target.name.clone())
+        };
+        let (schema, download, missing) =
+            (&self.schemas[kind.name], object.download.as_ref(), Resource::default());
+        let export = Export {
+            kind,
+            schema,
+            name: &object.name,
+            parent: resource.unwrap_or(&missing),
+            find: &find,
+            download,
+        };
+        let Some(mut exported) = (kind.hooks.export)(&object.wire, &export)? else { return Ok(None) };
+        resource.ok_or_else(|| format!("its {} is not exported", reference.kind))?;
+        exported.spec[reference.field] = json!({ "name": parent.name });
+        for (field, value) in &object.list.fields {
+            exported.spec[field] = value.clone();
+        }
+        if kind.routes.ruleset.is_some() {
+            exported.spec["priority"] = json!(object.position * PRIORITY_STEP);
+        }
+        Ok(Some(exported))
+    }
+
+    fn metadata(&self, name: &str, scope: Scope) -> Value {
+        match self.arguments.namespace.as_ref().filter(|_| scope == Scope::Namespaced) {
+            Some(namespace) => json!({ "name": name, "namespace": namespace }),
+            None => json!({ "name": name }),
+        }
+    }
+
+    fn annotations(&self, inventory: &Inventory, object: &Object) -> Map<String, Value> {
+        let policy = match (self.arguments.observe, inventory.is_from_file) {
+            _ if object.parent.is_none() => return Map::new(),
+            (true, _) => (names::MANAGEMENT_POLICY, "observe"),
+            (false, true) => (names::ADOPTION_POLICY, "adopt-or-create"),
+            (false, false) => (names::ADOPTION_POLICY, "adopt"),
+        };
+        let is_ambiguous = object.kind().routes.ruleset.is_some() || self.keys[&scoped_key(object)] > 1;
+        let id = (is_ambiguous && !inventory.is_from_file).then(|| (names::ADOPT_ID, object.id()));
+        [policy].into_iter().chain(id).map(|(name, value)| (name.to_owned(), json!(value))).collect()
+    }
+}
+
+/// The spec of an account. It names the token Secret that the manual and the samples use.
+fn account_spec(account: &Object) -> Value {
+    let (kind, mut spec) = (account.kind(), json!({}));
+    if let Some((pointer, secret)) = kind.identity.spec.zip(kind.secret) {
+        put(&mut spec, pointer, json!(account.id()));
+        spec[secret.field] = json!({ "name": SECRET_NAME, "namespace": SECRET_NAMESPACE });
+    }
+    spec
+}
+
+fn config_map(metadata: Value, data: &Data) -> Value {
+    let mut config_map = json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata });
+    for (key, bytes) in &data.entries {
+        match std::str::from_utf8(bytes).ok().filter(|text| yaml::is_printable(text)) {
+            Some(text) => config_map["data"][key] = json!(text),
+            None => {
+                config_map["binaryData"][key] = json!(base64::engine::general_purpose::STANDARD.encode(bytes))
+            }
+        }
+    }
+    config_map
+}
+
+/// Removes the values that the API server fills in by itself.
+fn strip_defaults(value: &mut Value, schema: &Value) {
+    match value {
+        Value::Object(members) => members.retain(|name, member| {
+            let schema = &schema["properties"][name];
+            strip_defaults(member, schema);
+            schema.get("default") != Some(member)
+        }),
+        Value::Array(items) => items.iter_mut().for_each(|item| strip_defaults(item, &schema["items"])),
+        _ => {}
+    }
+}

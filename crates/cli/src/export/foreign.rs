@@ -1,0 +1,98 @@
+//! Finds the records and tunnels that another tool owns. If kflare adopted them, the two would overwrite each other.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use plan::ingress::owner_record;
+use serde_json::Value;
+
+use super::object::{Inventory, RECORD, TUNNEL};
+
+/// The start of the content of external-dns's ownership records.
+const HERITAGE: &str = "heritage=external-dns";
+
+/// The types that external-dns manages by default. An ownership record that names no type covers all of them.
+const DEFAULT_TYPES: [&str; 3] = ["A", "AAAA", "CNAME"];
+
+/// The members of `meta` that mark a record as belonging to another Cloudflare product, such as Email Routing.
+const READ_ONLY: [&str; 3] = ["read_only", "email_routing", "managed_by_apps"];
+
+const EXTERNAL_DNS: &str = "external-dns owns it";
+const INGRESS: &str = "an Ingress controller owns it";
+
+/// The indexes of one zone's records, by name and type.
+type Records = BTreeMap<(String, String), Vec<usize>>;
+
+/// Gives each such object its obstacle.
+pub(super) fn mark(inventory: &mut Inventory) {
+    let mut zones: BTreeMap<usize, Records> = BTreeMap::new();
+    let (mut owned, mut tunnels, mut marks) = (Vec::new(), BTreeSet::new(), Vec::new());
+    for (at, object) in inventory.objects.iter().enumerate().filter(|(_, it)| it.kind().name == RECORD) {
+        let (Some(zone), record) = (object.parent, object.canonical()) else { continue };
+        let key = (text(&record, "name").to_owned(), text(&record, "type").to_owned());
+        zones.entry(zone).or_default().entry(key).or_default().push(at);
+        if object.wire["locked"] == true || READ_ONLY.iter().any(|flag| object.wire["meta"][flag] == true) {
+            owned.push((at, "it is read-only, because another Cloudflare product manages it"));
+        }
+        if record["type"] == "TXT" {
+            marks.push((at, zone, record));
+        }
+    }
+    for (at, zone, record) in marks {
+        let (name, content, records) = (text(&record, "name"), text(&record, "content"), &zones[&zone]);
+        if let Some((host, owner)) =
+            owner_record::read(name, content, &inventory.title(&inventory.objects[zone]))
+        {
+            owned.extend(find(records, &host, &["CNAME"]).into_iter().chain([at]).map(|at| (at, INGRESS)));
+            tunnels.insert(owner.tunnel);
+        } else if content.trim_start_matches('"').starts_with(HERITAGE) {
+            owned.extend(of_external_dns(records, name).into_iter().chain([at]).map(|at| (at, EXTERNAL_DNS)));
+        }
+    }
+    for (at, object) in inventory.objects.iter().enumerate() {
+        if object.kind().name == TUNNEL && tunnels.contains(text(&object.wire, "name")) {
+            owned.push((at, INGRESS));
+        }
+    }
+    for (at, why) in owned {
+        inventory.objects[at].obstacle.get_or_insert_with(|| why.to_owned());
+    }
+}
+
+/// Returns the records that an ownership record of external-dns stands for. Its name is their name, after an optional
+/// prefix that users choose and, since version 0.12, their type and a hyphen.
+fn of_external_dns(records: &Records, name: &str) -> Vec<usize> {
+    let splits = || name.match_indices(['-', '.']).map(|(at, _)| (&name[..at], &name[at + 1..]));
+    let mut typed =
+        splits().filter(|(before, _)| name[before.len()..].starts_with('-')).filter_map(|(before, host)| {
+            let record_type = before.rsplit(['-', '.', '_']).next()?.to_ascii_uppercase();
+            let is_type = DEFAULT_TYPES.contains(&record_type.as_str())
+                || ["MX", "NS", "SRV", "TXT"].contains(&record_type.as_str());
+            is_type.then(|| find(records, host, &[&record_type]))
+        });
+    let own = find(records, name, &DEFAULT_TYPES);
+    match typed.next() {
+        _ if !own.is_empty() => own,
+        Some(found) => found,
+        // A longer prefix than one label would match the apex for every record that no longer exists.
+        None => {
+            let hosts = splits().filter(|(before, _)| !before.contains('.'));
+            hosts
+                .map(|(_, host)| find(records, host, &DEFAULT_TYPES))
+                .find(|found| !found.is_empty())
+                .unwrap_or_default()
+        }
+    }
+}
+
+fn find(records: &Records, name: &str, types: &[&str]) -> Vec<usize> {
+    types
+        .iter()
+        .filter_map(|it| records.get(&(name.to_owned(), (*it).to_owned())))
+        .flatten()
+        .copied()
+        .collect()
+}
+
+fn text<'v>(object: &'v Value, member: &str) -> &'v str {
+    object[member].as_str().unwrap_or_default()
+}

@@ -1,0 +1,92 @@
+//! The `kflare export` command: writes manifests that adopt the objects of a Cloudflare account, or the records of a
+//! zone file.
+//!
+//! It lists the objects (`read`, or `zone_file`), names them (`names`), sets aside those that another tool owns
+//! (`foreign`), turns each into a resource and checks that applying it would write nothing (`convert`), and prints the
+//! result (`files`, `summary`). All of this follows the kind tables. It sends only reads.
+
+mod arguments;
+mod convert;
+mod files;
+mod foreign;
+mod names;
+mod object;
+mod read;
+mod summary;
+#[cfg(test)]
+mod tests;
+mod verify;
+mod yaml;
+mod zone_file;
+
+use std::io::{self, Write};
+use std::sync::Arc;
+
+use anyhow::{Context, bail};
+use cf_api::token::Secret;
+use operator::Config;
+use operator::cloudflare::reader::Reader;
+use operator::telemetry::log;
+
+pub use self::arguments::ExportArguments;
+use self::object::Inventory;
+use crate::flags::cloudflare_url;
+use crate::manifest::{self, source};
+use crate::output::progress::{Progress, ProgressHandle};
+use crate::plan::TOKEN;
+use crate::plan::calls::Calls;
+
+/// Writes the manifests, and a summary to standard error.
+///
+/// # Errors
+/// Fails, without writing anything, if the input cannot be read, nothing can be exported or a file already exists.
+pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
+    log::begin(log::Level::Error, log::Format::Text);
+    if let Some(directory) = arguments.output.as_ref().filter(|_| !arguments.force) {
+        files::ensure_new(directory, [files::KUSTOMIZATION])?;
+    }
+    let progress = Progress::begin("reading");
+    let mut inventory = match &arguments.from_zone_file {
+        Some(path) => {
+            zone_file::read(&source::name(path), &manifest::read_text(path)?, arguments.only_zone()?)?
+        }
+        None => read_account(arguments, &progress.handle())?,
+    };
+    let documents = convert::all(&mut inventory, arguments, &progress.handle())?;
+    drop(progress);
+    if documents.is_empty() {
+        eprint!("{}", summary::problems(&inventory));
+        bail!("found nothing to export");
+    }
+    let mut summary = summary::render(&inventory, &documents, arguments);
+    match &arguments.output {
+        Some(directory) => summary.insert_str(0, &files::write(directory, &documents, arguments.force)?),
+        None => {
+            let text = files::stream(&documents);
+            io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
+        }
+    }
+    eprint!("{summary}");
+    Ok(())
+}
+
+fn read_account(arguments: &ExportArguments, progress: &ProgressHandle) -> anyhow::Result<Inventory> {
+    let account = arguments.account_id()?;
+    let Some(token) = std::env::var_os(TOKEN).filter(|token| !token.is_empty()) else {
+        bail!("{TOKEN} is not set: put an API token that may read the account into this variable");
+    };
+    let secret = Secret::parse(token.as_encoded_bytes()).with_context(|| format!("{TOKEN} is invalid"))?;
+    cloudflare_url::check(&arguments.cloudflare_api_url)?;
+    let calls = Arc::new(Calls::default());
+    let transport =
+        calls.watch(cloudflare_url::transport(&arguments.cloudflare_api_url)?, ProgressHandle::default());
+    let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
+    let inventory = runtime.block_on(async {
+        let reader = Reader::new(transport, secret, &Config::new(Arc::new(operator::clock::now)));
+        read::account(&reader, account, arguments, progress).await
+    });
+    // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
+    runtime.shutdown_background();
+    calls.check(&arguments.cloudflare_api_url)?;
+    inventory
+}

@@ -1,0 +1,100 @@
+//! Chooses the name of each resource, such as `example-com-www-a`.
+//!
+//! Where names collide, the oldest object keeps the short one. Adding an object therefore renames no other.
+
+use std::collections::BTreeSet;
+
+use sha2::{Digest, Sha256};
+
+use super::object::{Inventory, Object};
+
+/// The longest name before a suffix is added. Longer ones are hard to read, although Kubernetes allows 253 characters.
+const NAME_CHARACTERS_MAX: usize = 63;
+
+/// The longest suffix made from an object's content, such as a mail server's hostname.
+const SUFFIX_CHARACTERS_MAX: usize = 32;
+
+/// The hexadecimal digits of a hash that first serve as a suffix. All of them are used if these collide.
+const HASH_DIGITS: usize = 8;
+
+/// Names every object. `account` replaces the name of the account.
+pub(super) fn assign(inventory: &mut Inventory, account: Option<&str>) {
+    for kind in kinds::KINDS {
+        let objects = &inventory.objects;
+        let mut order: Vec<usize> =
+            (0..objects.len()).filter(|at| objects[*at].kind().name == kind.name).collect();
+        // Rules have no creation time, and keep the order in which they run.
+        order.sort_by_cached_key(|at| {
+            let created = objects[*at].wire.pointer(kind.identity.created).and_then(|time| time.as_str());
+            created.map(|time| (time.parse::<jiff::Timestamp>().ok(), objects[*at].id().to_owned()))
+        });
+        let mut taken = BTreeSet::new();
+        for at in order {
+            let object = &inventory.objects[at];
+            let name = match object.parent.map(|parent| &inventory.objects[parent]) {
+                Some(parent) => {
+                    candidates(object, parent).into_iter().find(|name| taken.insert(name.clone()))
+                }
+                None => Some(account.map_or_else(|| of_account(object), str::to_owned)),
+            };
+            inventory.objects[at].name = name.unwrap_or_default();
+        }
+    }
+}
+
+fn of_account(account: &Object) -> String {
+    let name = account.wire["name"].as_str().unwrap_or_default();
+    // Cloudflare names a new account "EMAIL's Account".
+    let name = slug(&[name.strip_suffix("'s Account").unwrap_or(name)], NAME_CHARACTERS_MAX);
+    if name.is_empty() {
+        slug(&["account", &hash(account)[..HASH_DIGITS]], NAME_CHARACTERS_MAX)
+    } else {
+        name
+    }
+}
+
+/// Returns the names that an object could have, best first.
+fn candidates(object: &Object, parent: &Object) -> Vec<String> {
+    let (kind, canonical, hash) = (object.kind(), object.canonical(), hash(object));
+    let (loose, short_hash) = ((kind.hooks.loose_key)(&canonical), &hash[..HASH_DIGITS]);
+    let domain = parent.kind().title(&parent.wire);
+    let prefix = if parent.parent.is_some() { parent.name.as_str() } else { "" };
+    let words = match (kind.routes.whole, kind.routes.ruleset) {
+        (Some(_), _) => String::new(),
+        (_, Some(_)) => {
+            match slug(&[canonical["description"].as_str().unwrap_or_default()], NAME_CHARACTERS_MAX) {
+                description if description.is_empty() => format!("rule {short_hash}"),
+                description => description,
+            }
+        }
+        _ => {
+            let words = Vec::from_iter(loose.values().map(String::as_str)).join(" ");
+            // The prefix already names the zone.
+            let words = match words.rsplit_once(&domain).filter(|_| !prefix.is_empty()) {
+                Some((before, after)) => format!("{before} {after}"),
+                None => words,
+            };
+            words.strip_prefix('*').map_or_else(|| words.clone(), |rest| format!("wildcard {rest}"))
+        }
+    };
+    let name = Some(slug(&[prefix, &words], NAME_CHARACTERS_MAX)).filter(|name| !name.is_empty());
+    let name = name.unwrap_or_else(|| format!("{}-{short_hash}", kind.singular));
+    let content =
+        object.key().into_iter().filter(|(field, _)| !loose.contains_key(field)).map(|(_, value)| value);
+    let content = slug(&[&content.collect::<String>(), &object.partition()], SUFFIX_CHARACTERS_MAX);
+    let suffixed = [&content, short_hash, &hash].into_iter().filter(|suffix| !suffix.is_empty());
+    std::iter::once(name.clone()).chain(suffixed.map(|suffix| format!("{name}-{suffix}"))).collect()
+}
+
+/// Hashes what identifies an object in its account.
+fn hash(object: &Object) -> String {
+    format!("{:x}", Sha256::digest(format!("{}/{}{}", object.list.parent, object.id(), object.partition())))
+}
+
+/// Joins the letters and digits of some texts with hyphens, in lower case.
+fn slug(texts: &[&str], characters_max: usize) -> String {
+    let words = texts.iter().flat_map(|text| text.split(|c: char| !c.is_ascii_alphanumeric()));
+    let mut slug = Vec::from_iter(words.filter(|word| !word.is_empty())).join("-").to_ascii_lowercase();
+    slug.truncate(characters_max);
+    slug.trim_end_matches('-').to_owned()
+}

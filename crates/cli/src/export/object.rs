@@ -1,0 +1,153 @@
+//! The Cloudflare objects of an export, and what became of each.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use kinds::export::Download;
+use kinds::table::Parents;
+use kinds::{Kind, Resource};
+use plan::inventory::{ObjectList, id_of};
+use serde_json::Value;
+
+use crate::plan::titles;
+
+/// The kinds that the flags and the ownership records of other tools refer to.
+pub(super) const ZONE: &str = "Zone";
+pub(super) const RECORD: &str = "DNSRecord";
+pub(super) const TUNNEL: &str = "Tunnel";
+
+/// What becomes of an object.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum State {
+    /// It gets a manifest.
+    Selected,
+    /// It gets none, unless another exported object turns out to refer to it.
+    Unselected,
+    /// It gets none, but others refer to it as if its resource existed.
+    Assumed,
+    /// It is selected but cannot be exported, for this reason.
+    Skipped(String),
+}
+
+/// One Cloudflare object.
+#[derive(Clone, Debug)]
+pub(super) struct Object {
+    /// The list that it came from.
+    pub(super) list: Rc<ObjectList>,
+    /// The index of its parent in [`Inventory::objects`].
+    pub(super) parent: Option<usize>,
+    /// Its position in the list or its line in a zone file, starting at 1.
+    pub(super) position: usize,
+    /// The object as Cloudflare returns it.
+    pub(super) wire: Value,
+    pub(super) download: Option<Download>,
+    /// The name of its resource.
+    pub(super) name: String,
+    pub(super) state: State,
+    /// Why it cannot be exported. This counts only once it is selected.
+    pub(super) obstacle: Option<String>,
+}
+
+impl Object {
+    pub(super) fn new(
+        list: &Rc<ObjectList>,
+        parent: Option<usize>,
+        position: usize,
+        wire: Value,
+        state: State,
+    ) -> Self {
+        let hooks = &list.kind.hooks;
+        let other_type = (hooks.incompatible)(&wire)
+            .map(|_| format!("it is of a type that {} does not cover", list.kind.name));
+        let obstacle = (hooks.unusable)(&wire).or(other_type);
+        Self {
+            list: Rc::clone(list),
+            parent,
+            position,
+            wire,
+            download: None,
+            name: String::new(),
+            state,
+            obstacle,
+        }
+    }
+
+    pub(super) fn kind(&self) -> &'static Kind {
+        self.list.kind
+    }
+
+    pub(super) fn id(&self) -> &str {
+        id_of(self.kind(), &self.wire)
+    }
+
+    pub(super) fn canonical(&self) -> Value {
+        (self.kind().hooks.canonical)(&self.wire, &Parents::new())
+    }
+
+    /// The values of its key, by which adoption finds it.
+    pub(super) fn key(&self) -> BTreeMap<&'static str, String> {
+        (self.kind().hooks.key)(&self.canonical())
+    }
+
+    /// The suffix that separates it from objects of the same name, such as a bucket's `/eu`.
+    pub(super) fn partition(&self) -> String {
+        self.kind().partition(&Resource { spec: self.list.fields.clone().into(), ..Resource::default() })
+    }
+
+    pub(super) fn is_exportable(&self) -> bool {
+        self.state == State::Selected && self.obstacle.is_none()
+    }
+}
+
+/// A list that Cloudflare refused.
+#[derive(Debug)]
+pub(super) struct Unread {
+    pub(super) list: Rc<ObjectList>,
+    pub(super) parent: Option<usize>,
+    pub(super) why: String,
+}
+
+/// Everything that was read.
+#[derive(Debug, Default)]
+pub(super) struct Inventory {
+    /// The objects in the order of [`kinds::KINDS`], so that each comes after those that it can refer to.
+    pub(super) objects: Vec<Object>,
+    pub(super) unread: Vec<Unread>,
+    /// The kinds that are selected, or that an exported object asked for.
+    pub(super) relevant: RefCell<BTreeSet<&'static str>>,
+    /// Whether the objects come from a zone file, and so may not exist in Cloudflare.
+    pub(super) is_from_file: bool,
+    pub(super) notes: Vec<String>,
+}
+
+impl Inventory {
+    /// Returns the objects that others can refer to, by their kind and by their ID or name.
+    pub(super) fn targets(&self) -> BTreeMap<(&'static str, String), usize> {
+        let referenced: BTreeSet<&str> =
+            kinds::KINDS.iter().filter(|it| it.is_referenced()).map(|it| it.name).collect();
+        let objects =
+            || self.objects.iter().enumerate().filter(|(_, it)| referenced.contains(it.kind().name));
+        let entry = |at, object: &Object, word: &str| {
+            ((object.kind().name, format!("{word}{}", object.partition())), at)
+        };
+        let by_name = objects().map(|(at, object)| entry(at, object, &object.kind().title(&object.wire)));
+        by_name.chain(objects().map(|(at, object)| entry(at, object, object.id()))).collect()
+    }
+
+    /// Names an object in a message. A document, such as a tunnel's configuration, goes by its parent.
+    pub(super) fn title(&self, object: &Object) -> String {
+        match object.parent.filter(|_| object.kind().routes.whole.is_some()) {
+            Some(parent) => self.title(&self.objects[parent]),
+            None => titles::of_object(object.kind(), &object.wire),
+        }
+    }
+
+    /// The zone that an object is, or belongs to.
+    pub(super) fn zone_of<'i>(&'i self, object: &'i Object) -> Option<&'i Object> {
+        [Some(object), object.parent.map(|at| &self.objects[at])]
+            .into_iter()
+            .flatten()
+            .find(|it| it.kind().name == ZONE)
+    }
+}

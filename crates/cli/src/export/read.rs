@@ -1,0 +1,302 @@
+//! Reads the objects of an account: one list per kind and parent, and then the details of the selected objects.
+
+use std::cell::RefCell;
+use std::convert::Infallible;
+use std::rc::Rc;
+
+use anyhow::{anyhow, bail};
+use cf_api::error::Class;
+use futures::{StreamExt, stream};
+use http::header::CONTENT_TYPE;
+use kinds::export::{Download, DownloadedFile, Export};
+use kinds::hooks::put;
+use kinds::table::{Lifecycle, Paging, UploadRoute};
+use kinds::{Kind, Resource};
+use operator::cloudflare::reader::{Reader, is_temporary};
+use plan::ReadResponse;
+use plan::inventory::ObjectList;
+use plan::model::snapshot::ReadFault;
+use plan::observe::fold::unexpected_response;
+use serde_json::{Value, json};
+
+use super::arguments::ExportArguments;
+use super::object::{Inventory, Object, State, Unread, ZONE};
+use super::{foreign, names};
+use crate::output::progress::ProgressHandle;
+use crate::plan::TOKEN;
+
+/// The number of reads under way at once. The rate limit, not this number, decides how long a large export takes.
+const CONCURRENT_READS: usize = 8;
+
+/// The page size for a kind that the operator never lists. It is the most that R2 allows.
+const PAGE_SIZE: u32 = 1_000;
+
+/// The response header that names a Worker's main module.
+const ENTRY_POINT: &str = "cf-entrypoint";
+
+struct Reading<'r> {
+    reader: &'r Reader,
+    account: &'r str,
+    arguments: &'r ExportArguments,
+    progress: &'r ProgressHandle,
+    inventory: Inventory,
+}
+
+/// Reads what the flags select. What Cloudflare refuses is recorded, and any other failure ends the export.
+pub(super) async fn account(
+    reader: &Reader,
+    account: &str,
+    arguments: &ExportArguments,
+    progress: &ProgressHandle,
+) -> anyhow::Result<Inventory> {
+    let mut reading = Reading { reader, account, arguments, progress, inventory: Inventory::default() };
+    for kind in kinds::KINDS.iter().filter(|kind| arguments.includes(kind)) {
+        match kind.lifecycle {
+            Lifecycle::Observed => reading.read_account(kind).await?,
+            Lifecycle::Managed => reading.list(kind).await?,
+        }
+        if kind.name == ZONE {
+            reading.select_zones()?;
+        }
+    }
+    names::assign(&mut reading.inventory, arguments.account_ref.as_deref());
+    foreign::mark(&mut reading.inventory);
+    // An object refers only to earlier kinds, so in reverse each kind's selection is final before its details are read.
+    for kind in kinds::KINDS.iter().rev() {
+        reading.read_details(kind).await?;
+        reading.select_referenced(kind);
+    }
+    Ok(reading.inventory)
+}
+
+impl Reading<'_> {
+    async fn read_account(&mut self, kind: &'static Kind) -> anyhow::Result<()> {
+        let mut wire = json!({ "id": self.account });
+        for list in ObjectList::all(kind, self.account, "").into_iter().map(Rc::new) {
+            match get(self.reader, &list, kind.routes.item, self.account).await {
+                Ok(account) => wire["name"] = account["name"].clone(),
+                Err(ReadFault::Api(error)) if error.class() == Class::Unauthorized => {
+                    bail!(
+                        "Cloudflare rejected the token in {TOKEN}: check that it is an active API token ({})",
+                        error.text()
+                    )
+                }
+                Err(fault) => self.refused(&list, None, &fault)?,
+            }
+            let state = if self.arguments.account_ref.is_some() { State::Assumed } else { State::Selected };
+            self.inventory.objects.push(Object::new(&list, None, 1, wire.clone(), state));
+            self.inventory.relevant.get_mut().insert(kind.name);
+        }
+        Ok(())
+    }
+
+    /// Lists a kind under each of its parents.
+    async fn list(&mut self, kind: &'static Kind) -> anyhow::Result<()> {
+        let parent_kind = kind.parent().map(|parent| parent.kind);
+        let is_read =
+            |it: &Object| it.obstacle.is_none() && (it.kind().name != ZONE || it.state == State::Selected);
+        let parents = self.inventory.objects.iter().enumerate();
+        let parents = parents.filter(|(_, it)| Some(it.kind().name) == parent_kind && is_read(it));
+        let lists = parents.flat_map(|(at, it)| {
+            ObjectList::all(kind, self.account, it.id()).into_iter().map(move |it| (at, it))
+        });
+        let lists: Vec<(usize, ObjectList)> = lists.collect();
+        let is_in_zone = kind.name == ZONE || parent_kind == Some(ZONE);
+        let is_selected = is_in_zone || self.arguments.zone.is_empty() || !self.arguments.kinds.is_empty();
+        self.inventory.relevant.get_mut().extend(is_selected.then_some(kind.name));
+        let (reader, total) = (self.reader, lists.len());
+        let read =
+            async |(parent, list): (usize, ObjectList)| (parent, objects(reader, &list).await, Rc::new(list));
+        let mut results =
+            std::pin::pin!(stream::iter(lists).map(read).buffered(CONCURRENT_READS).enumerate());
+        while let Some((done, (parent, result, list))) = results.next().await {
+            self.progress.set_message(|| format!("listing {}: {} of {total}", kind.plural, done + 1));
+            let state = if is_selected { State::Selected } else { State::Unselected };
+            let object = |(wire, position)| Object::new(&list, Some(parent), position, wire, state.clone());
+            match result {
+                Ok(objects) => self.inventory.objects.extend(objects.into_iter().zip(1..).map(object)),
+                Err(fault) => self.refused(&list, Some(parent), &fault)?,
+            }
+        }
+        Ok(())
+    }
+
+    fn refused(
+        &mut self,
+        list: &Rc<ObjectList>,
+        parent: Option<usize>,
+        fault: &ReadFault,
+    ) -> anyhow::Result<()> {
+        let why = refusal(list.kind, fault)?;
+        self.inventory.unread.push(Unread { list: Rc::clone(list), parent, why });
+        Ok(())
+    }
+
+    /// Applies `--zone`. The other zones stay in the inventory, so that names do not depend on the selection.
+    fn select_zones(&mut self) -> anyhow::Result<()> {
+        let (asked, mut found) = (&self.arguments.zone, Vec::new());
+        for zone in self.inventory.objects.iter_mut().filter(|it| it.kind().name == ZONE && !asked.is_empty())
+        {
+            let name = zone.kind().title(&zone.wire);
+            if !asked.contains(&name) {
+                zone.state = State::Unselected;
+            }
+            found.push(name);
+        }
+        let Some(missing) = asked.iter().find(|name| !found.contains(name)) else { return Ok(()) };
+        let hint = match self.inventory.unread.iter().find(|it| it.list.kind.name == ZONE) {
+            Some(unread) => unread.why.clone(),
+            None if found.is_empty() => {
+                "check --account-id, and that the token has \"Zone: Read\" on the zone".to_owned()
+            }
+            None => format!("the token sees only {}", plan::decide::deletion::listed(&found)),
+        };
+        bail!("the zone {missing} was not found in the account: {hint}")
+    }
+
+    /// Reads what lists do not show of the selected objects of a kind.
+    async fn read_details(&mut self, kind: &Kind) -> anyhow::Result<()> {
+        let objects =
+            self.inventory.objects.iter_mut().filter(|it| it.kind().name == kind.name && it.is_exportable());
+        let (reader, objects) = (self.reader, objects.collect::<Vec<_>>());
+        let total = objects.len();
+        let read = async |object: &mut Object| {
+            if let Err(fault) = details(reader, object).await {
+                object.obstacle = Some(refusal(object.kind(), &fault)?);
+            }
+            anyhow::Ok(())
+        };
+        let mut results =
+            std::pin::pin!(stream::iter(objects).map(|it| read(it)).buffered(CONCURRENT_READS).enumerate());
+        while let Some((done, result)) = results.next().await {
+            self.progress.set_message(|| format!("reading {}: {} of {total}", kind.plural, done + 1));
+            result?;
+        }
+        Ok(())
+    }
+
+    /// Selects the objects that the selected objects of a kind refer to.
+    fn select_referenced(&mut self, kind: &'static Kind) {
+        if kind.references.iter().all(|reference| reference.parent) {
+            return;
+        }
+        let (targets, referenced) = (self.inventory.targets(), RefCell::new(Vec::new()));
+        let find = |kind: &'static str, object: &str| {
+            self.inventory.relevant.borrow_mut().insert(kind);
+            referenced.borrow_mut().push(*targets.get(&(kind, object.to_owned()))?);
+            Some(String::new())
+        };
+        let (schema, parent) = (&kind.spec_schema(), &Resource::default());
+        for object in
+            self.inventory.objects.iter().filter(|it| it.kind().name == kind.name && it.is_exportable())
+        {
+            let export =
+                Export { kind, schema, name: "", parent, find: &find, download: object.download.as_ref() };
+            // Only the lookups matter here. The conversion reports any error.
+            drop((kind.hooks.export)(&object.wire, &export));
+        }
+        for at in referenced.into_inner() {
+            self.inventory.objects[at].state = State::Selected;
+            // A tunnel brings its configuration along.
+            let children = self.inventory.objects.iter_mut().filter(|it| it.parent == Some(at));
+            children.for_each(|child| child.state = State::Selected);
+        }
+    }
+}
+
+/// Explains why Cloudflare refused a read. Fails if a later attempt could succeed, because the export would then lack
+/// objects by chance.
+fn refusal(kind: &Kind, fault: &ReadFault) -> anyhow::Result<String> {
+    let permission = kind.permissions.read;
+    let why = match fault {
+        ReadFault::Api(error) => error.text(),
+        ReadFault::Cause(cause) => cause.to_string(),
+    };
+    match fault {
+        _ if is_temporary(fault) => {
+            Err(anyhow!("cannot read the {}, so nothing was written: {why}; try again", kind.plural))
+        }
+        ReadFault::Api(error) if error.may_lack_permission() => {
+            let name = permission.name.replace(": Edit", ": Read");
+            Ok(format!("the token needs {name:?} on the {} ({why})", permission.on))
+        }
+        _ => Ok(format!("Cloudflare refused the read: {why}")),
+    }
+}
+
+async fn get(
+    reader: &Reader,
+    list: &ObjectList,
+    template: &'static str,
+    id: &str,
+) -> Result<Value, ReadFault> {
+    reader.one(&list.get(template, id).ok_or_else(unexpected_response)?).await
+}
+
+async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
+    let (request, paging) = list.request().ok_or_else(unexpected_response)?;
+    let unlisted = list.kind.routes.list.is_none().then_some(Paging::Cursor(PAGE_SIZE));
+    let response = match paging.or(unlisted) {
+        Some(paging) => {
+            reader.list(&request, paging).await.map(|items| ReadResponse::Many { items, one_page: true })
+        }
+        None => reader.one(&request).await.map(ReadResponse::One),
+    };
+    list.objects(response.unwrap_or_else(ReadResponse::Failed))
+}
+
+async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> {
+    let (kind, list, id) = (object.kind(), Rc::clone(&object.list), object.id().to_owned());
+    if kind.routes.list.is_none() || kind.fields.iter().any(|field| !field.listed) {
+        object.wire = get(reader, &list, kind.routes.item, &id).await?;
+    }
+    for field in kind.fields {
+        let Some((call, read)) = field.own_call.and_then(|call| Some((call, call.read?))) else { continue };
+        let request = list.get(call.path, &id).ok_or_else(unexpected_response)?;
+        let entries = match read.page_size {
+            Some(size) => Some(reader.list(&request, Paging::Cursor(size)).await?.iter().collect()),
+            None => reader.one(&request).await?.pointer(read.at).cloned(),
+        };
+        put(&mut object.wire, field.wire, entries.filter(Value::is_array).ok_or_else(unexpected_response)?);
+    }
+    if let Some(route) = kind.routes.upload {
+        object.download = Some(download(reader, &list, route, &id).await?);
+    }
+    Ok(())
+}
+
+async fn download(
+    reader: &Reader,
+    list: &ObjectList,
+    route: UploadRoute,
+    id: &str,
+) -> Result<Download, ReadFault> {
+    let settings = get(reader, list, route.settings, id).await?;
+    let (headers, bytes) =
+        reader.download(&list.get(route.content, id).ok_or_else(unexpected_response)?).await?;
+    let header =
+        |name: &str| headers.get(name).map(|value| String::from_utf8_lossy(value.as_bytes()).into_owned());
+    let content_type = header(CONTENT_TYPE.as_str()).unwrap_or_default();
+    let Ok(boundary) = multer::parse_boundary(&content_type) else {
+        let content_type = content_type.split(';').next().unwrap_or_default().trim().to_owned();
+        return Ok(Download {
+            settings,
+            entry: None,
+            files: vec![DownloadedFile { name: String::new(), content_type, bytes }],
+        });
+    };
+    let mut parts = multer::Multipart::new(stream::iter([Ok::<_, Infallible>(bytes)]), boundary);
+    let mut files = Vec::new();
+    while let Some(part) = parts.next_field().await.map_err(|_| unexpected_response())? {
+        let name = part.name().unwrap_or_default().to_owned();
+        let content_type = part.content_type().map(|it| it.essence_str().to_owned()).unwrap_or_default();
+        files.push(DownloadedFile {
+            name,
+            content_type,
+            bytes: part.bytes().await.map_err(|_| unexpected_response())?.into(),
+        });
+    }
+    // Without the header, only a single module is known to be the main one.
+    let entry = header(ENTRY_POINT).or_else(|| (files.len() != 1).then(String::new));
+    Ok(Download { settings, entry, files })
+}

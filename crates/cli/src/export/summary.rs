@@ -1,0 +1,116 @@
+//! Tells the user what was exported, what was not, and what to do before applying it.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+
+use harness::world::{SECRET_NAME, SECRET_NAMESPACE};
+use plan::decide::deletion::listed;
+
+use super::arguments::ExportArguments;
+use super::convert::Document;
+use super::object::{Inventory, State, Unread, ZONE};
+use crate::output::terminal::{cut, harmless};
+
+/// The maximum length of a reason, which may quote a whole setting.
+const REASON_CHARACTERS: usize = 300;
+
+pub(super) fn render(inventory: &Inventory, documents: &[Document], arguments: &ExportArguments) -> String {
+    let mut out = format!(
+        "Exported {}:\n",
+        if documents.len() == 1 { "1 resource".to_owned() } else { format!("{} resources", documents.len()) }
+    );
+    for kind in kinds::KINDS {
+        let count = documents.iter().filter(|document| document.kind.name == kind.name).count();
+        if count > 0 {
+            let _ = writeln!(out, "{count:>7}  {}", kind.name);
+        }
+    }
+    out.push_str(&problems(inventory));
+    out.push_str(&secrets(documents, arguments));
+    let mut notes = inventory.notes.clone();
+    for zone in inventory.objects.iter().filter(|it| it.kind().name == ZONE && it.state == State::Assumed) {
+        let (name, domain) = (&zone.name, inventory.title(zone));
+        notes.push(format!("the records need a Zone named {name} for {domain} in their namespace"));
+    }
+    if documents.iter().any(|document| document.is_large) {
+        notes.push(
+            "some manifests are too large for a client-side apply; use `kubectl apply --server-side`"
+                .to_owned(),
+        );
+    }
+    out.extend((!notes.is_empty()).then_some("\n"));
+    out.extend(notes.iter().map(|note| format!("Note: {}.\n", harmless(note))));
+    let source = match arguments.output.as_ref().map(|directory| directory.display().to_string()) {
+        Some(path) if path.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c)) => {
+            format!("-k {path}")
+        }
+        Some(path) => format!("-k '{}'", harmless(&path).replace('\'', r"'\''")),
+        None => "-f FILE".to_owned(),
+    };
+    let _ = writeln!(out, "\nNext, check what applying would do: kflare plan {source}");
+    out
+}
+
+/// Lists the objects that were skipped and the lists that Cloudflare refused.
+pub(super) fn problems(inventory: &Inventory) -> String {
+    let mut skipped = Vec::new();
+    for object in &inventory.objects {
+        let State::Skipped(why) = &object.state else { continue };
+        let place = match inventory.zone_of(object).filter(|_| object.kind().routes.ruleset.is_some()) {
+            Some(zone) => format!(" in {}", inventory.title(zone)),
+            None if inventory.is_from_file => format!(" (line {})", object.position),
+            None => String::new(),
+        };
+        skipped.push(format!(
+            "{} {}{place}: {}",
+            object.kind().name,
+            inventory.title(object),
+            cut(why, REASON_CHARACTERS)
+        ));
+    }
+    let mut unread: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
+    let relevant = inventory.relevant.borrow();
+    for Unread { list, parent, why } in
+        inventory.unread.iter().filter(|it| relevant.contains(it.list.kind.name))
+    {
+        let parent = parent.map(|at| &inventory.objects[at]).filter(|parent| parent.parent.is_some());
+        let variant = || Some(list.fields.values().next()?.as_str()?.to_owned());
+        let places = unread.entry((list.kind.name, why)).or_default();
+        places.extend(parent.map(|parent| inventory.title(parent)).or_else(variant));
+        places.dedup();
+    }
+    let unread = unread.into_iter().map(|((kind, why), places)| match places.is_empty() {
+        true => format!("{kind}: {why}"),
+        false => format!("{kind} in {}: {why}", listed(&places)),
+    });
+    section("Skipped:", skipped) + &section("Could not be read:", unread.collect())
+}
+
+/// Prints the commands that create the missing Secrets. Each fails while its variables are not set.
+fn secrets(documents: &[Document], arguments: &ExportArguments) -> String {
+    let namespace = arguments.namespace.as_ref().map(|name| format!(" -n {name}")).unwrap_or_default();
+    let command = |(name, keys): &(String, Vec<String>)| {
+        let literal = |key: &String| {
+            format!(" --from-literal={key}=\"${{SECRET_{}:?}}\"", key.replace(['-', '.'], "_"))
+        };
+        format!(
+            "kubectl{namespace} create secret generic {name}{}",
+            keys.iter().map(literal).collect::<String>()
+        )
+    };
+    let token = documents.iter().filter_map(|document| document.kind.secret).map(|secret| {
+        let key = secret.default_key;
+        format!("kubectl -n {SECRET_NAMESPACE} create secret generic {SECRET_NAME} --from-literal={key}=\"${{CLOUDFLARE_API_TOKEN:?}}\"")
+    });
+    let workers = "Cloudflare does not reveal the secrets of Workers. Create these Secrets with their current values, \
+                   which kflare cannot check and will send with its next upload:";
+    section(
+        "The CloudflareAccount needs a token in this Secret, unless you have created it already:",
+        token.collect(),
+    ) + &section(workers, documents.iter().flat_map(|document| &document.secrets).map(command).collect())
+}
+
+fn section(heading: &str, lines: Vec<String>) -> String {
+    let body: String = lines.iter().map(|line| format!("  {}\n", harmless(line))).collect();
+    if body.is_empty() { body } else { format!("\n{heading}\n{body}") }
+}

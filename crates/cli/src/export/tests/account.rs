@@ -1,0 +1,418 @@
+//! Tests what an export of an account contains, what it skips, and how it fails.
+
+use std::fs;
+
+use expect_test::expect;
+use sandbox::cloudflare::{Permission, Token};
+use sandbox::fault::{Fault, Target};
+
+use super::*;
+
+/// Two zones. The first uses one of two tunnels, and a Worker that uses one of two KV namespaces.
+fn furnish(world: &World) -> String {
+    let (zone, other) = (add_zone(world, "example.com"), add_zone(world, "example.org"));
+    let tunnels = ["edge", "spare"].map(|name| json!({"name": name, "config_src": "cloudflare"}));
+    let [tunnel, _] = tunnels.map(|tunnel| world.cloudflare.put_tunnel(ACCOUNT_ID, &tunnel).unwrap());
+    let ingress =
+        json!([{"hostname": "app.example.com", "service": "http://app:80"}, {"service": "http_status:404"}]);
+    world.cloudflare.configure_tunnel(&tunnel, &json!({"ingress": ingress})).unwrap();
+    let cname = json!({"type": "CNAME", "name": "app", "content": format!("{tunnel}.cfargotunnel.com"), "proxied": true});
+    world.cloudflare.put_record(&zone, cname).unwrap();
+    add_record(world, &other, "A", "www", "192.0.2.1");
+    let [kv, _] = ["Sessions", "unused"].map(|title| put(world, "kv", ACCOUNT_ID, json!({"title": title})));
+    let bindings = json!([{"name": "KV", "type": "kv_namespace", "namespace_id": kv}]);
+    put(
+        world,
+        "worker",
+        ACCOUNT_ID,
+        json!({"name": "api", "bindings": bindings, "secrets": {"KEY": "hunter2"}}),
+    );
+    put(world, "worker-route", &zone, json!({"pattern": "example.com/api/*", "script": "api"}));
+    put(world, "rule", &zone, json!({"description": "Block bots", "expression": "cf.client.bot"}));
+    zone
+}
+
+#[test]
+fn a_zone_is_exported_with_what_it_uses() {
+    in_world(Options::default(), async |world| {
+        furnish(world);
+        let output = export(world, "--zone Example.com. -n dns -o out").await.unwrap();
+        let files =
+            files::layout(&output.documents).into_iter().map(|(path, text)| format!("# {path}\n{text}"));
+        expect![[r##"
+            # account/cloudflareaccounts.yaml
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: CloudflareAccount
+            metadata:
+              name: sandbox
+            spec:
+              accountID: "0123456789abcdef0123456789abcdef"
+              tokenSecretRef:
+                name: cloudflare-token
+                namespace: kflare-system
+            # account/kvnamespaces.yaml
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: KVNamespace
+            metadata:
+              annotations:
+                kflare.dev/adoption-policy: adopt
+              name: sessions
+              namespace: dns
+            spec:
+              accountRef:
+                name: sandbox
+              title: Sessions
+            # account/tunnels.yaml
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: Tunnel
+            metadata:
+              annotations:
+                kflare.dev/adoption-policy: adopt
+              name: edge
+              namespace: dns
+            spec:
+              accountRef:
+                name: sandbox
+              name: edge
+            # account/tunnelconfigurations.yaml
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: TunnelConfiguration
+            metadata:
+              annotations:
+                kflare.dev/adoption-policy: adopt
+              name: edge
+              namespace: dns
+            spec:
+              ingress:
+              - hostname: app.example.com
+                service: http://app:80
+              tunnelRef:
+                name: edge
+            # account/workerscripts.yaml
+            ---
+            apiVersion: v1
+            data:
+              worker.js: |
+                export default { fetch() { return new Response("Hello World!"); } };
+            kind: ConfigMap
+            metadata:
+              name: api-code
+              namespace: dns
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: WorkerScript
+            metadata:
+              annotations:
+                kflare.dev/adoption-policy: adopt
+                kflare.dev/exported-hash: a1cf0d95bb1309dc
+              name: api
+              namespace: dns
+            spec:
+              accountRef:
+                name: sandbox
+              bindings:
+              - name: KEY
+                secretKeyRef:
+                  key: KEY
+                  name: api-secrets
+              - kvNamespaceRef:
+                  name: sessions
+                name: KV
+              name: api
+              scriptConfigMapRef:
+                key: worker.js
+                name: api-code
+            # zones/example-com/zones.yaml
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: Zone
+            metadata:
+              annotations:
+                kflare.dev/adoption-policy: adopt
+              name: example-com
+              namespace: dns
+            spec:
+              accountRef:
+                name: sandbox
+              name: example.com
+            # zones/example-com/dnsrecords.yaml
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: DNSRecord
+            metadata:
+              annotations:
+                kflare.dev/adoption-policy: adopt
+              name: example-com-app-cname
+              namespace: dns
+            spec:
+              name: app
+              tunnelRef:
+                name: edge
+              type: CNAME
+              zoneRef:
+                name: example-com
+            # zones/example-com/wafcustomrules.yaml
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: WAFCustomRule
+            metadata:
+              annotations:
+                kflare.dev/adopt-id: "4dbdf2ea07431b4790e9b27a46fbc23b"
+                kflare.dev/adoption-policy: adopt
+              name: example-com-block-bots
+              namespace: dns
+            spec:
+              action: block
+              description: Block bots
+              expression: cf.client.bot
+              priority: 10
+              zoneRef:
+                name: example-com
+            # zones/example-com/workerroutes.yaml
+            ---
+            apiVersion: kflare.dev/v1alpha1
+            kind: WorkerRoute
+            metadata:
+              annotations:
+                kflare.dev/adoption-policy: adopt
+              name: example-com-api
+              namespace: dns
+            spec:
+              pattern: example.com/api/*
+              workerScriptRef:
+                name: api
+              zoneRef:
+                name: example-com
+            # kustomization.yaml
+            apiVersion: kustomize.config.k8s.io/v1beta1
+            kind: Kustomization
+            resources:
+              - account/cloudflareaccounts.yaml
+              - account/kvnamespaces.yaml
+              - account/tunnels.yaml
+              - account/tunnelconfigurations.yaml
+              - account/workerscripts.yaml
+              - zones/example-com/zones.yaml
+              - zones/example-com/dnsrecords.yaml
+              - zones/example-com/wafcustomrules.yaml
+              - zones/example-com/workerroutes.yaml
+        "##]].assert_eq(&files.collect::<String>());
+        expect![[r#"
+            Exported 9 resources:
+                  1  CloudflareAccount
+                  1  KVNamespace
+                  1  Tunnel
+                  1  TunnelConfiguration
+                  1  WorkerScript
+                  1  Zone
+                  1  DNSRecord
+                  1  WAFCustomRule
+                  1  WorkerRoute
+
+            The CloudflareAccount needs a token in this Secret, unless you have created it already:
+              kubectl -n kflare-system create secret generic cloudflare-token --from-literal=CF_API_TOKEN="${CLOUDFLARE_API_TOKEN:?}"
+
+            Cloudflare does not reveal the secrets of Workers. Create these Secrets with their current values, which kflare cannot check and will send with its next upload:
+              kubectl -n dns create secret generic api-secrets --from-literal=KEY="${SECRET_KEY:?}"
+
+            Next, check what applying would do: kflare plan -k out
+        "#]].assert_eq(&output.summary);
+    });
+}
+
+#[test]
+fn kinds_bring_only_their_parents() {
+    in_world(Options::default(), async |world| {
+        furnish(world);
+        let output = export(world, "--kinds cfrecord,WorkerRoutes --account-ref main").await.unwrap();
+        let names = [
+            "Zone/example-com",
+            "DNSRecord/example-com-app-cname",
+            "Zone/example-org",
+            "DNSRecord/example-org-www-a",
+        ];
+        assert_eq!(output.names(), names);
+        assert_eq!(output.objects()[0]["spec"]["accountRef"]["name"], "main");
+        assert!(output.objects()[1]["spec"]["content"].as_str().unwrap().ends_with(".cfargotunnel.com"));
+        assert!(
+            output.summary.contains(r#"it needs the WorkerScript "api", which is not exported"#),
+            "{}",
+            output.summary
+        );
+    });
+}
+
+#[test]
+fn a_new_object_renames_no_other() {
+    in_world(Options::default(), async |world| {
+        let zone = add_zone(world, "example.com");
+        for content in ["192.0.2.9", "192.0.2.1"] {
+            add_record(world, &zone, "A", "www", content);
+            tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+        }
+        let objects = export(world, "--kinds dnsrecord").await.unwrap().objects();
+        let named: Vec<_> =
+            objects[2..].iter().map(|it| json!([it["metadata"]["name"], it["spec"]["content"]])).collect();
+        assert_eq!(
+            json!(named),
+            json!([["example-com-www-a", "192.0.2.9"], ["example-com-www-a-192-0-2-1", "192.0.2.1"]])
+        );
+    });
+}
+
+#[test]
+fn what_others_own_or_no_spec_can_describe_is_skipped_and_listed() {
+    in_world(Options::default(), async |world| {
+        let zone = furnish(world);
+        let heritage = "\"heritage=external-dns,external-dns/owner=default\"";
+        for (host, mark) in [
+            ("new", "a-new"),
+            ("old", "old"),
+            ("pre", "txt.pre"),
+            ("both", "edns-a-both"),
+            ("@", "cname-gone"),
+        ] {
+            add_record(world, &zone, "A", host, "192.0.2.1");
+            add_record(world, &zone, "TXT", mark, heritage);
+        }
+        let mark = plan::ingress::owner_record::name("app.example.com", "example.com", false);
+        add_record(
+            world,
+            &zone,
+            "TXT",
+            &mark,
+            &plan::ingress::owner_record::content(&mark, "app.example.com", "edge"),
+        );
+        world.cloudflare.put_tunnel(ACCOUNT_ID, &json!({"name": "by-file"})).unwrap();
+        put(world, "worker", ACCOUNT_ID, json!({"name": "ai", "bindings": [{"name": "AI", "type": "ai"}]}));
+        put(world, "list", ACCOUNT_ID, json!({"name": "hosts", "kind": "hostname"}));
+        let exception = json!({"phase": "http_request_firewall_managed", "action": "skip", "action_parameters": {"ruleset": "current"}});
+        put(world, "rule", &zone, exception);
+        let setting = json!({"ssl": "full", "mirage": true});
+        put(
+            world,
+            "rule",
+            &zone,
+            json!({"phase": "http_config_settings", "action": "set_config", "action_parameters": setting}),
+        );
+        let output = export(world, "").await.unwrap();
+        assert!(output.names().contains(&"DNSRecord/example-com-a".to_owned()));
+        let skipped = output.summary.split("\n\n").find(|part| part.starts_with("Skipped")).unwrap();
+        let mut lines: Vec<&str> = skipped.lines().skip(1).collect();
+        lines.sort_unstable();
+        expect![[r#"
+              ConfigurationRule "true" in example.com: applying it would change otherSettings from {"action_parameters":{"mirage":true}} to {"action_parameters":{"mirage":null}}
+              DNSRecord A both.example.com 192.0.2.1: external-dns owns it
+              DNSRecord A new.example.com 192.0.2.1: external-dns owns it
+              DNSRecord A old.example.com 192.0.2.1: external-dns owns it
+              DNSRecord A pre.example.com 192.0.2.1: external-dns owns it
+              DNSRecord CNAME app.example.com 460e144f-eb89-4b15-8ea4-f5a10f520ae5.cfargotunnel.com: an Ingress controller owns it
+              DNSRecord TXT _ctic_managed.app.example.com {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"edge"}: an Ingress controller owns it
+              DNSRecord TXT a-new.example.com heritage=external-dns,external-dns/owner=default: external-dns owns it
+              DNSRecord TXT cname-gone.example.com heritage=external-dns,external-dns/owner=default: external-dns owns it
+              DNSRecord TXT edns-a-both.example.com heritage=external-dns,external-dns/owner=default: external-dns owns it
+              DNSRecord TXT old.example.com heritage=external-dns,external-dns/owner=default: external-dns owns it
+              DNSRecord TXT txt.pre.example.com heritage=external-dns,external-dns/owner=default: external-dns owns it
+              IPList hosts: it is of a type that IPList does not cover
+              ManagedRuleset "true" in example.com: its action is "skip", which ManagedRuleset does not support
+              Tunnel by-file: the tunnel is configured locally (config_src is local): its connectors read a file and ignore the settings in Cloudflare; migrate it in the dashboard, or create a new tunnel
+              Tunnel edge: an Ingress controller owns it
+              TunnelConfiguration edge: its Tunnel is not exported
+              WorkerScript ai: its binding "AI" has the type "ai", which a WorkerScript cannot keep"#]].assert_eq(&lines.join("\n"));
+    });
+}
+
+#[test]
+fn a_read_only_record_is_skipped() {
+    let mut inventory =
+        super::super::zone_file::read("a", "a A 192.0.2.1\nb AAAA 100::\n", Some("example.com")).unwrap();
+    inventory.objects[3].wire["meta"] = json!({"read_only": true, "origin_worker_id": "1"});
+    foreign::mark(&mut inventory);
+    let output = Output::of(inventory, &arguments(""));
+    assert_eq!(output.names(), ["DNSRecord/example-com-a-a"]);
+    assert!(
+        output.summary.contains("AAAA b.example.com 100:: (line 2): it is read-only"),
+        "{}",
+        output.summary
+    );
+}
+
+#[test]
+fn a_product_that_the_token_may_not_read_is_listed_with_the_permission() {
+    in_world(Options::default(), async |world| {
+        furnish(world);
+        let permissions = [Permission::ZoneRead, Permission::DnsRead].into();
+        world.cloudflare.set_token(TOKEN, Token { permissions, ..Token::all(ACCOUNT_ID) });
+        let output = export(world, "--kinds dnsrecord,cacherule,kvnamespace").await.unwrap();
+        assert_eq!(output.names().len(), 5);
+        expect![[r#"
+            Could not be read:
+              CacheRule in example.com, example.org: the token needs "Cache Rules: Read" on the zone (request is not authorized)
+              CloudflareAccount: the token needs "Account Settings: Read" on the account (Authentication error (10000))
+              KVNamespace: the token needs "Workers KV Storage: Read" on the account (Authentication error (10000))"#]].assert_eq(output.summary.split("\n\n").nth(1).unwrap());
+    });
+}
+
+#[test]
+fn a_brief_failure_is_retried_and_a_lasting_one_ends_the_export() {
+    in_world(Options::default(), async |world| {
+        furnish(world);
+        let whole = export(world, "").await.unwrap().text();
+        let records = || Target { path: Some("dns_records".to_owned()), ..Target::default() };
+        for fault in [Fault::TooManyRequests, Fault::BadGateway, Fault::TimeoutBeforeCommit] {
+            world.cloudflare.faults().arm(fault, records(), 0, 2);
+            assert_eq!(export(world, "").await.unwrap().text(), whole, "{fault:?}");
+        }
+        let error = async |flags| export(world, flags).await.err().unwrap().to_string();
+        assert!(error("--zone example.net").await.ends_with("the token sees only example.com, example.org"));
+        world.cloudflare.faults().arm(Fault::InternalError, records(), 0, u32::MAX);
+        assert!(error("").await.starts_with("cannot read the dnsrecords, so nothing was written"));
+        world.cloudflare.remove_token(TOKEN);
+        assert!(error("").await.starts_with("Cloudflare rejected the token"), "{}", error("").await);
+    });
+}
+
+#[test]
+fn many_zones_take_one_list_per_product_within_the_rate_limit() {
+    in_world(Options::default(), async |world| {
+        // Their lists are more than the rate limit allows in five minutes.
+        const ZONES: u64 = 100;
+        for number in 0..ZONES {
+            add_record(world, &add_zone(world, &format!("example-{number}.com")), "A", "www", "192.0.2.1");
+        }
+        assert!(world.cloudflare.switches().rate_limit);
+        assert_eq!(export(world, "").await.unwrap().documents.len() as u64, 1 + 2 * ZONES);
+        let lines = world.cloudflare.log().lines();
+        let of_zones: Vec<&str> =
+            lines.iter().map(|line| line.path.as_str()).filter(|path| path.contains("/zones/")).collect();
+        let distinct = std::collections::BTreeSet::from_iter(&of_zones).len();
+        assert_eq!((of_zones.len(), distinct as u64), (distinct, 13 * ZONES));
+        assert!(lines.iter().all(|line| line.status != 429));
+    });
+}
+
+#[test]
+fn files_are_overwritten_only_with_force() {
+    let documents = |zone, text| {
+        Output::of(super::super::zone_file::read("a", text, Some(zone)).unwrap(), &arguments("")).documents
+    };
+    let directory = std::env::temp_dir().join(format!("kflare-export-{}", std::process::id()));
+    let content = || fs::read_to_string(directory.join("zones/example-com/dnsrecords.yaml")).unwrap();
+    files::write(&directory, &documents("example.com", "a A 192.0.2.1"), false).unwrap();
+    fs::remove_file(directory.join(files::KUSTOMIZATION)).unwrap();
+    let second = documents("example.com", "a A 192.0.2.2");
+    let refused = files::write(&directory, &second, false).unwrap_err().to_string();
+    assert!(refused.ends_with("dnsrecords.yaml: pass --force, or another directory"), "{refused}");
+    assert!(content().contains("192.0.2.1") && !directory.join(files::KUSTOMIZATION).exists());
+    assert_eq!(files::write(&directory, &second, true).unwrap(), "");
+    let warning = files::write(&directory, &documents("example.org", "a A 192.0.2.3"), true).unwrap();
+    assert!(
+        warning.contains("no longer has zones/example-com/dnsrecords.yaml")
+            && content().contains("192.0.2.2")
+    );
+    fs::remove_dir_all(&directory).unwrap();
+}

@@ -1,0 +1,118 @@
+//! The property that export exists for: applying the manifests of any account changes nothing in it.
+
+use std::collections::BTreeSet;
+
+use harness::random::Random;
+
+use super::fill::{Filler, SECRET};
+use super::*;
+use crate::plan::tests::{apply, is_full, planned, run};
+
+/// The Secrets that the summary asks for.
+fn secrets(output: &Output) -> String {
+    let secret = |(name, keys): &(String, Vec<String>)| {
+        let data: Value = keys.iter().map(|key| (key, SECRET)).collect();
+        format!(
+            "---\n{}\n",
+            json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": data})
+        )
+    };
+    output.documents.iter().flat_map(|document| &document.secrets).map(secret).collect()
+}
+
+async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
+    let count = Filler { world, random: Random::new(seed) }.fill();
+    let output = export(world, flags).await.unwrap();
+    assert_eq!(output.documents.len(), count + 1, "seed {seed}: {}", output.summary);
+    let kinds: BTreeSet<&str> = output.documents.iter().map(|document| document.kind.name).collect();
+    assert_eq!(
+        kinds,
+        kinds::KINDS.iter().map(|kind| kind.name).collect(),
+        "add objects of a new kind to Filler"
+    );
+    assert_eq!(output.text(), export(world, flags).await.unwrap().text(), "seed {seed}");
+    assert_eq!(BTreeSet::from_iter(output.names()).len(), output.names().len(), "seed {seed}");
+    let shown = output.text() + &output.summary;
+    assert!(!shown.contains(SECRET) && !shown.contains(TOKEN), "seed {seed}");
+
+    apply(world, &secrets(&output));
+    let plan = planned(world, &output.text()).await;
+    let summary = &plan["summary"];
+    let unexpected = plan["objects"].as_array().unwrap().iter().filter(|it| it.get("held").is_some());
+    assert_eq!(
+        (&summary["calls"], &summary["held"]),
+        (&json!(0), &json!(0)),
+        "seed {seed}: {:#?}",
+        Vec::from_iter(unexpected)
+    );
+    assert_eq!(summary["adopt"], if flags.contains("--observe") { 0 } else { count }, "seed {seed}");
+
+    let (before, writes) = (world.cloudflare.objects(), world.cloudflare.log().writes());
+    apply(world, &output.text());
+    // The second run has only the status to go by.
+    for _ in 0..2 {
+        run(world).await;
+    }
+    for (kind, resource) in world.resources() {
+        let ready = &resource["status"]["conditions"][0];
+        assert_eq!(ready["status"], "True", "seed {seed}: {kind} {}: {ready}", resource["metadata"]["name"]);
+    }
+    assert_eq!(
+        (world.cloudflare.log().writes(), world.cloudflare.objects()),
+        (writes, before),
+        "seed {seed}"
+    );
+    output
+}
+
+#[test]
+fn every_exported_resource_becomes_ready_without_a_write() {
+    for seed in 0..if is_full() { 100 } else { 4 } {
+        in_world(Options { seed, ..Options::default() }, async |world| {
+            round_trip(world, seed, if seed % 4 == 3 { "--observe" } else { "" }).await;
+        });
+    }
+}
+
+#[test]
+fn an_exported_worker_is_uploaded_after_an_edit_and_everything_is_kept_on_deletion() {
+    in_world(Options::default(), async |world| {
+        let output = round_trip(world, 7, "").await;
+        let worker = |world: &World| world.cloudflare.objects_of("worker").remove(0).json;
+        let before = worker(world);
+        world
+            .kubernetes
+            .patch("WorkerScript", None, "api", json!({"spec": {"compatibilityDate": "2025-10-01"}}))
+            .unwrap();
+        run(world).await;
+        assert_eq!(
+            (world.cloudflare.log().writes(), &worker(world)["compatibility_date"]),
+            (1, &json!("2025-10-01"))
+        );
+        for field in
+            ["modules", "main_module", "bindings", "schedules", "compatibility_flags", "observability"]
+        {
+            assert_eq!(worker(world)[field], before[field], "{field}");
+        }
+        for document in &output.documents {
+            world.kubernetes.delete(document.kind.name, None, &document.order.1).unwrap();
+        }
+        run(world).await;
+        assert_eq!((world.resources().len(), world.cloudflare.log().writes()), (1, 1));
+    });
+}
+
+#[test]
+fn a_worker_that_was_deployed_after_the_export_is_not_taken_to_be_in_sync() {
+    in_world(Options::default(), async |world| {
+        put(world, "worker", ACCOUNT_ID, json!({"name": "api"}));
+        let text = export(world, "").await.unwrap().text();
+        assert_eq!(planned(world, &text).await["summary"]["calls"], 0);
+        assert_eq!(planned(world, &text.replace("Hello World", "Hello")).await["summary"]["calls"], 1);
+        world
+            .cloudflare
+            .set_object("worker", "api", &json!({"content": "export default { fetch() {} }"}))
+            .unwrap();
+        assert_eq!(planned(world, &text).await["summary"]["calls"], 1);
+    });
+}

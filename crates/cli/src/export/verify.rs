@@ -1,0 +1,135 @@
+//! Checks that the API server accepts a manifest, and that the operator then finds its object in sync. It uses the
+//! operator's own comparison, so a manifest that would change Cloudflare is never written.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+use kinds::hooks::put;
+use kinds::table::Parents;
+use kinds::upload::Inputs;
+use kinds::{Kind, Resource};
+use plan::FieldDiff;
+use plan::decide::difference::differences;
+use plan::model::context::Desired;
+use plan::shape::ruleset;
+use sandbox::kubernetes::Status;
+use serde_json::{Value, json};
+
+use super::object::Object;
+use crate::manifest::admission::Admission;
+use crate::manifest::{Location, Manifest};
+
+/// The resources that have passed the check.
+pub(super) struct Verifier {
+    admission: Admission,
+    /// The resources that others can refer to, by kind and name, with the status that they will have.
+    resources: BTreeMap<(&'static str, String), Resource>,
+}
+
+impl Verifier {
+    pub(super) fn new(namespace: Option<&str>) -> Result<Self, Status> {
+        let admission = Admission::new(Timestamp::UNIX_EPOCH)?;
+        namespace.into_iter().for_each(|namespace| admission.namespace(namespace));
+        Ok(Self { admission, resources: BTreeMap::new() })
+    }
+
+    pub(super) fn resource(&self, object: &Object) -> Option<&Resource> {
+        self.resources.get(&(object.kind().name, object.name.clone()))
+    }
+
+    /// Lets others refer to an object that gets no manifest.
+    pub(super) fn assume(&mut self, object: &Object) {
+        self.remember(object, Resource { spec: object.wire.clone(), ..Resource::default() });
+    }
+
+    pub(super) fn forget(&mut self, object: &Object) {
+        self.resources.remove(&(object.kind().name, object.name.clone()));
+    }
+
+    /// Checks the manifest of an object. For an upload, returns the hash that lets the operator adopt it unchanged.
+    pub(super) fn check(
+        &mut self,
+        object: &Object,
+        manifest: &Value,
+        inputs: &Inputs,
+    ) -> Result<Option<String>, String> {
+        let (kind, hooks) = (object.kind(), &object.kind().hooks);
+        let resource = Resource { spec: self.admitted(manifest)?, ..Resource::default() };
+        let targets =
+            kind.references.iter().flat_map(|it| it.targets(&resource).map(move |target| (it.kind, target)));
+        let targets: Vec<_> = targets
+            .filter_map(|(kind, (at, key))| Some((at, self.resources.get(&(kind, key.name))?)))
+            .collect();
+        let parents: Parents<'_> = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
+        let body = (hooks.body)(&resource.spec, &parents).map_err(invalid)?;
+        let canonical = (hooks.canonical)(&body, &parents);
+        (hooks.refused)(&canonical, &parents).map_or(Ok(()), |error| Err(invalid(error)))?;
+        if let Some(diff) = compare(kind, &resource, (body, canonical), &object.wire, &parents).first() {
+            return Err(format!("applying it would change {} from {} to {}", diff.field, diff.from, diff.to));
+        }
+        let modified =
+            kind.routes.upload.map(|route| object.wire.pointer(route.modified).and_then(Value::as_str));
+        let hash = modified.map(|modified| {
+            let upload = (hooks.upload)(&resource.spec, &parents, inputs).map_err(invalid)?;
+            Ok::<_, String>(
+                upload.exported_hash(modified.ok_or("Cloudflare did not say when it was modified")?),
+            )
+        });
+        let hash = hash.transpose()?;
+        self.remember(object, resource);
+        Ok(hash)
+    }
+
+    /// Returns the spec with its defaults.
+    fn admitted(&self, object: &Value) -> Result<Value, String> {
+        let manifest = Manifest {
+            location: Location::PRUNED,
+            object: object.clone(),
+            text: "".into(),
+            warnings: Vec::new(),
+        };
+        let mut stored = self.admission.apply(&manifest, None).map_err(|error| {
+            let complaint = error.complaints().next().unwrap_or_default();
+            invalid(complaint.strip_prefix(&format!("{}: ", manifest.title())).unwrap_or(complaint))
+        })?;
+        Ok(stored["spec"].take())
+    }
+
+    fn remember(&mut self, object: &Object, mut resource: Resource) {
+        let kind = object.kind();
+        if !kind.is_referenced() {
+            return;
+        }
+        for field in kind.status {
+            put(
+                &mut resource.status,
+                field.status,
+                object.wire.pointer(field.wire).cloned().unwrap_or_default(),
+            );
+        }
+        if kind.identity.spec.is_none() {
+            put(&mut resource.status, kind.identity.status, json!(object.id()));
+        }
+        self.resources.insert((kind.name, object.name.clone()), resource);
+    }
+}
+
+fn compare(
+    kind: &Kind,
+    resource: &Resource,
+    desired: (Value, Value),
+    live: &Value,
+    parents: &Parents<'_>,
+) -> Vec<FieldDiff> {
+    let (body, canonical) = desired;
+    if kind.routes.ruleset.is_some() {
+        return ruleset::differences(kind, &(kind.hooks.canonical)(live, parents), &canonical);
+    }
+    let (key, key_parts, loose_key, rejects_duplicates, upload) = Default::default();
+    let desired = Desired { body, canonical, key, key_parts, loose_key, rejects_duplicates, upload };
+    differences(kind, resource, &[], &desired, live, parents)
+}
+
+fn invalid(problem: impl std::fmt::Display) -> String {
+    format!("its manifest would be invalid: {problem}")
+}

@@ -1,0 +1,75 @@
+//! Formats a manifest as YAML that kubectl and kustomize read back unchanged.
+
+use serde::{Serialize, Serializer};
+use serde_json::Value;
+use serde_saphyr::{DoubleQuoted, LitStr};
+
+use crate::manifest::{self, scalar};
+use crate::output::terminal::is_terminal_control;
+
+/// Formats one document, with its separator.
+pub(super) fn document(object: &Value) -> Result<String, String> {
+    let is_same =
+        |text: &String| manifest::parse("", text).is_ok_and(|it| it.len() == 1 && it[0].object == *object);
+    let text = |has_blocks| {
+        let options = serde_saphyr::ser_options! { prefer_block_scalars: false };
+        let text =
+            serde_saphyr::to_string_with_options(&Styled { value: object, has_blocks }, options).ok()?;
+        Some(format!("---\n{text}")).filter(is_same)
+    };
+    // YAML forbids these two characters, and the library does not escape them.
+    let is_allowed = |text: &String| !text.contains(['\u{fffe}', '\u{ffff}']);
+    text(true)
+        .or_else(|| text(false))
+        .filter(is_allowed)
+        .ok_or_else(|| "kubectl would read one of its values differently".to_owned())
+}
+
+/// Whether text has no characters that are invisible or that YAML treats specially, besides line breaks and tabs.
+pub(super) fn is_printable(text: &str) -> bool {
+    text.chars().all(|c| {
+        matches!(c, '\n' | '\r' | '\t')
+            || !is_terminal_control(c) && !matches!(c, '\u{feff}' | '\u{fffe}' | '\u{ffff}')
+    })
+}
+
+/// A value whose strings are quoted wherever any YAML version could read them as something else.
+struct Styled<'v> {
+    value: &'v Value,
+    /// Whether text of several lines is written as a block.
+    has_blocks: bool,
+}
+
+impl Serialize for Styled<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let styled = |value| Styled { value, has_blocks: self.has_blocks };
+        match self.value {
+            Value::String(text) if self.has_blocks && is_block(text) => LitStr(text).serialize(serializer),
+            Value::String(text) => Text(text).serialize(serializer),
+            Value::Array(items) => serializer.collect_seq(items.iter().map(styled)),
+            Value::Object(members) => {
+                serializer.collect_map(members.iter().map(|(key, it)| (Text(key), styled(it))))
+            }
+            other => other.serialize(serializer),
+        }
+    }
+}
+
+fn is_block(text: &str) -> bool {
+    text.contains('\n')
+        && is_printable(text)
+        && !text.contains('\r')
+        && !text.starts_with(char::is_whitespace)
+}
+
+struct Text<'t>(&'t str);
+
+impl Serialize for Text<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        // A leading digit could start a number or a date, which kustomize rewrites.
+        let is_plain = self.0.starts_with(|c: char| c.is_ascii_alphabetic() || "_/(".contains(c))
+            && self.0.chars().all(|c| matches!(c, ' '..='~'))
+            && scalar::resolve(self.0).is_some_and(|value| value.is_string());
+        if is_plain { serializer.serialize_str(self.0) } else { DoubleQuoted(self.0).serialize(serializer) }
+    }
+}

@@ -1,0 +1,82 @@
+//! Applies the user's manifests to a new sandbox.
+
+use anyhow::anyhow;
+use harness::world::World;
+use sandbox::cloudflare::Plan;
+use sandbox::kubernetes::ApiServer;
+use serde_json::json;
+
+use super::{copied, registration};
+use crate::manifest::validation::{self, ValidationError};
+use crate::manifest::{self, Manifest, skipped};
+use crate::output::progress::Progress;
+
+/// The most validation errors to print. More would scroll the first one off the screen.
+const ERRORS_SHOWN: usize = 10;
+
+/// Registers the manifests' accounts in the simulated Cloudflare and applies the manifests. Returns notes about them.
+pub(super) fn load(
+    world: &World,
+    manifests: &mut Vec<Manifest>,
+    plan: Plan,
+    progress: &Progress,
+) -> anyhow::Result<Vec<String>> {
+    let ours = manifests.iter().filter(|manifest| validation::is_ours(manifest));
+    let mut notes: Vec<String> = ours.flat_map(Manifest::notes).collect();
+    notes.extend(copied::reset(manifests));
+    registration::register(&world.cloudflare, manifests, plan);
+    registration::replace_placeholder(manifests);
+    notes.extend(skipped::note(&apply(world, manifests, progress)?));
+    Ok(notes)
+}
+
+/// Applies namespaces first, then the other manifests in order. Returns the titles of those that are skipped because
+/// neither kflare nor the sandbox knows their kind. The error lists all rejected manifests.
+pub(super) fn apply(
+    world: &World,
+    manifests: &[Manifest],
+    progress: &Progress,
+) -> anyhow::Result<Vec<String>> {
+    let (mut errors, mut unknown) = (Vec::new(), Vec::new());
+    let (namespaces, others): (Vec<_>, Vec<_>) =
+        manifests.iter().partition(|manifest| manifest.object["kind"] == "Namespace");
+    for (done, manifest) in namespaces.into_iter().chain(others).enumerate() {
+        progress.set_message(|| format!("applying manifests: {done} of {}", manifests.len()));
+        if let Some(namespace) = manifest.object["metadata"]["namespace"].as_str() {
+            create_namespace(world, namespace);
+        }
+        let is_unrelated = || {
+            !validation::looks_like_kflare_resource(manifest)
+                && validation::misspelled_builtin(manifest).is_none()
+        };
+        match manifest::apply::of_any_size(
+            &world.kubernetes,
+            manifest.object.clone(),
+            ApiServer::apply_strictly,
+        ) {
+            Ok(_) => {}
+            Err(status) if validation::is_unserved(&status) && is_unrelated() => {
+                unknown.push(skipped::title(manifest))
+            }
+            Err(status) => {
+                errors.extend(ValidationError::read(manifest, &status).to_string().lines().map(str::to_owned))
+            }
+        }
+    }
+    let more = errors.len().saturating_sub(ERRORS_SHOWN);
+    errors.truncate(ERRORS_SHOWN);
+    match errors.as_slice() {
+        [] => Ok(unknown),
+        shown if more > 0 => Err(anyhow!("{}\nand {more} more", shown.join("\n"))),
+        shown => Err(anyhow!("{}", shown.join("\n"))),
+    }
+}
+
+/// Creates a missing namespace, since manifests often assume that theirs exists.
+pub(super) fn create_namespace(world: &World, name: &str) {
+    if world.kubernetes.get("Namespace", None, name).is_none() {
+        let namespace = json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name } });
+        // An invalid name is reported for the manifest that uses it, with its file and line.
+        let _ = world.kubernetes.apply(namespace);
+    }
+}

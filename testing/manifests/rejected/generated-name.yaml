@@ -1,0 +1,9 @@
+apiVersion: kflare.dev/v1alpha1
+kind: DNSRecord
+metadata:
+  generateName: r
+spec:
+  zoneRef: {name: example-com}
+  name: r
+  type: A
+  content: 192.0.2.1
