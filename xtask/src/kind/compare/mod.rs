@@ -88,6 +88,7 @@ impl Comparison<'_> {
             ("routes.batch.usage", "GET", usage.map(|usage| &usage.path)),
             ("routes.before_delete", "DELETE", routes.before_delete.as_ref().map(|call| &call.path)),
             ("routes.upload", "GET", routes.upload.as_ref().map(|upload| &upload.settings)),
+            ("routes.upload", "GET", routes.upload.as_ref().map(|upload| &upload.content)),
             ("routes.upload", "DELETE", routes.upload.as_ref().map(|upload| &upload.secret)),
             ("secret.verify", "GET", table.secret.as_ref().map(|secret| &secret.verify)),
             ("issued.path", "GET", table.issued.as_ref().map(|issued| &issued.path)),
