@@ -34,12 +34,14 @@ pub(super) fn by_kflare(facts: &History, object: ObjectKind) -> impl Iterator<It
     changes.filter(|change| !is_cascade(facts, change))
 }
 
-/// The resources that ever had the ref of the rule that changed, in either spelling of their kind.
+/// The resources that ever had the ref of the rule that changed, in either spelling of their kind, or that
+/// asked to adopt it.
 pub(super) fn owners<'f>(facts: &'f History, change: &Change) -> Vec<&'f Versions> {
     let has_ref = |life: &&Versions| {
         let (namespace, name) = key(life.last());
         let spellings = [life.kind.clone(), life.kind.to_lowercase()];
         spellings.iter().any(|kind| json(change)["ref"] == resource_ref(kind, &namespace, &name))
+            || life.versions.iter().any(|version| annotation(&version.object, names::ADOPT_ID) == change.id)
     };
     facts.lives.values().filter(|life| RuleModel::is_rule_kind(&life.kind)).filter(has_ref).collect()
 }
@@ -52,8 +54,9 @@ pub(super) fn recent<'f>(lives: &[&'f Versions], at: Timestamp) -> Vec<&'f Value
 
 /// Whether a resource is being deleted, and its policy is to delete its object.
 pub(super) fn asks_for_deletion(facts: &History, resource: &Value) -> bool {
-    // Rules are never adopted, so the annotation has no effect on them.
-    let is_adopted = annotation(resource, names::ADOPTED) == "true" && RuleModel::of(resource).is_none();
+    // For a rule, the annotation counts only with the label that names the adopted rule.
+    let is_adopted = annotation(resource, names::ADOPTED) == "true"
+        && (RuleModel::of(resource).is_none() || resource["metadata"]["labels"][names::RULE_ID].is_string());
     let is_default = !facts.keeps_by_default && !is_adopted;
     let policy = annotation(resource, names::DELETION_POLICY);
     is_going(resource) && (policy == "delete" || policy.is_empty() && is_default)
