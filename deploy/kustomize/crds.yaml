@@ -6323,7 +6323,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 3e149e5da10eaf858f50662bfe44088b930c8f445f3959c861ca0a0f8b61cead)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 ca76b2c8044d39a338342a05f04ebf51b13f06c5d79c6c4dec27bb8c4d630afe)
       by kindgen, do not edit.
   labels:
     app.kubernetes.io/instance: kflare

@@ -43,7 +43,9 @@ fn complaints(root: &Path) -> Result<Vec<String>> {
     let mut complaints = Vec::new();
     for file in &files {
         let path = file.strip_prefix(root).unwrap_or(file).to_string_lossy().into_owned();
-        let text = fs::read_to_string(file).with_context(|| format!("could not read {path}"))?;
+        // Some test inputs are in other encodings on purpose.
+        let bytes = fs::read(file).with_context(|| format!("could not read {path}"))?;
+        let text = String::from_utf8_lossy(&bytes);
         words(&path, &text, &mut complaints);
         if path.ends_with(".rs") {
             source(&path, &text, &mut complaints);

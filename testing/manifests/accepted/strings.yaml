@@ -139,7 +139,7 @@ spec:
   name: text-12
   type: A
   content: 192.0.2.1
-  comment: "\u00e9\x41\_\/"
+  comment: "\u00e9\x41\_\\/"
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord

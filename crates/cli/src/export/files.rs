@@ -2,6 +2,7 @@
 //!
 //! Paths consist of resource names and kinds only, never of text from Cloudflare.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::Path;
@@ -10,6 +11,7 @@ use anyhow::{Context, bail};
 use plan::decide::deletion::listed;
 
 use super::convert::Document;
+use crate::manifest::{self, Manifest};
 use crate::output::terminal::escaped;
 
 pub(super) const KUSTOMIZATION: &str = "kustomization.yaml";
@@ -54,25 +56,56 @@ pub(super) fn ensure_new<'p>(
     Ok(())
 }
 
-/// Writes the files. Returns a warning if the old kustomization listed files that the new one does not.
+/// Writes the files. An existing kustomization keeps its content and gains the new files. Returns warnings.
 pub(super) fn write(directory: &Path, documents: &[Document], overwrites: bool) -> anyhow::Result<String> {
-    let files = layout(documents);
+    let (mut files, mut warnings) = (layout(documents), String::new());
     ensure_new(directory, files.iter().map(|(path, _)| path.as_str()).filter(|_| !overwrites))?;
-    let old = fs::read_to_string(directory.join(KUSTOMIZATION)).unwrap_or_default();
+    let old = |path: &str| manifest::read_text(&directory.join(path)).ok();
+    if let Some(kustomization) = old(KUSTOMIZATION) {
+        files.pop();
+        let is_listed = |path: &str| kustomization.lines().any(|line| line.contains(path));
+        let missing: Vec<String> =
+            files.iter().map(|(path, _)| path.clone()).filter(|it| !is_listed(it)).collect();
+        match with_resources(&kustomization, &missing) {
+            _ if missing.is_empty() => {}
+            Some(text) => files.push((KUSTOMIZATION.to_owned(), text)),
+            None => {
+                warnings +=
+                    &format!("Warning: add {} to the resources in {KUSTOMIZATION}.\n", missing.join(", "))
+            }
+        }
+    }
+    let mut dropped = Vec::new();
     for (path, text) in &files {
+        if let Some(old) = old(path).filter(|old| old != text) {
+            dropped.extend(titles(&old).difference(&titles(text)).cloned());
+        }
         let path = directory.join(path);
         replace(&path, text).with_context(|| format!("cannot write {}", shown(&path)))?;
     }
-    let entries = old.lines().filter_map(|line| line.trim().strip_prefix("- "));
-    let dropped = entries.filter(|entry| !files.iter().any(|(path, _)| path == entry));
-    let dropped: Vec<String> = dropped.map(escaped).collect();
-    Ok(match dropped.is_empty() {
-        true => String::new(),
-        false => format!(
-            "Warning: the new {KUSTOMIZATION} no longer has {}. No file was deleted.\n",
-            listed(&dropped)
-        ),
-    })
+    if !dropped.is_empty() {
+        let dropped = listed(&dropped);
+        warnings += &format!(
+            "Warning: the overwritten files no longer define {dropped}. Pruning would delete those.\n"
+        );
+    }
+    Ok(warnings)
+}
+
+/// Adds entries to a kustomization as text, which keeps its comments. Returns `None` unless `resources` is a block list.
+fn with_resources(kustomization: &str, paths: &[String]) -> Option<String> {
+    let lines: Vec<&str> = kustomization.split_inclusive('\n').collect();
+    let key = lines.iter().position(|line| line.trim_end() == "resources:")?;
+    let first = lines.get(key + 1)?;
+    let indent = &first[..first.len() - first.trim_start().strip_prefix("- ")?.len()];
+    let ending = &lines[key]["resources:".len()..];
+    let entries: String = paths.iter().map(|path| format!("{indent}{path}{ending}")).collect();
+    Some([lines[..=key].concat(), entries, lines[key + 1..].concat()].concat())
+}
+
+/// The kind and name of each object in a file.
+fn titles(text: &str) -> BTreeSet<String> {
+    manifest::parse("", text).iter().flatten().map(Manifest::title).collect()
 }
 
 /// Replaces a file in one step, so that a full disk does not destroy the old one and a link is not followed.

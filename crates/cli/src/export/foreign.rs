@@ -1,11 +1,13 @@
-//! Finds the records and tunnels that another tool owns. If kflare adopted them, the two would overwrite each other.
+//! Finds the records, tunnels and rules that another tool owns. If kflare adopted them, the two would overwrite each other.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
+use kinds::hooks::rule::REF_PREFIX;
 use plan::ingress::owner_record;
 use serde_json::Value;
 
-use super::object::{Inventory, RECORD, TUNNEL};
+use super::object::{Inventory, Object, RECORD, TUNNEL};
 
 /// The start of the content of external-dns's ownership records.
 const HERITAGE: &str = "heritage=external-dns";
@@ -53,9 +55,26 @@ pub(super) fn mark(inventory: &mut Inventory) {
             owned.push((at, INGRESS));
         }
     }
-    for (at, why) in owned {
+    for (at, why) in owned.into_iter().chain(shared_phases(&inventory.objects)) {
         inventory.objects[at].obstacle.get_or_insert_with(|| why.to_owned());
     }
+}
+
+/// Returns the rules of each phase that has a rule made by kflare. Cloudflare does not show that rule's priority, so no
+/// priority for the others is known to keep the order.
+fn shared_phases(objects: &[Object]) -> Vec<(usize, &'static str)> {
+    let is_ours =
+        |it: &Object| it.kind().routes.ruleset.is_some() && text(&it.wire, "ref").starts_with(REF_PREFIX);
+    let phases: BTreeSet<_> =
+        objects.iter().filter(|it| is_ours(it)).map(|it| Rc::as_ptr(&it.list)).collect();
+    let why = |rule| match is_ours(rule) {
+        true => "a kflare resource created it",
+        false => {
+            "its phase has rules that kflare created, so adopt it by hand with a priority that keeps the order"
+        }
+    };
+    let rules = objects.iter().enumerate().filter(|(_, it)| phases.contains(&Rc::as_ptr(&it.list)));
+    rules.map(|(at, rule)| (at, why(rule))).collect()
 }
 
 /// Returns the records that an ownership record of external-dns stands for. Its name is their name, after an optional

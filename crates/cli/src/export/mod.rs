@@ -33,6 +33,7 @@ use self::object::Inventory;
 use crate::flags::cloudflare_url;
 use crate::manifest::{self, source};
 use crate::output::progress::{Progress, ProgressHandle};
+use crate::output::terminal::escaped;
 use crate::plan::TOKEN;
 use crate::plan::calls::Calls;
 
@@ -47,6 +48,9 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     }
     let progress = Progress::begin("reading");
     let mut inventory = match &arguments.from_zone_file {
+        Some(path) if path.as_os_str() != "-" && (path.is_dir() || !path.exists()) => {
+            bail!("{} is not a file: pass a zone file, or - for standard input", escaped(&source::name(path)))
+        }
         Some(path) => {
             zone_file::read(&source::name(path), &manifest::read_text(path)?, arguments.only_zone()?)?
         }
@@ -56,7 +60,9 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     drop(progress);
     if documents.is_empty() {
         eprint!("{}", summary::problems(&inventory));
-        bail!("found nothing to export");
+        let is_account_unread = inventory.unread.iter().any(|it| it.parent.is_none());
+        let hint = ": check that --account-id is the ID of an account that the token may read, not of a zone";
+        bail!("found nothing to export{}", if is_account_unread { hint } else { "" });
     }
     let mut summary = summary::render(&inventory, &documents, arguments);
     match &arguments.output {

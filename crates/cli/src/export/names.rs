@@ -1,12 +1,13 @@
 //! Chooses the name of each resource, such as `example-com-www-a`.
 //!
-//! Where names collide, the oldest object keeps the short one. Adding an object therefore renames no other.
+//! Where names collide, the oldest object keeps the short one. Adding an object therefore renames no other. Rules have
+//! no creation time, so none of them keeps it: a name must never pass from one rule to another.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sha2::{Digest, Sha256};
 
-use super::object::{Inventory, Object};
+use super::object::{Inventory, Object, ZONE};
 
 /// The longest name before a suffix is added. Longer ones are hard to read, although Kubernetes allows 253 characters.
 const NAME_CHARACTERS_MAX: usize = 63;
@@ -23,23 +24,34 @@ pub(super) fn assign(inventory: &mut Inventory, account: Option<&str>) {
         let objects = &inventory.objects;
         let mut order: Vec<usize> =
             (0..objects.len()).filter(|at| objects[*at].kind().name == kind.name).collect();
-        // Rules have no creation time, and keep the order in which they run.
         order.sort_by_cached_key(|at| {
             let created = objects[*at].wire.pointer(kind.identity.created).and_then(|time| time.as_str());
             created.map(|time| (time.parse::<jiff::Timestamp>().ok(), objects[*at].id().to_owned()))
         });
+        let choices = |at: usize| match objects[at].parent {
+            Some(parent) => candidates(&objects[at], &objects[parent]),
+            None => vec![account.map_or_else(|| of_account(&objects[at]), str::to_owned)],
+        };
+        let choices: Vec<(usize, Vec<String>)> = order.into_iter().map(|at| (at, choices(at))).collect();
+        let mut wanted: BTreeMap<&str, usize> = BTreeMap::new();
+        choices.iter().for_each(|(_, names)| *wanted.entry(&names[0]).or_default() += 1);
+        let zones = objects.iter().filter(|it| it.kind().name == ZONE).map(|it| it.name.clone()).collect();
         let mut taken = BTreeSet::new();
-        for at in order {
-            let object = &inventory.objects[at];
-            let name = match object.parent.map(|parent| &inventory.objects[parent]) {
-                Some(parent) => {
-                    candidates(object, parent).into_iter().find(|name| taken.insert(name.clone()))
-                }
-                None => Some(account.map_or_else(|| of_account(object), str::to_owned)),
-            };
-            inventory.objects[at].name = name.unwrap_or_default();
+        for (at, names) in &choices {
+            let is_shared = kind.routes.ruleset.is_some() && wanted[names[0].as_str()] > 1;
+            let zone = inventory.objects[*at].parent.map(|parent| inventory.objects[parent].name.as_str());
+            let skipped = is_shared || zone.is_some_and(|zone| fits_another_zone(&names[0], zone, &zones));
+            let name = names.iter().skip(skipped.into()).find(|name| taken.insert(*name));
+            inventory.objects[*at].name = name.cloned().unwrap_or_default();
         }
     }
+}
+
+/// Whether a name in one zone also starts with the longer name of another, as `au.example.com` does with
+/// `example.com.au`. That zone's objects may not have been read, so the name is left to them.
+fn fits_another_zone(name: &str, zone: &str, zones: &BTreeSet<String>) -> bool {
+    let mut prefixes = name.match_indices('-').map(|(at, _)| &name[..at]).chain([name]);
+    zones.contains(zone) && prefixes.any(|prefix| prefix.len() > zone.len() && zones.contains(prefix))
 }
 
 fn of_account(account: &Object) -> String {

@@ -5,7 +5,7 @@ use std::convert::Infallible;
 use std::rc::Rc;
 
 use anyhow::{anyhow, bail};
-use cf_api::error::Class;
+use cf_api::error::{ApiError, Class};
 use futures::{StreamExt, stream};
 use http::header::CONTENT_TYPE;
 use kinds::export::{Download, DownloadedFile, Export};
@@ -33,6 +33,11 @@ const PAGE_SIZE: u32 = 1_000;
 
 /// The response header that names a Worker's main module.
 const ENTRY_POINT: &str = "cf-entrypoint";
+
+/// R2's error codes for a jurisdiction that the account lacks, and for an account without R2. Both come with HTTP 403,
+/// but no permission helps.
+const NO_JURISDICTION: i64 = 10_003;
+const NOT_ENABLED: i64 = 10_042;
 
 struct Reading<'r> {
     reader: &'r Reader,
@@ -76,10 +81,7 @@ impl Reading<'_> {
             match get(self.reader, &list, kind.routes.item, self.account).await {
                 Ok(account) => wire["name"] = account["name"].clone(),
                 Err(ReadFault::Api(error)) if error.class() == Class::Unauthorized => {
-                    bail!(
-                        "Cloudflare rejected the token in {TOKEN}: check that it is an active API token ({})",
-                        error.text()
-                    )
+                    return Err(rejected(&error));
                 }
                 Err(fault) => self.refused(&list, None, &fault)?,
             }
@@ -115,6 +117,9 @@ impl Reading<'_> {
             let object = |(wire, position)| Object::new(&list, Some(parent), position, wire, state.clone());
             match result {
                 Ok(objects) => self.inventory.objects.extend(objects.into_iter().zip(1..).map(object)),
+                // The default jurisdiction comes first, and shows whether the token may read the product.
+                Err(ReadFault::Api(error))
+                    if error.has_code(NO_JURISDICTION) && done > 0 && !kind.routes.headers.is_empty() => {}
                 Err(fault) => self.refused(&list, Some(parent), &fault)?,
             }
         }
@@ -167,7 +172,7 @@ impl Reading<'_> {
             anyhow::Ok(())
         };
         let mut results =
-            std::pin::pin!(stream::iter(objects).map(|it| read(it)).buffered(CONCURRENT_READS).enumerate());
+            std::pin::pin!(stream::iter(objects).map(read).buffered(CONCURRENT_READS).enumerate());
         while let Some((done, result)) = results.next().await {
             self.progress.set_message(|| format!("reading {}: {} of {total}", kind.plural, done + 1));
             result?;
@@ -216,12 +221,20 @@ fn refusal(kind: &Kind, fault: &ReadFault) -> anyhow::Result<String> {
         _ if is_temporary(fault) => {
             Err(anyhow!("cannot read the {}, so nothing was written: {why}; try again", kind.plural))
         }
-        ReadFault::Api(error) if error.may_lack_permission() => {
+        ReadFault::Api(error) if error.may_lack_permission() && !error.has_code(NOT_ENABLED) => {
             let name = permission.name.replace(": Edit", ": Read");
             Ok(format!("the token needs {name:?} on the {} ({why})", permission.on))
         }
+        ReadFault::Api(error) if error.class() == Class::Unauthorized => Err(rejected(error)),
         _ => Ok(format!("Cloudflare refused the read: {why}")),
     }
+}
+
+fn rejected(error: &ApiError) -> anyhow::Error {
+    anyhow!(
+        "Cloudflare rejected the token in {TOKEN}: check that it is an active API token ({})",
+        error.text()
+    )
 }
 
 async fn get(

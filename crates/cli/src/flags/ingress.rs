@@ -101,11 +101,11 @@ impl IngressArguments {
     /// placeholder is used, so that only its rules are shown.
     ///
     /// # Errors
-    /// Fails like [`Self::config`], but only if `is_asked_for` is set. Otherwise incomplete flags are ignored, because
-    /// other tools use the same environment variables.
+    /// Fails like [`Self::config`], but only if `is_asked_for` and a tunnel name are set. Otherwise incomplete flags are
+    /// ignored, because `kflare export` and other tools use the same environment variables.
     pub fn dry_run_config(&self, namespace: &str, is_asked_for: bool) -> anyhow::Result<IngressConfig> {
         let flags = match self.flags() {
-            Err(_) if !is_asked_for => None,
+            Err(_) if !is_asked_for || self.cloudflare_tunnel_name.is_none() => None,
             flags => flags?,
         };
         let unsaid = || DefaultTunnel { name: String::new(), access: DefaultTunnelAccess::Unsaid };

@@ -4,6 +4,7 @@
 use std::fmt;
 
 use harness::text::nearest::nearest;
+use kinds::names;
 use sandbox::kubernetes::{Reason, Status};
 use serde_json::Value;
 
@@ -154,8 +155,9 @@ fn unquoted(manifest: &Manifest) -> Vec<(Location, String)> {
                     let is_it = |text: &&str| scalar::resolve(text).as_ref() == Some(plain);
                     let text = manifest.spelling(location.line, name).filter(is_it);
                     let text = text.map_or_else(|| plain.to_string(), str::to_owned);
+                    let fixed = plain.as_bool().and_then(|is_on| switch(name, is_on)).unwrap_or(&text);
                     format!(
-                        "is {text} without quotes: {word} values must be strings, so write {name}: \"{text}\""
+                        "is {text} without quotes: {word} values must be strings, so write {name}: \"{fixed}\""
                     )
                 }
             };
@@ -165,11 +167,19 @@ fn unquoted(manifest: &Manifest) -> Vec<(Location, String)> {
     of("labels", "label").chain(of("annotations", "annotation")).collect()
 }
 
+/// How an annotation that kflare reads spells a boolean, where YAML has many spellings.
+fn switch(annotation: &str, is_on: bool) -> Option<&'static str> {
+    let is_read = annotation.starts_with(names::GROUP) || names::ingress::ANNOTATIONS.contains(&annotation);
+    let words =
+        if annotation == names::ingress::PROXY_SSL_VERIFY { ["off", "on"] } else { ["false", "true"] };
+    is_read.then_some(words[usize::from(is_on)])
+}
+
 /// Whether a manifest is probably meant to be a kflare resource: its API group is kflare's or resembles it, or it has
 /// one of kflare's kinds and no group.
 pub(crate) fn looks_like_kflare_resource(manifest: &Manifest) -> bool {
     let word = |field: &str| manifest.object[field].as_str().unwrap_or_default();
-    let ours = kinds::names::GROUP;
+    let ours = names::GROUP;
     let Some((group, _)) = word("apiVersion").split_once('/') else {
         return kinds::kind(word("kind")).is_some();
     };
@@ -197,7 +207,7 @@ pub(crate) fn misspelled_builtin(manifest: &Manifest) -> Option<(&'static str, &
 
 /// Whether a manifest has one of kflare's kinds and the supported API version.
 pub(crate) fn is_ours(manifest: &Manifest) -> bool {
-    manifest.object["apiVersion"] == kinds::names::API_VERSION
+    manifest.object["apiVersion"] == names::API_VERSION
         && manifest.object["kind"].as_str().is_some_and(|kind| kinds::kind(kind).is_some())
 }
 
@@ -218,7 +228,7 @@ fn unknown_kind(manifest: &Manifest) -> String {
     let (api_version, kind) = (word("apiVersion"), word("kind"));
     let names = || kinds::KINDS.iter().map(|kind| kind.name);
     if names().any(|name| name == kind) {
-        return format!("{kind} requires apiVersion {}, not {api_version}", kinds::names::API_VERSION);
+        return format!("{kind} requires apiVersion {}, not {api_version}", names::API_VERSION);
     }
     match misspelled_builtin(manifest) {
         Some((version, name)) if name == kind => {
@@ -270,6 +280,22 @@ mod tests {
     }
 
     #[test]
+    fn the_advice_for_an_unquoted_boolean_is_a_value_that_the_annotation_takes() {
+        use kinds::names::ingress::{NO_TLS_VERIFY, PROXY_SSL_VERIFY};
+        for (name, written, advised) in [
+            (PROXY_SSL_VERIFY, "on", "on"),
+            (PROXY_SSL_VERIFY, "false", "off"),
+            (NO_TLS_VERIFY, "Yes", "true"),
+            ("example.com/a", "Yes", "Yes"),
+        ] {
+            let said = refused(&format!(
+                "apiVersion: v1\nkind: Secret\nmetadata:\n  name: a\n  annotations:\n    {name}: {written}\n"
+            ));
+            assert!(said.ends_with(&format!("so write {name}: \"{advised}\"")), "{said}");
+        }
+    }
+
+    #[test]
     fn a_label_or_annotation_without_quotes_is_named_with_its_line() {
         let said = refused(
             "apiVersion: kflare.dev/v1alpha1\nkind: DNSRecord\nmetadata:\n  name: a\n  labels:\n    v: 1.50\n  annotations:\n\
@@ -283,7 +309,7 @@ mod tests {
                 "a.yaml: document 1 (line 9): DNSRecord a: annotation empty has no value: use \"\" for an empty string, \
                  or remove it",
                 "a.yaml: document 1 (line 8): DNSRecord a: annotation kflare.dev/paused is on without quotes: \
-                 annotation values must be strings, so write kflare.dev/paused: \"on\"",
+                 annotation values must be strings, so write kflare.dev/paused: \"true\"",
                 "a.yaml: document 1 (line 10): DNSRecord a: annotation list is a list: annotation values must be strings",
             ]
         );

@@ -33,7 +33,8 @@ pub(super) type Parsed = (Value, Vec<LineMessage>);
 /// Parses one document. Like kubectl, it ignores whatever follows an end marker (`...`).
 pub(super) fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, LineMessage> {
     let parser = Parser::new_from_str(text);
-    let mut builder = Builder { parser, budget, anchors: BTreeMap::new(), warnings: Vec::new(), line: 1 };
+    let mut builder =
+        Builder { text, parser, budget, anchors: BTreeMap::new(), warnings: Vec::new(), line: 1 };
     let value = builder.document().map_err(|problem| match problem {
         Problem::Syntax(error) => LineMessage { line: Some(error.marker().line()), said: syntax(&error) },
         Problem::Other(said) => LineMessage { line: Some(builder.line), said },
@@ -53,6 +54,7 @@ impl From<Exceeded> for Problem {
 }
 
 struct Builder<'t, 'b> {
+    text: &'t str,
     parser: Parser<'t, StrInput<'t>>,
     budget: &'b mut Budget,
     anchors: BTreeMap<usize, Value>,
@@ -69,6 +71,12 @@ impl<'t> Builder<'t, '_> {
             if event.is_node() || matches!(event, Event::SequenceEnd | Event::MappingEnd | Event::DocumentEnd)
             {
                 self.line = span.start.line();
+                let is_quoted = matches!(event, Event::Scalar(_, ScalarStyle::DoubleQuoted, ..));
+                if is_quoted && span.slice(self.text).is_some_and(has_escaped_slash) {
+                    return Err(Problem::Other(
+                        r"kubectl does not accept the escape \/: write / instead".to_owned(),
+                    ));
+                }
                 return Ok(event);
             }
         }
@@ -103,7 +111,8 @@ impl<'t> Builder<'t, '_> {
     }
 
     fn scalar(&mut self, text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Result<Value, Problem> {
-        let invalid = |problem: &str| Problem::Other(format!("{} {problem}", quoted(text)));
+        // The value is not quoted, because it may be a secret.
+        let invalid = |problem: &str| Problem::Other(format!("the value {problem}"));
         let resolved =
             || scalar::resolve(text).ok_or_else(|| invalid("is not a finite number: put it in quotes"));
         let is_of_type = match tag.map(|tag| tag.suffix_in_namespace("tag:yaml.org,2002:")) {
@@ -171,6 +180,11 @@ impl<'t> Builder<'t, '_> {
     fn warn(&mut self, said: String) {
         self.warnings.push(LineMessage { line: Some(self.line), said });
     }
+}
+
+/// YAML 1.2 added this escape, and kubectl reads YAML 1.1.
+fn has_escaped_slash(quoted: &str) -> bool {
+    quoted.split(r"\\").any(|part| part.contains(r"\/"))
 }
 
 /// Copies the members of a mapping, or of a list of mappings in which the first takes precedence.
@@ -290,6 +304,8 @@ mod tests {
         });
         assert!(fault(&laughs).starts_with("anchors and aliases"), "{}", fault(&laughs));
         assert!(fault("a: [b\n").starts_with("invalid YAML: "), "{}", fault("a: [b\n"));
+        assert_eq!(read(r#"[ü, "\\/", '\/']"#).0, json!(["ü", r"\/", r"\/"]));
+        assert!(fault(r#"[ü, "\\\/"]"#).ends_with("write / instead"));
         for (text, problem) in
             [("a: .inf", "finite"), ("~: a", "a key is null"), ("<<: a", "mapping"), ("!!int a", "tag")]
         {

@@ -209,7 +209,7 @@ Examples:
   kflare plan --delete -f dns/
 
   # Write a pull request comment that includes the effect of removed files
-  kflare plan -k cloudflare/ --prune -l app.kubernetes.io/part-of=cloudflare -o markdown
+  kflare plan -k cloudflare/ --prune -l team=platform -o markdown
 
   # Show drift for the whole cluster
   kflare plan --all

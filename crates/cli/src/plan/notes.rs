@@ -1,4 +1,7 @@
-//! Builds the notes that a plan prints about repeated and oversized manifests, and about unread kinds.
+//! Builds the notes that a plan prints about repeated, oversized and risky manifests, and about unread kinds.
+
+use kinds::{Resource, names};
+use plan::MemberId;
 
 use super::inventory::Unlisted;
 use crate::manifest::{Location, Manifest, apply};
@@ -20,6 +23,17 @@ pub(super) fn too_large(manifest: &Manifest) -> Option<String> {
         format!(
             "{} is too large for a client-side apply; use `kubectl apply --server-side`",
             manifest.title()
+        )
+    })
+}
+
+/// The note for a manifest that removes the protection from deletion, which is not a change in Cloudflare yet.
+pub(super) fn no_longer_retained(member: &MemberId, before: &Resource, after: &Resource) -> Option<String> {
+    let is_retained = |it: &Resource| it.annotation(names::DELETION_POLICY) == Some("retain");
+    (is_retained(before) && !is_retained(after)).then(|| {
+        format!(
+            "{member} loses {}: retain, which keeps its object if the resource is deleted",
+            names::DELETION_POLICY
         )
     })
 }

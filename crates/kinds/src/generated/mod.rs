@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 5ef04e59677bbda0982d9bdf0e848d51edaef20a4c2514bc1e1a34766879cc18) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 1de210f619398a2f2896c3ea90b1e4b7cd6f1a20bf578c7dbaa4dae8629f3003) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod cache_rule;

@@ -66,7 +66,7 @@ impl Reader {
     /// Returns the last failure.
     pub async fn download(&self, request: &Request) -> Result<(HeaderMap, Vec<u8>), ReadFault> {
         let parse = |status, headers: &HeaderMap, body: &[u8], now| match status {
-            200 => Ok((headers.clone(), body.to_vec())),
+            200 | 204 => Ok((headers.clone(), body.to_vec())),
             _ => Err(envelope::parse(status, headers, body, now)
                 .err()
                 .unwrap_or(ApiError::new(status, Vec::new()))),

@@ -106,7 +106,12 @@ pub(crate) fn take_over(
     if step.is_none() && adoption == Adoption::Adopt {
         return Err(Hold::new(
             Reason::NotFound,
-            format!("found no {} to adopt that matches {}", member.kind.name, desired.key),
+            format!(
+                "found no {} to adopt that matches {}; to create it, remove annotation {}",
+                member.kind.name,
+                desired.key,
+                if adopt_id.is_some() { names::ADOPT_ID } else { names::ADOPTION_POLICY }
+            ),
         ));
     }
     Ok(step)

@@ -116,11 +116,14 @@ pub fn is_adopted(kind: &Kind, resource: &Resource) -> bool {
 }
 
 /// Returns the IDs of the rule that a resource has adopted. The label comes first, because it is written first. It counts
-/// only with the annotation that kflare writes with it.
+/// only with the annotation that kflare writes with it, and overrides the status only if `adopt-id` asks for that.
 pub(crate) fn adopted_rules(resource: &Resource) -> impl Iterator<Item = &str> {
-    let labelled =
-        resource.label(names::RULE_ID).filter(|_| resource.annotation(names::ADOPTED) == Some("true"));
-    labelled.into_iter().chain(resource.status_str(ADOPTED_ID))
+    let recorded = resource.status_str(ADOPTED_ID);
+    let is_trusted = |label: &&str| {
+        resource.annotation(names::ADOPTED) == Some("true")
+            && (recorded.is_none() || resource.annotation(names::ADOPT_ID) == Some(*label))
+    };
+    resource.label(names::RULE_ID).filter(is_trusted).into_iter().chain(recorded)
 }
 
 /// Returns true if the resource adopted the object with this ID. Checks both the status and the annotation, because

@@ -114,7 +114,7 @@ objects:
             stage
               PATCH DNSRecord apps/c {"metadata":{"annotations":{"kflare.dev/creating":null},"labels":{"kflare.dev/record-id":"new1"},"uid":"uid-c"}}
                 DNSRecord apps/c claim (no ownership proof needed)
-            status: DNSRecord apps/a Ready=False NotFound: found no DNSRecord to adopt that matches content=192.0.2.1 name=a.example.com type=A
+            status: DNSRecord apps/a Ready=False NotFound: found no DNSRecord to adopt that matches content=192.0.2.1 name=a.example.com type=A; to create it, remove annotation kflare.dev/adoption-policy
             next: DNSRecord apps/a After(60s, Drift)
             status: DNSRecord apps/b Ready=False InvalidAdoptionPolicy: annotation kflare.dev/adoption-policy is "always"; use "adopt" or "adopt-or-create", or remove it
             next: DNSRecord apps/b Resync

@@ -159,7 +159,7 @@ live:
 tunnel: {metadata: {name: edge, namespace: apps}, spec: {name: edge}, status: {tunnelID: 11111111-1111-4111-8111-111111111111, conditions: [{type: Ready, status: 'True'}]}}
 ",
         &expect![[r#"
-            status: TunnelConfiguration apps/a Ready=False NotFound: found no TunnelConfiguration to adopt that matches tunnel=11111111-1111-4111-8111-111111111111
+            status: TunnelConfiguration apps/a Ready=False NotFound: found no TunnelConfiguration to adopt that matches tunnel=11111111-1111-4111-8111-111111111111; to create it, remove annotation kflare.dev/adoption-policy
             next: TunnelConfiguration apps/a After(60s, Drift)
         "#]],
     );

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use expect_test::expect;
+use expect_test::{expect, expect_file};
 use sandbox::cloudflare::{Permission, Token};
 use sandbox::fault::{Fault, Target};
 
@@ -39,168 +39,7 @@ fn a_zone_is_exported_with_what_it_uses() {
         let output = export(world, "--zone Example.com. -n dns -o out").await.unwrap();
         let files =
             files::layout(&output.documents).into_iter().map(|(path, text)| format!("# {path}\n{text}"));
-        expect![[r##"
-            # account/cloudflareaccounts.yaml
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: CloudflareAccount
-            metadata:
-              name: sandbox
-            spec:
-              accountID: "0123456789abcdef0123456789abcdef"
-              tokenSecretRef:
-                name: cloudflare-token
-                namespace: kflare-system
-            # account/kvnamespaces.yaml
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: KVNamespace
-            metadata:
-              annotations:
-                kflare.dev/adoption-policy: adopt
-              name: sessions
-              namespace: dns
-            spec:
-              accountRef:
-                name: sandbox
-              title: Sessions
-            # account/tunnels.yaml
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: Tunnel
-            metadata:
-              annotations:
-                kflare.dev/adoption-policy: adopt
-              name: edge
-              namespace: dns
-            spec:
-              accountRef:
-                name: sandbox
-              name: edge
-            # account/tunnelconfigurations.yaml
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: TunnelConfiguration
-            metadata:
-              annotations:
-                kflare.dev/adoption-policy: adopt
-              name: edge
-              namespace: dns
-            spec:
-              ingress:
-              - hostname: app.example.com
-                service: http://app:80
-              tunnelRef:
-                name: edge
-            # account/workerscripts.yaml
-            ---
-            apiVersion: v1
-            data:
-              worker.js: |
-                export default { fetch() { return new Response("Hello World!"); } };
-            kind: ConfigMap
-            metadata:
-              name: api-code
-              namespace: dns
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: WorkerScript
-            metadata:
-              annotations:
-                kflare.dev/adoption-policy: adopt
-                kflare.dev/exported-hash: a1cf0d95bb1309dc
-              name: api
-              namespace: dns
-            spec:
-              accountRef:
-                name: sandbox
-              bindings:
-              - name: KEY
-                secretKeyRef:
-                  key: KEY
-                  name: api-secrets
-              - kvNamespaceRef:
-                  name: sessions
-                name: KV
-              name: api
-              scriptConfigMapRef:
-                key: worker.js
-                name: api-code
-            # zones/example-com/zones.yaml
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: Zone
-            metadata:
-              annotations:
-                kflare.dev/adoption-policy: adopt
-              name: example-com
-              namespace: dns
-            spec:
-              accountRef:
-                name: sandbox
-              name: example.com
-            # zones/example-com/dnsrecords.yaml
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: DNSRecord
-            metadata:
-              annotations:
-                kflare.dev/adoption-policy: adopt
-              name: example-com-app-cname
-              namespace: dns
-            spec:
-              name: app
-              tunnelRef:
-                name: edge
-              type: CNAME
-              zoneRef:
-                name: example-com
-            # zones/example-com/wafcustomrules.yaml
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: WAFCustomRule
-            metadata:
-              annotations:
-                kflare.dev/adopt-id: "4dbdf2ea07431b4790e9b27a46fbc23b"
-                kflare.dev/adoption-policy: adopt
-              name: example-com-block-bots
-              namespace: dns
-            spec:
-              action: block
-              description: Block bots
-              expression: cf.client.bot
-              priority: 10
-              zoneRef:
-                name: example-com
-            # zones/example-com/workerroutes.yaml
-            ---
-            apiVersion: kflare.dev/v1alpha1
-            kind: WorkerRoute
-            metadata:
-              annotations:
-                kflare.dev/adoption-policy: adopt
-              name: example-com-api
-              namespace: dns
-            spec:
-              pattern: example.com/api/*
-              workerScriptRef:
-                name: api
-              zoneRef:
-                name: example-com
-            # kustomization.yaml
-            apiVersion: kustomize.config.k8s.io/v1beta1
-            kind: Kustomization
-            resources:
-              - account/cloudflareaccounts.yaml
-              - account/kvnamespaces.yaml
-              - account/tunnels.yaml
-              - account/tunnelconfigurations.yaml
-              - account/workerscripts.yaml
-              - zones/example-com/zones.yaml
-              - zones/example-com/dnsrecords.yaml
-              - zones/example-com/wafcustomrules.yaml
-              - zones/example-com/workerroutes.yaml
-        "##]].assert_eq(&files.collect::<String>());
+        expect_file!["zone.golden"].assert_eq(&files.collect::<String>());
         expect![[r#"
             Exported 9 resources:
                   1  CloudflareAccount
@@ -369,6 +208,8 @@ fn a_brief_failure_is_retried_and_a_lasting_one_ends_the_export() {
         }
         let error = async |flags| export(world, flags).await.err().unwrap().to_string();
         assert!(error("--zone example.net").await.ends_with("the token sees only example.com, example.org"));
+        world.cloudflare.faults().arm(Fault::Unauthorized, records(), 0, 1);
+        assert!(error("").await.starts_with("Cloudflare rejected the token"));
         world.cloudflare.faults().arm(Fault::InternalError, records(), 0, u32::MAX);
         assert!(error("").await.starts_with("cannot read the dnsrecords, so nothing was written"));
         world.cloudflare.remove_token(TOKEN);
@@ -409,10 +250,20 @@ fn files_are_overwritten_only_with_force() {
     assert!(refused.ends_with("dnsrecords.yaml: pass --force, or another directory"), "{refused}");
     assert!(content().contains("192.0.2.1") && !directory.join(files::KUSTOMIZATION).exists());
     assert_eq!(files::write(&directory, &second, true).unwrap(), "");
-    let warning = files::write(&directory, &documents("example.org", "a A 192.0.2.3"), true).unwrap();
-    assert!(
-        warning.contains("no longer has zones/example-com/dnsrecords.yaml")
-            && content().contains("192.0.2.2")
+    assert!(content().contains("192.0.2.2"));
+    let kustomization = directory.join(files::KUSTOMIZATION);
+    fs::write(&kustomization, "# mine\nresources:\n- zones/example-com/dnsrecords.yaml\nlabels: []\n")
+        .unwrap();
+    assert_eq!(files::write(&directory, &documents("example.org", "a A 192.0.2.3"), true).unwrap(), "");
+    assert_eq!(
+        fs::read_to_string(&kustomization).unwrap(),
+        "# mine\nresources:\n- zones/example-org/dnsrecords.yaml\n- zones/example-com/dnsrecords.yaml\nlabels: []\n"
+    );
+    fs::write(&kustomization, "resources: []\n").unwrap();
+    assert_eq!(
+        files::write(&directory, &documents("example.com", "b A 192.0.2.3"), true).unwrap(),
+        "Warning: add zones/example-com/dnsrecords.yaml to the resources in kustomization.yaml.\n\
+         Warning: the overwritten files no longer define DNSRecord example-com-a-a. Pruning would delete those.\n"
     );
     fs::remove_dir_all(&directory).unwrap();
 }

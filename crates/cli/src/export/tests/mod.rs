@@ -1,6 +1,7 @@
 //! Tests of `kflare export` against the in-memory Cloudflare API, and their shared helpers.
 
 mod account;
+mod again;
 mod fill;
 mod round_trip;
 mod zone_file;

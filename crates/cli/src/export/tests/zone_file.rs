@@ -71,7 +71,7 @@ fn a_bind_file_becomes_records() {
         Skipped:
           DNSRecord SOA example.com ns1 hostmaster 2025010101 1d 2h 4w 1h (line 3): Cloudflare maintains this record itself
           DNSRecord NS example.com ns1.example.net (line 6): Cloudflare assigns the zone's name servers
-          DNSRecord SPF old.example.com "v=spf1 -all" (line 18): its manifest would be invalid: spec.type: Unsupported value: "SPF": supported values: "A", "AAAA", "CAA", "CERT", "CNAME", "DNSKEY", "DS", "HTTPS", "LOC", "MX", "NAPTR", "NS", "OPENPGPKEY", "PTR", "SMIMEA", "SRV", "SSHFP", "SVCB", "TLSA", "TXT", "URI"
+          DNSRecord SPF old.example.com "v=spf1 -all" (line 18): the type SPF is obsolete; make sure that a TXT record has this content
           DNSRecord A www.example.com.example.com 192.0.2.2 (line 19): its name has the zone twice; end the name in the file with a dot
           DNSRecord A other.example.net 192.0.2.3 (line 20): its name is outside example.com
           DNSRecord AAAA *.sub.example.com 2001:db8::1 (line 23): it repeats line 22
@@ -99,7 +99,27 @@ fn the_comments_of_cloudflares_export_are_read() {
               3  DNSRecord
 
         Skipped:
-          DNSRecord SOA example.com.example.com a.ns.cloudflare.com. dns.cloudflare.com. 1 10000 2400 604800 3600 (line 2): Cloudflare maintains this record itself
+          DNSRecord SOA example.com a.ns.cloudflare.com. dns.cloudflare.com. 1 10000 2400 604800 3600 (line 2): Cloudflare maintains this record itself
+
+        Note: the records need a Zone named example-com for example.com in their namespace.
+
+        Next, check what applying would do: kflare plan -f FILE
+    "#]].assert_eq(&converted(text));
+}
+
+#[test]
+fn the_habits_of_other_providers_are_understood() {
+    let text = "$ORIGIN example.com.\r\\052.dev 300 IN A 192.0.2.1\r@ 600 IN A Parked\r\
+        _sip._tcp.@ 3600 IN SRV 0 0 443 sip.example.net.\r@ 60 AWS ALIAS A lb.example.net. Z1 false\r";
+    expect![[r#"
+        example-com-sip-tcp-srv {"data":{"port":443,"priority":0,"target":"sip.example.net","weight":0},"name":"_sip._tcp","ttl":3600,"type":"SRV"}
+        example-com-wildcard-dev-a {"content":"192.0.2.1","name":"*.dev","ttl":300,"type":"A"}
+        Exported 2 resources:
+              2  DNSRecord
+
+        Skipped:
+          DNSRecord A example.com Parked (line 3): its manifest would be invalid: spec.content: is not an IPv4 address; write all four numbers, such as 192.0.2.10 (Cloudflare: 9005)
+          DNSRecord AWS example.com ALIAS A lb.example.net. Z1 false (line 5): it is an alias; replace it with a CNAME, which Cloudflare also allows at the apex
 
         Note: the records need a Zone named example-com for example.com in their namespace.
 

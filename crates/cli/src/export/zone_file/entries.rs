@@ -116,8 +116,16 @@ impl Entry {
         for word in &mut words[times] {
             *word = seconds(word).map_or_else(|| word.to_ascii_uppercase(), |seconds| seconds.to_string());
         }
-        let is_parsed =
-            PARSED.contains(&record_type.as_str()) && data.iter().all(|word| word.len() <= STRING_BYTES_MAX);
+        if let Some(owner) = words.first_mut().filter(|_| !self.is_indented) {
+            // Route 53 writes * as an octal escape, and GoDaddy ends some relative names with the origin's @.
+            *owner = owner.strip_suffix(".@").unwrap_or(owner).replace(r"\052", "*");
+        }
+        // GoDaddy exports words such as "Parked" instead of the addresses of its own services.
+        let is_word =
+            record_type == "A" && data.first().is_some_and(|it| it.starts_with(char::is_alphabetic));
+        let is_parsed = PARSED.contains(&record_type.as_str())
+            && !is_word
+            && data.iter().all(|word| word.len() <= STRING_BYTES_MAX);
         if directive.is_none()
             && !is_parsed
             && !data.is_empty()

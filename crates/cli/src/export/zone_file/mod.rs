@@ -37,13 +37,14 @@ const TAGS: &str = "cf_tags=";
 /// Reads the records of one zone. `zone` overrides the name that the file gives.
 pub(super) fn read(file: &str, text: &str, zone: Option<&str>) -> anyhow::Result<Inventory> {
     let file = escaped(file);
+    let text = &text.replace("\r\n", "\n").replace('\r', "\n");
     let entries = entries::split(text).map_err(|(line, problem)| anyhow!("{file}:{line}: {problem}"))?;
     if entries.len() > RECORDS_MAX {
         bail!("{file} has more than {RECORDS_MAX} records: split it into several files");
     }
     let zone = zone.map(str::to_owned).or_else(|| zone_name(&entries, text));
     let zone =
-        zone.with_context(|| format!("{file} has no SOA record and no $ORIGIN: name its zone with --zone"))?;
+        zone.with_context(|| format!("{file} does not say which zone it is for: name its zone with --zone"))?;
     let records = parse(&entries, &zone)
         .map_err(|problem| anyhow!("{file}:{}", cut(&escaped(&problem), MESSAGE_CHARACTERS)))?;
 
@@ -57,6 +58,10 @@ pub(super) fn read(file: &str, text: &str, zone: Option<&str>) -> anyhow::Result
     let (list, mut lines, mut adjusted) = (list(RECORD)?, BTreeMap::new(), Vec::new());
     for (entry, record) in records {
         let mut object = Object::new(&list, Some(1), entry.line, wire(entry, &record), State::Selected);
+        if object.wire["type"] == "SOA" {
+            // Cloudflare's export leaves out this name's final dot.
+            object.wire["name"] = json!(zone);
+        }
         // The key serves as the ID, so that names stay the same when lines move.
         object.wire["id"] = json!(format!("{:?}", object.key()));
         let first = *lines.entry(object.key()).or_insert(entry.line);
@@ -202,6 +207,10 @@ fn obstacle(record: &Value, zone: &str) -> Option<String> {
         "SOA" | "RRSIG" | "NSEC" | "NSEC3" | "NSEC3PARAM" => {
             Some("Cloudflare maintains this record itself".to_owned())
         }
+        "SPF" => Some("the type SPF is obsolete; make sure that a TXT record has this content".to_owned()),
+        "ALIAS" | "ANAME" | "AWS" => Some(
+            "it is an alias; replace it with a CNAME, which Cloudflare also allows at the apex".to_owned(),
+        ),
         "NS" if name == zone => Some("Cloudflare assigns the zone's name servers".to_owned()),
         _ if name != zone && !name.ends_with(&format!(".{zone}")) => {
             Some(format!("its name is outside {zone}"))

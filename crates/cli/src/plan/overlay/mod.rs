@@ -323,6 +323,7 @@ impl<'c> Layer<'c> {
     fn merge_into_existing(&mut self, member: &MemberId, mut applied: Resource) -> Resource {
         match self.overlay.before.get(member) {
             Some(before) => {
+                self.overlay.notes.extend(notes::no_longer_retained(member, before, &applied));
                 let mut resource = before.clone();
                 if resource.is_deleting() {
                     let note = "is being deleted; apply it again after the deletion has finished";

@@ -207,6 +207,7 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
             &expect![[r#"
                 - Zone default/example-com  a.yaml:1
                       will delete example.com from Cloudflare
+                      Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
                       Lost with it:
                         - DNSRecord A kept.example.com 192.0.2.2
                   DNSRecord default/kept  a.yaml:11

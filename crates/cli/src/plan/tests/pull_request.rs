@@ -80,6 +80,7 @@ fn deleting_a_zone_lists_what_is_lost_with_it() {
         expect![[r#"
             - Zone default/example-com  a.yaml:1
                   will delete example.com from Cloudflare
+                  Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
                   Lost with it:
                     - DNSRecord A kept.example.com 192.0.2.2
                     - DNSRecord TXT example.com v=spf1 -all
@@ -91,7 +92,8 @@ fn deleting_a_zone_lists_what_is_lost_with_it() {
                   will delete A www.example.com 192.0.2.1 from Cloudflare
 
             Plan: 0 to create, 0 to change, 2 to delete, 1 to retain, 3 more objects lost.
-        "#]].assert_eq(&text(&findings));
+        "#]]
+        .assert_eq(&text(&findings));
         let plan = json::render(&findings);
         let deletion = &plan["objects"].as_array().unwrap().iter().find(|it| it["kind"] == "Zone").unwrap()["actions"]
             [0];
@@ -99,6 +101,19 @@ fn deleting_a_zone_lists_what_is_lost_with_it() {
             (deletion["lost"].as_array().unwrap().len(), &deletion["unread"]),
             (3, &json!(["WorkerRoute"]))
         );
+    });
+}
+
+#[test]
+fn removing_the_retain_policy_gets_a_note() {
+    in_world(Options::default(), async |world| {
+        let plain = record("www", "type: A, content: 192.0.2.1");
+        let retained = plain.replacen("www", "www, annotations: {kflare.dev/deletion-policy: retain}", 1);
+        apply(world, &format!("{ZONE}{retained}"));
+        run(world).await;
+        assert_eq!(text(&ask(world, Ask::apply(&retained)).await.unwrap()), "No changes.\n");
+        let said = text(&ask(world, Ask::apply(&plain)).await.unwrap());
+        assert!(said.contains("DNSRecord default/www loses kflare.dev/deletion-policy: retain"), "{said}");
     });
 }
 
@@ -126,7 +141,8 @@ fn prune_deletes_only_what_matches_and_no_manifest_defines() {
                     type: "A"
 
             Plan: 1 to create, 0 to change, 1 to delete.
-        "#]].assert_eq(&text(&findings));
+        "#]]
+        .assert_eq(&text(&findings));
         let plan = json::render(&findings);
         let pruned: Vec<&Value> =
             plan["objects"].as_array().unwrap().iter().filter(|it| it["pruned"] == true).collect();
@@ -186,7 +202,7 @@ fn text_from_users_stays_inside_code_blocks() {
 
             kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 4 reads.
         "####]]
-            .assert_eq(&markdown::render(&ask(world, Ask::apply(&manifests)).await.unwrap(), false));
+        .assert_eq(&markdown::render(&ask(world, Ask::apply(&manifests)).await.unwrap(), false));
     });
 }
 

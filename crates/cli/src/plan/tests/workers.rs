@@ -247,6 +247,7 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
                   Deleting it also deletes its routes and any secrets that were set outside kflare.
             - Zone default/example-com  a.yaml:145
                   will delete example.com from Cloudflare
+                  Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
             - WorkerRoute default/hello  a.yaml:156
                   will delete hello.example.com/* from Cloudflare
 

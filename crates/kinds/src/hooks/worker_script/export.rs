@@ -51,7 +51,9 @@ pub(super) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exporte
 /// Returns the spec fields that select the code, and the data of its ConfigMap.
 fn code(download: &Download, config_map: &str) -> Result<(Value, Entries), String> {
     let bytes: usize = download.files.iter().map(|file| file.bytes.len()).sum();
-    if bytes > CONFIG_MAP_BYTES_MAX {
+    if bytes == 0 {
+        return Err("it has no code, as with a Worker that only serves static assets".to_owned());
+    } else if bytes > CONFIG_MAP_BYTES_MAX {
         return Err(format!("its code has {bytes} bytes, and a ConfigMap holds {CONFIG_MAP_BYTES_MAX}"));
     }
     let is_main = |file: &&DownloadedFile| download.entry.as_ref().is_none_or(|entry| *entry == file.name);
@@ -67,7 +69,10 @@ fn code(download: &Download, config_map: &str) -> Result<(Value, Entries), Strin
         _ if others.is_empty() => SINGLE_FILE.to_owned(),
         // The key becomes the module's name, and relative imports depend on it.
         _ => {
-            return Err(format!("the name of its main module, {:?}, is not a valid ConfigMap key", main.name));
+            return Err(format!(
+                "the name of its main module, {:?}, is not a valid ConfigMap key",
+                main.name
+            ));
         }
     };
     let mut entries = Entries::from([(main_key.clone(), main.bytes.as_slice().into())]);

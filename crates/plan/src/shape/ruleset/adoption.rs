@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use kinds::hooks::rule::REF_PREFIX;
 use kinds::{Reason, names};
 use serde_json::Value;
 
@@ -67,7 +68,17 @@ pub(super) fn step(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Resul
     }
     if !policy::adopted_rules(object).any(|adopted| adopted == external) {
         policy::adoption(object)?;
+        ensure_not_made_by_kflare(live)?;
         ensure_same_action(member, live)?;
+    }
+    // The spec was then written for the other rule, and would overwrite this one.
+    if let Some(asked) = object.annotation(names::ADOPT_ID).filter(|asked| *asked != external) {
+        let message = format!(
+            "annotation {} is {asked:?}, but the resource has adopted the rule {external}; restore the annotation, or \
+             adopt the other rule with a resource of another name",
+            names::ADOPT_ID
+        );
+        return Err(Hold::new(Reason::AdoptionMismatch, message));
     }
     let is_labelled =
         object.label(names::RULE_ID) == Some(external) && object.annotation(names::ADOPTED) == Some("true");
@@ -88,6 +99,20 @@ fn ensure_may_create(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Res
          the annotation, or remove it to create a new rule"
     );
     Err(Hold::new(Reason::NotFound, message))
+}
+
+/// Such a rule may belong to a resource that this operator cannot see, such as one in another cluster.
+fn ensure_not_made_by_kflare(live: &Value) -> Result<(), Hold> {
+    if !text(live, "ref").starts_with(REF_PREFIX) {
+        return Ok(());
+    }
+    let message = format!(
+        "the rule {} was created by another kflare resource; give this resource that one's namespace and name, or \
+         remove annotation {} to create a new rule",
+        text(live, "id"),
+        names::ADOPT_ID
+    );
+    Err(Hold::new(Reason::AlreadyExists, message))
 }
 
 /// Keeps a kind with a fixed action from overwriting another type of rule in its phase, such as a WAF exception.
