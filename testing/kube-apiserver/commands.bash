@@ -26,7 +26,7 @@ exported_zone_is_adopted_without_a_write() {
     local account zone text directory=$scratch/exported
     account=$(k get cloudflareaccount/main -o 'jsonpath={.spec.accountID}')
     zone=$(control POST zones --data "{\"name\": \"example.org\", \"account_id\": \"$account\"}" | grep -oE '[0-9a-f]{32}')
-    for text in on 0300 2025-09-01 1:30 '<<' 'a: b #c' 'ü\u2028\u0085'; do
+    for text in on 0300 2025-09-01 1:30 '<<' 'a: b #c' 'ü\u2028' 'is skipped\u0085'; do
         control POST "zones/$zone/dns_records" --data "{\"type\": \"TXT\", \"name\": \"@\", \"content\": \"x $text\", \"comment\": \"$text\"}" >/dev/null
     done
     control POST objects/rule --data "{\"scope\": \"$zone\", \"json\": {\"description\": \"no\"}}" >/dev/null

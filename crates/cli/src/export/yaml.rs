@@ -9,6 +9,11 @@ use crate::output::terminal::is_terminal_control;
 
 /// Formats one document, with its separator.
 pub(super) fn document(object: &Value) -> Result<String, String> {
+    // kustomize converts to JSON and reads that as YAML, so it rejects or changes these even if they are escaped.
+    let is_unreadable = |c: &char| matches!(c, '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}');
+    if let Some(c) = object.to_string().chars().find(is_unreadable) {
+        return Err(format!("it contains the character U+{:04X}, which kustomize cannot read", u32::from(c)));
+    }
     let is_same =
         |text: &String| manifest::parse("", text).is_ok_and(|it| it.len() == 1 && it[0].object == *object);
     let text = |has_blocks| {
@@ -17,11 +22,8 @@ pub(super) fn document(object: &Value) -> Result<String, String> {
             serde_saphyr::to_string_with_options(&Styled { value: object, has_blocks }, options).ok()?;
         Some(format!("---\n{text}")).filter(is_same)
     };
-    // YAML forbids these two characters, and the library does not escape them.
-    let is_allowed = |text: &String| !text.contains(['\u{fffe}', '\u{ffff}']);
     text(true)
         .or_else(|| text(false))
-        .filter(is_allowed)
         .ok_or_else(|| "kubectl would read one of its values differently".to_owned())
 }
 

@@ -166,6 +166,15 @@ fn what_others_own_or_no_spec_can_describe_is_skipped_and_listed() {
 }
 
 #[test]
+fn text_that_kustomize_cannot_read_is_skipped() {
+    let file = "a A 192.0.2.1\nb A 192.0.2.1 ; x\u{85}y\n";
+    let output =
+        Output::of(super::super::zone_file::read("a", file, Some("example.com")).unwrap(), &arguments(""));
+    assert_eq!(output.names(), ["DNSRecord/example-com-a-a"]);
+    assert!(output.summary.contains("(line 2): it contains the character U+0085"), "{}", output.summary);
+}
+
+#[test]
 fn a_read_only_record_is_skipped() {
     let mut inventory =
         super::super::zone_file::read("a", "a A 192.0.2.1\nb AAAA 100::\n", Some("example.com")).unwrap();

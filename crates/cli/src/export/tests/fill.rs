@@ -28,7 +28,7 @@ const TEXTS: [&str; 22] = [
     "../../etc",
     "it's \"q\" \\ $(id)",
     "grüße 日本",
-    "a\u{2028}b\u{85}c",
+    "a\u{2028}b",
     " padded ",
     "--- x",
     "plain words",
