@@ -141,7 +141,7 @@ fn what_others_own_or_no_spec_can_describe_is_skipped_and_listed() {
         let output = export(world, "").await.unwrap();
         assert!(output.names().contains(&"DNSRecord/example-com-a".to_owned()));
         let skipped = output.summary.split("\n\n").find(|part| part.starts_with("Skipped")).unwrap();
-        let mut lines: Vec<&str> = skipped.lines().skip(1).collect();
+        let mut lines: Vec<&str> = skipped.lines().skip(1).map(str::trim).collect();
         lines.sort_unstable();
         expect![[r#"
               ConfigurationRule "true" in example.com: applying it would change otherSettings from {"action_parameters":{"mirage":true}} to {"action_parameters":{"mirage":null}}
