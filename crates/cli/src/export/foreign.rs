@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use std::slice;
 
 use kinds::hooks::rule::REF_PREFIX;
 use plan::ingress::owner_record;
@@ -14,6 +15,9 @@ const HERITAGE: &str = "heritage=external-dns";
 
 /// The types that external-dns manages by default. An ownership record that names no type covers all of them.
 const DEFAULT_TYPES: [&str; 3] = ["A", "AAAA", "CNAME"];
+
+/// The types that external-dns manages on request.
+const OTHER_TYPES: [&str; 4] = ["MX", "NS", "SRV", "TXT"];
 
 /// The members of `meta` that mark a record as belonging to another Cloudflare product, such as Email Routing.
 const READ_ONLY: [&str; 3] = ["read_only", "email_routing", "managed_by_apps"];
@@ -77,30 +81,35 @@ fn shared_phases(objects: &[Object]) -> Vec<(usize, &'static str)> {
     rules.map(|(at, rule)| (at, why(rule))).collect()
 }
 
-/// Returns the records that an ownership record of external-dns stands for. Its name is their name, after an optional
-/// prefix that users choose and, since version 0.12, their type and a hyphen.
+/// Returns the records that an ownership record of external-dns stands for. Its name is their name, after their type and
+/// a hyphen since version 0.12, and with a prefix or a suffix of the first label that users choose.
 fn of_external_dns(records: &Records, name: &str) -> Vec<usize> {
-    let splits = || name.match_indices(['-', '.']).map(|(at, _)| (&name[..at], &name[at + 1..]));
-    let mut typed =
-        splits().filter(|(before, _)| name[before.len()..].starts_with('-')).filter_map(|(before, host)| {
-            let record_type = before.rsplit(['-', '.', '_']).next()?.to_ascii_uppercase();
-            let is_type = DEFAULT_TYPES.contains(&record_type.as_str())
-                || ["MX", "NS", "SRV", "TXT"].contains(&record_type.as_str());
-            is_type.then(|| find(records, host, &[&record_type]))
-        });
-    let own = find(records, name, &DEFAULT_TYPES);
-    match typed.next() {
-        _ if !own.is_empty() => own,
-        Some(found) => found,
-        // A longer prefix than one label would match the apex for every record that no longer exists.
-        None => {
-            let hosts = splits().filter(|(before, _)| !before.contains('.'));
-            hosts
-                .map(|(_, host)| find(records, host, &DEFAULT_TYPES))
-                .find(|found| !found.is_empty())
-                .unwrap_or_default()
+    let (label, parent) = name.split_once('.').unwrap_or((name, ""));
+    let typed = name.match_indices('-').find_map(|(at, _)| {
+        let record_type = name[..at].rsplit(['-', '.', '_']).next()?.to_ascii_uppercase();
+        let record_type = DEFAULT_TYPES.iter().chain(&OTHER_TYPES).find(|it| **it == record_type)?;
+        Some((slice::from_ref(record_type), &name[at + 1..]))
+    });
+    let untyped = |host: &str| (&DEFAULT_TYPES[..], host.to_owned());
+    // The possible readings of the name, most likely first.
+    let mut readings = vec![untyped(name)];
+    match typed {
+        Some((types, host)) => {
+            readings.extend([host.to_owned()].into_iter().chain(unsuffixed(host)).map(|host| (types, host)));
         }
+        None => readings.extend(label.match_indices('-').map(|(at, _)| untyped(&name[at + 1..]))),
     }
+    readings.extend(unsuffixed(name).map(|host| untyped(&host)));
+    // A longer prefix than one label would match the apex for every record that no longer exists.
+    readings.extend(typed.is_none().then(|| untyped(parent)));
+    let mut found = readings.iter().map(|(types, host)| find(records, host, types));
+    found.find(|found| !found.is_empty()).unwrap_or_default()
+}
+
+/// Returns the name without each possible suffix of its first label, shortest suffix first.
+fn unsuffixed(name: &str) -> impl Iterator<Item = String> {
+    let (label, parent) = name.split_once('.').unwrap_or((name, ""));
+    label.rmatch_indices(['-', '_']).map(move |(at, _)| format!("{}.{parent}", &label[..at]))
 }
 
 fn find(records: &Records, name: &str, types: &[&str]) -> Vec<usize> {

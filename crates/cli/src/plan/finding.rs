@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use kinds::Key;
 use operator::preview::{PhaseOrder, Preview};
+use plan::model::policy::OBSERVE;
 use plan::{Act, MemberId, Request};
 
 use super::TOKEN;
@@ -108,6 +109,9 @@ impl Finding {
         let is_rule = kinds::kind(member.kind).is_some_and(|kind| kind.routes.ruleset.is_some());
         if !actions.iter().all(is_metadata) || is_rule && blocker.is_some() {
             actions.retain(|deed| !is_metadata(deed));
+        }
+        if is_rule && actions.is_empty() {
+            actions.extend(newly_observed(member, preview, overlay).map(Action::Observe));
         }
         if !overlay.has_cluster {
             actions.retain(|deed| {
@@ -225,9 +229,12 @@ impl Findings {
         self.served = Some(served);
     }
 
-    /// Whether the plan contains any write or rule change.
+    /// Whether the plan contains any write, rule change or newly observed object.
     pub(super) fn has_changes(&self) -> bool {
-        !self.acts.is_empty() || self.served.as_ref().is_some_and(IngressPlan::changes_rules)
+        let observes = |object: &Finding| object.has(|deed| matches!(deed, Action::Observe(_)));
+        !self.acts.is_empty()
+            || self.has_cluster && self.objects.iter().any(observes)
+            || self.served.as_ref().is_some_and(IngressPlan::changes_rules)
     }
 
     /// Whether Ingresses on the default tunnel are shown without its name, so that their rules could not be compared
@@ -248,6 +255,14 @@ impl Findings {
             || self.objects.iter().any(|object| object.blocker.is_some())
             || self.served.as_ref().is_some_and(IngressPlan::is_blocked)
     }
+}
+
+/// Returns the ID of the rule that an observed resource finds for the first time. Only its status changes, which is no act.
+fn newly_observed(member: &MemberId, preview: &Preview, overlay: &Overlay) -> Option<String> {
+    let (kind, after) = (kinds::kind(member.kind)?, preview.objects.get(member)?.as_ref()?);
+    let known = overlay.before.get(member).and_then(|before| kind.shown_id(before));
+    let is_observed = after.annotation(kinds::names::MANAGEMENT_POLICY) == Some(OBSERVE);
+    kind.shown_id(after).filter(|id| is_observed && known != Some(id)).map(str::to_owned)
 }
 
 /// The kind's advisory note about a resource's spec, if any. It does not block the resource.

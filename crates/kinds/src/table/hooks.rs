@@ -70,6 +70,8 @@ pub struct Hooks {
     pub incompatible: fn(wire: &Value) -> Option<String>,
     /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
     pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
+    /// Returns the objects that are not children of this one but are deleted with it, each with the name of its kind.
+    pub attached: fn(wire: &Value) -> Vec<(&'static str, Value)>,
     /// Names a normalized object for people, if the values of its key do not.
     pub title: fn(canonical: &Value) -> Option<String>,
     /// The inverse of `body`: builds the spec of an existing object, without the reference to its parent. Returns `None`
@@ -105,6 +107,7 @@ impl Hooks {
         remark: |_| None,
         incompatible: |_| None,
         excludes: |_, _, _| false,
+        attached: |_| Vec::new(),
         title: |_| None,
         export: crate::hooks::derived::export,
         upload: |_, _, _| Ok(Upload::default()),

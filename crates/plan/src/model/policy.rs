@@ -38,7 +38,7 @@ pub fn is_paused(resource: &Resource) -> bool {
 }
 
 /// The management policy under which kflare only reads and compares.
-pub(crate) const OBSERVE: &str = "observe";
+pub const OBSERVE: &str = "observe";
 
 /// Returns true if a value of the management policy annotation forbids writes: `observe`, or an unknown one.
 #[must_use]

@@ -166,6 +166,59 @@ fn what_others_own_or_no_spec_can_describe_is_skipped_and_listed() {
 }
 
 #[test]
+fn each_name_format_of_external_dns_marks_its_own_record_only() {
+    for mark in [
+        "my-app",
+        "a-my-app",
+        "edns-my-app",
+        "edns-a-my-app",
+        "edns.my-app",
+        "edns.a-my-app",
+        "edns-a.my-app",
+        "my-app-edns",
+        "my-app_edns",
+        "my-app-owned-by-edns",
+        "a-my-app-edns",
+        "my-app-a-edns",
+        "my-app-edns-a",
+    ] {
+        let others = "@ A 192.0.2.1\nmy A 192.0.2.1\n";
+        let file = format!("{others}my-app A 192.0.2.1\n{mark} TXT \"heritage=external-dns\"\n");
+        let mut inventory = super::super::zone_file::read("a", &file, Some("example.com")).unwrap();
+        foreign::mark(&mut inventory);
+        let names = Output::of(inventory, &arguments("")).names();
+        assert_eq!(names, ["DNSRecord/example-com-a", "DNSRecord/example-com-my-a"], "{mark}");
+    }
+}
+
+#[test]
+fn a_worker_without_code_and_an_account_without_r2_do_not_end_the_export() {
+    in_world(Options::default(), async |world| {
+        furnish(world);
+        let (arguments, (_, transport, config)) = (arguments("--kinds workerscript,r2bucket"), world.ways());
+        let transport = tower::service_fn(move |request: http::Request<bytes::Bytes>| {
+            let transport = transport.clone();
+            async move {
+                let disabled = r#"{"success":false,"errors":[{"code":10042,"message":"Please enable R2"}]}"#;
+                let (status, body) = match request.uri().path() {
+                    path if path.ends_with("/r2/buckets") => (403, disabled),
+                    path if path.contains("/api/content") => (204, ""),
+                    _ => return tower::ServiceExt::oneshot(transport, request).await,
+                };
+                Ok(http::Response::builder().status(status).body(body.into()).unwrap())
+            }
+        });
+        let token = Secret::parse(TOKEN.as_bytes()).unwrap();
+        let reader = Reader::new(operator::Transport::new(transport), token, &config);
+        let inventory = read::account(&reader, ACCOUNT_ID, &arguments, &ProgressHandle::default()).await;
+        let summary = Output::of(inventory.unwrap(), &arguments).summary;
+        assert!(summary.contains("WorkerScript api: it has no code"), "{summary}");
+        assert!(summary.contains("Cloudflare refused the read: Please enable R2"), "{summary}");
+        assert!(!summary.contains("the token needs"), "{summary}");
+    });
+}
+
+#[test]
 fn text_that_kustomize_cannot_read_is_skipped() {
     let file = "a A 192.0.2.1\nb A 192.0.2.1 ; x\u{85}y\n";
     let output =

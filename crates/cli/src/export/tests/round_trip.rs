@@ -45,7 +45,8 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
         "seed {seed}: {:#?}",
         Vec::from_iter(unexpected)
     );
-    assert_eq!(summary["adopt"], if flags.contains("--observe") { 0 } else { count }, "seed {seed}");
+    let expected = if flags.contains("--observe") { [0, count] } else { [count, 0] };
+    assert_eq!(json!([summary["adopt"], summary["observe"]]), json!(expected), "seed {seed}");
 
     let (before, writes) = (world.cloudflare.objects(), world.cloudflare.log().writes());
     apply(world, &output.text());
@@ -62,6 +63,8 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
         (writes, before),
         "seed {seed}"
     );
+    let summary = &planned(world, &output.text()).await["summary"];
+    assert_eq!(summary["unchanged"], count + 1, "seed {seed}: {summary}");
     output
 }
 

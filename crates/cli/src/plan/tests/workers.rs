@@ -261,6 +261,24 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
 }
 
 #[test]
+fn deleting_a_worker_lists_the_routes_that_are_lost_with_it() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &samples()).await;
+        let zone = world.cloudflare.zones()[0]["id"].as_str().unwrap().to_owned();
+        let route = json!({"pattern": "example.com/old/*", "script": "hello"});
+        let id = world.cloudflare.put_object("worker-route", &zone, &route).unwrap();
+        let manifests = [sample("worker_script"), sample("worker_route")].join("---\n");
+        let plan = json::render(&ask(world, Ask::delete(&manifests)).await.unwrap());
+        let actions = plan["objects"].as_array().unwrap().iter().map(|it| &it["actions"][0]);
+        let lost: Value = actions.filter_map(|it| Some(json!([it["name"], it.get("lost")?]))).collect();
+        assert_eq!(
+            lost,
+            json!([["hello", [{"kind": "WorkerRoute", "name": "example.com/old/*", "id": id}]]])
+        );
+    });
+}
+
+#[test]
 fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
     in_world(Options::default(), async |world| {
         // The longest list takes over a minute. Long comments make a shorter one too large as well.

@@ -18,13 +18,14 @@ use self::export::export;
 use self::replace::{leftovers, replace};
 use super::derived::derived_hooks;
 use super::json_field::{items, present, text};
+use crate::generated::worker_route;
 use crate::generated::worker_script::KIND;
 use crate::table::{Hooks, Parents, SpecError};
 use crate::upload::{Inputs, Upload};
 
 /// The hooks for WorkerScript.
 pub static HOOKS: Hooks =
-    Hooks { body, canonical, export, upload, replace, leftovers, ..derived_hooks!(KIND) };
+    Hooks { body, canonical, export, upload, replace, leftovers, attached, ..derived_hooks!(KIND) };
 
 /// The status field with the hash of the whole upload.
 const APPLIED_HASH: &str = "appliedHash";
@@ -45,6 +46,10 @@ fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
     let crons: BTreeSet<&str> = items(wire, "schedules").iter().map(|entry| text(entry, "cron")).collect();
     let schedules: Vec<Value> = crons.into_iter().map(|cron| json!({ "cron": cron })).collect();
     json!({ "id": text(wire, "id"), "schedules": schedules })
+}
+
+fn attached(wire: &Value) -> Vec<(&'static str, Value)> {
+    items(wire, "routes").iter().map(|route| (worker_route::KIND.name, route.clone())).collect()
 }
 
 fn upload(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError> {

@@ -58,7 +58,8 @@ impl Overlay {
             return;
         };
         let account = account_of(member).unwrap_or_default();
-        let mut contents = Contents::default();
+        let objects = member.live.seen().map(member.kind.hooks.attached).unwrap_or_default();
+        let mut contents = Contents { objects, ..Contents::default() };
         for list in inventory::children(member.kind).flat_map(|kind| ObjectList::all(kind, account, id)) {
             let Some((request, paging)) = list.request() else { continue };
             let (cred, members) = (cred.clone(), vec![part.member.clone()]);
@@ -71,7 +72,8 @@ impl Overlay {
         self.lock().neighbours.contents.insert(part.member.clone(), contents);
     }
 
-    /// Returns the contents of each deleted object, except for those that the plan deletes by themselves.
+    /// Returns the contents of each deleted object, except for those that the plan deletes by themselves or updates, such
+    /// as a route that gets another Worker.
     #[must_use]
     pub fn lost(&self) -> BTreeMap<MemberId, Contents> {
         let inner = self.lock();
@@ -79,13 +81,16 @@ impl Overlay {
         lost.retain(|_, contents| *contents != Contents::default());
         let parts = inner.acts.iter().flat_map(|(_, act)| &act.parts);
         // A document has the ID of its parent, so the parent's own delete must not count.
-        let deleted: BTreeSet<&str> = parts
+        let written: BTreeSet<&str> = parts
             .filter(|part| !lost.contains_key(&part.member))
-            .filter_map(|part| if let Write::Delete(id) = &part.write { Some(id.as_str()) } else { None })
+            .filter_map(|part| match &part.write {
+                Write::Delete(id) | Write::Update(id, _) => Some(id.as_str()),
+                _ => None,
+            })
             .collect();
         for contents in lost.values_mut() {
             contents.objects.retain(|(kind, object)| {
-                kinds::kind(kind).is_some_and(|kind| !deleted.contains(inventory::id_of(kind, object)))
+                kinds::kind(kind).is_some_and(|kind| !written.contains(inventory::id_of(kind, object)))
             });
         }
         lost
