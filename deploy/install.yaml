@@ -6,6 +6,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -528,7 +529,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -654,6 +657,7 @@ metadata:
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
       1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen,
       do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -941,6 +945,7 @@ metadata:
     kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256
       6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen,
       do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -1155,7 +1160,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -1280,8 +1287,9 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 b5459a92a32059ccd5535433c697c5d3a65e8c7e16ec584a028124ceb0966646)
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 1a3c9c80209ce785c8f51da8ca9608611731b384d5ce9fe7a34064cb254d0581)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -1352,7 +1360,10 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare, which
+                        destroys its data: every table and row in the database. To
+                        keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -1366,7 +1377,9 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'jurisdiction: is immutable; delete and recreate the resource
-                    to change it'
+                    to change it. That deletes its object in Cloudflare, which destroys
+                    its data: every table and row in the database. To keep the object,
+                    first set the annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
               name:
                 description: 'Name of the database, unique in the account: letters,
@@ -1375,7 +1388,9 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare, which destroys
+                    its data: every table and row in the database. To keep the object,
+                    first set the annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
                 - message: 'name: must be letters, digits, _ and -, starting with
                     a letter or digit'
@@ -1393,7 +1408,10 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'primaryLocationHint: is immutable; delete and recreate
-                    the resource to change it'
+                    the resource to change it. That deletes its object in Cloudflare,
+                    which destroys its data: every table and row in the database.
+                    To keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
                   rule: self == oldSelf
               readReplication:
                 description: Whether Cloudflare keeps read replicas in other regions.
@@ -1408,10 +1426,14 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: 'jurisdiction: is immutable; delete and recreate the resource
-                to add or remove it'
+                to add or remove it. That deletes its object in Cloudflare, which
+                destroys its data: every table and row in the database. To keep the
+                object, first set the annotation kflare.dev/deletion-policy: retain'
               rule: has(self.jurisdiction) == has(oldSelf.jurisdiction)
             - message: 'primaryLocationHint: is immutable; delete and recreate the
-                resource to add or remove it'
+                resource to add or remove it. That deletes its object in Cloudflare,
+                which destroys its data: every table and row in the database. To keep
+                the object, first set the annotation kflare.dev/deletion-policy: retain'
               rule: has(self.primaryLocationHint) == has(oldSelf.primaryLocationHint)
           status:
             default:
@@ -1510,8 +1532,9 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 62fa93fbcf8d0f4c616587eac1c2dbf7decc80da32bdbb2a7f5fcc3dc67b4e73)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -1610,7 +1633,8 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
                 - message: 'name: must not contain whitespace; use a name such as
                     www, www.example.com or @'
@@ -1714,7 +1738,8 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'type: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
               zoneRef:
                 description: Reference to the Zone that contains the record.
@@ -1726,7 +1751,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                   namespace:
                     description: Namespace of the Zone, if it is not this resource's.
@@ -1738,7 +1765,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'namespace: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                     - message: 'namespace: must be a namespace name, such as dns'
                       rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
@@ -1747,7 +1776,9 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'namespace: is immutable; delete and recreate the resource
-                    to add or remove it'
+                    to add or remove it. That deletes its object in Cloudflare. To
+                    keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
                   rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - name
@@ -1903,6 +1934,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 0424f93e204238a3e6b1676059efa620179a792df344fb257261d1fff6a902d5)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -1976,7 +2008,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -2022,7 +2056,8 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
                 - message: 'name: must be 1 to 50 lowercase letters, digits and _'
                   rule: self.matches("^[a-z0-9_]{1,50}$")
@@ -2136,8 +2171,9 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 752c3bbc0cd25c0d02d07077227bd3cbc55f83198abea91206f80252d161b161)
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -2208,7 +2244,10 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare, which
+                        destroys its data: every key and value in the namespace. To
+                        keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -2319,6 +2358,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -2581,7 +2621,10 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare, which
+                        stops the ruleset, unless that empties the phase and Cloudflare
+                        runs the ruleset by default. To keep the object, first set
+                        the annotation kflare.dev/deletion-policy: retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -2701,6 +2744,7 @@ metadata:
     kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256
       434f6a0a843fd51ad1abff1f9fb03a221bbb9166b16c5bce528d915ba783428a) by kindgen,
       do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -2811,7 +2855,10 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare, which
+                        turns off all managed transforms of the zone, including those
+                        that the spec does not list. To keep the object, first set
+                        the annotation kflare.dev/deletion-policy: retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -2915,6 +2962,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 3d2f9d06d0e22f572156a86ff94ae10a82de0c565d488727ec4b2ca06ab016d6)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -3066,7 +3114,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -3186,8 +3236,9 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 52c11614c003e88754435f57cb22f2e880fef0dd1c9bfeb6efc081f3247a7f74)
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -3258,7 +3309,10 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare, which
+                        destroys its data: every message that has not been consumed.
+                        To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -3284,7 +3338,9 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare, which destroys
+                    its data: every message that has not been consumed. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
                 - message: 'name: must be lowercase letters, digits and -, starting
                     and ending with a letter or digit'
@@ -3387,8 +3443,9 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 24b414db0618c2737edef091263ed27062e21fb91523e9f02b932f38ed46175d)
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -3463,7 +3520,10 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare, which
+                        destroys its data, so Cloudflare allows it only for an empty
+                        bucket; kflare never empties one. To keep the object, first
+                        set the annotation kflare.dev/deletion-policy: retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -3481,7 +3541,10 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'jurisdiction: is immutable; delete and recreate the resource
-                    to change it'
+                    to change it. That deletes its object in Cloudflare, which destroys
+                    its data, so Cloudflare allows it only for an empty bucket; kflare
+                    never empties one. To keep the object, first set the annotation
+                    kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
               locationHint:
                 description: The region in which to create the bucket. A jurisdiction
@@ -3496,7 +3559,10 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'locationHint: is immutable; delete and recreate the resource
-                    to change it'
+                    to change it. That deletes its object in Cloudflare, which destroys
+                    its data, so Cloudflare allows it only for an empty bucket; kflare
+                    never empties one. To keep the object, first set the annotation
+                    kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
               name:
                 description: 'Name of the bucket, unique in the account and jurisdiction:
@@ -3506,7 +3572,10 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare, which destroys
+                    its data, so Cloudflare allows it only for an empty bucket; kflare
+                    never empties one. To keep the object, first set the annotation
+                    kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
                 - message: 'name: must be 3 to 63 lowercase letters, digits and -,
                     starting and ending with a letter or digit'
@@ -3524,7 +3593,10 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: 'locationHint: is immutable; delete and recreate the resource
-                to add or remove it'
+                to add or remove it. That deletes its object in Cloudflare, which
+                destroys its data, so Cloudflare allows it only for an empty bucket;
+                kflare never empties one. To keep the object, first set the annotation
+                kflare.dev/deletion-policy: retain'
               rule: has(self.locationHint) == has(oldSelf.locationHint)
           status:
             default:
@@ -3628,6 +3700,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -3868,7 +3941,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -3992,6 +4067,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -4144,7 +4220,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -4263,6 +4341,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -4429,7 +4508,8 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'type: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
               uri:
                 description: 'For `urlRewrite`: the parts of the URL to replace. The
@@ -4487,7 +4567,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -4617,6 +4699,7 @@ metadata:
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
       6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen,
       do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -4860,7 +4943,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -4980,6 +5065,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -5055,7 +5141,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -5201,6 +5289,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -5440,7 +5529,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -5596,6 +5687,7 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -5695,7 +5787,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                   namespace:
                     description: Namespace of the Zone, if it is not this resource's.
@@ -5707,7 +5801,9 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'namespace: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                     - message: 'namespace: must be a namespace name, such as dns'
                       rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
@@ -5716,7 +5812,9 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'namespace: is immutable; delete and recreate the resource
-                    to add or remove it'
+                    to add or remove it. That deletes its object in Cloudflare. To
+                    keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
                   rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - pattern
@@ -5822,8 +5920,9 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 d209e6308357f041e496c99319d7fdefaab72f3cd634082275a563438883d7ec)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 3a1704daef870aeb0a0718cfd11b1957589558c241b18643ad23ed6135cf3af1)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -5895,7 +5994,10 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes its routes and any secrets that were set outside
+                        kflare. To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -6142,7 +6244,10 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare, which also deletes
+                    its routes and any secrets that were set outside kflare. To keep
+                    the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
                   rule: self == oldSelf
                 - message: 'name: must be lowercase letters, digits, _ and -, starting
                     and ending with a letter or digit'
@@ -6323,8 +6428,9 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 ca76b2c8044d39a338342a05f04ebf51b13f06c5d79c6c4dec27bb8c4d630afe)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 1badcd1542de4d53e3cd97b20001cd571f52e09c38b152441e8a76603457274c)
       by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
     app.kubernetes.io/name: kflare
@@ -6402,7 +6508,10 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
-                        to change it'
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes everything in the zone, including settings, certificates
+                        and products that kflare has no kind for. To keep the object,
+                        first set the annotation kflare.dev/deletion-policy: retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -6526,7 +6635,10 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
-                    change it'
+                    change it. That deletes its object in Cloudflare, which also deletes
+                    everything in the zone, including settings, certificates and products
+                    that kflare has no kind for. To keep the object, first set the
+                    annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
                 - message: 'name: must be a domain such as example.com; use at least
                     two dot-separated labels of letters, digits and inner hyphens,
@@ -6763,6 +6875,34 @@ rules:
     - workerroutes/status
     verbs:
     - patch
+  - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - cloudflareaccounts.kflare.dev
+    - d1databases.kflare.dev
+    - iplists.kflare.dev
+    - kvnamespaces.kflare.dev
+    - queues.kflare.dev
+    - r2buckets.kflare.dev
+    - tunnels.kflare.dev
+    - tunnelconfigurations.kflare.dev
+    - workerscripts.kflare.dev
+    - zones.kflare.dev
+    - cacherules.kflare.dev
+    - configurationrules.kflare.dev
+    - dnsrecords.kflare.dev
+    - managedrulesets.kflare.dev
+    - managedtransforms.kflare.dev
+    - originrules.kflare.dev
+    - ratelimitrules.kflare.dev
+    - redirectrules.kflare.dev
+    - transformrules.kflare.dev
+    - wafcustomrules.kflare.dev
+    - workerroutes.kflare.dev
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
   - apiGroups:
     - ""
     resources:

@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256 6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: configurationrules.kflare.dev
 spec:
   group: kflare.dev
@@ -194,7 +196,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

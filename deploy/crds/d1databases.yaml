@@ -1,9 +1,11 @@
-# Generated from kinds/d1_database.toml (sha256 b5459a92a32059ccd5535433c697c5d3a65e8c7e16ec584a028124ceb0966646) by kindgen, do not edit.
+# Generated from kinds/d1_database.toml (sha256 1a3c9c80209ce785c8f51da8ca9608611731b384d5ce9fe7a34064cb254d0581) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 b5459a92a32059ccd5535433c697c5d3a65e8c7e16ec584a028124ceb0966646) by kindgen, do not edit.
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 1a3c9c80209ce785c8f51da8ca9608611731b384d5ce9fe7a34064cb254d0581) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: d1databases.kflare.dev
 spec:
   group: kflare.dev
@@ -65,7 +67,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name
@@ -78,14 +80,14 @@ spec:
                 - us
                 type: string
                 x-kubernetes-validations:
-                - message: "jurisdiction: is immutable; delete and recreate the resource to change it"
+                - message: "jurisdiction: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
               name:
                 description: "Name of the database, unique in the account: letters, digits, `_` and `-`."
                 pattern: "^[a-zA-Z0-9][a-zA-Z0-9_-]*$"
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must be letters, digits, _ and -, starting with a letter or digit"
                   rule: self.matches("^[a-zA-Z0-9][a-zA-Z0-9_-]*$")
@@ -100,7 +102,7 @@ spec:
                 - oc
                 type: string
                 x-kubernetes-validations:
-                - message: "primaryLocationHint: is immutable; delete and recreate the resource to change it"
+                - message: "primaryLocationHint: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
               readReplication:
                 description: Whether Cloudflare keeps read replicas in other regions. Setting it adds one API call to each drift check.
@@ -113,9 +115,9 @@ spec:
             - name
             type: object
             x-kubernetes-validations:
-            - message: "jurisdiction: is immutable; delete and recreate the resource to add or remove it"
+            - message: "jurisdiction: is immutable; delete and recreate the resource to add or remove it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
               rule: has(self.jurisdiction) == has(oldSelf.jurisdiction)
-            - message: "primaryLocationHint: is immutable; delete and recreate the resource to add or remove it"
+            - message: "primaryLocationHint: is immutable; delete and recreate the resource to add or remove it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
               rule: has(self.primaryLocationHint) == has(oldSelf.primaryLocationHint)
           status:
             default:

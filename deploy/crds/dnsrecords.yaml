@@ -1,9 +1,11 @@
-# Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 62fa93fbcf8d0f4c616587eac1c2dbf7decc80da32bdbb2a7f5fcc3dc67b4e73) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966) by kindgen, do not edit.
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 62fa93fbcf8d0f4c616587eac1c2dbf7decc80da32bdbb2a7f5fcc3dc67b4e73) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnsrecords.kflare.dev
 spec:
   group: kflare.dev
@@ -81,7 +83,7 @@ spec:
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must not contain whitespace; use a name such as www, www.example.com or @"
                   rule: "!self.matches('\\\\s')"
@@ -163,7 +165,7 @@ spec:
                 - URI
                 type: string
                 x-kubernetes-validations:
-                - message: "type: is immutable; delete and recreate the resource to change it"
+                - message: "type: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
               zoneRef:
                 description: Reference to the Zone that contains the record.
@@ -174,7 +176,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                   namespace:
                     description: Namespace of the Zone, if it is not this resource's. The Zone's `allowedReferences` must allow this namespace and hostname.
@@ -183,7 +185,7 @@ spec:
                     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                     type: string
                     x-kubernetes-validations:
-                    - message: "namespace: is immutable; delete and recreate the resource to change it"
+                    - message: "namespace: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                     - message: "namespace: must be a namespace name, such as dns"
                       rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
@@ -191,7 +193,7 @@ spec:
                 - name
                 type: object
                 x-kubernetes-validations:
-                - message: "namespace: is immutable; delete and recreate the resource to add or remove it"
+                - message: "namespace: is immutable; delete and recreate the resource to add or remove it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - name

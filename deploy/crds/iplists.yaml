@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 0424f93e204238a3e6b1676059efa620179a792df344fb257261d1fff6a902d5) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: iplists.kflare.dev
 spec:
   group: kflare.dev
@@ -68,7 +70,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name
@@ -107,7 +109,7 @@ spec:
                 pattern: "^[a-z0-9_]{1,50}$"
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must be 1 to 50 lowercase letters, digits and _"
                   rule: self.matches("^[a-z0-9_]{1,50}$")

@@ -1,9 +1,11 @@
-# Generated from kinds/kv_namespace.toml (sha256 752c3bbc0cd25c0d02d07077227bd3cbc55f83198abea91206f80252d161b161) by kindgen, do not edit.
+# Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 752c3bbc0cd25c0d02d07077227bd3cbc55f83198abea91206f80252d161b161) by kindgen, do not edit.
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: kvnamespaces.kflare.dev
 spec:
   group: kflare.dev
@@ -65,7 +67,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every key and value in the namespace. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

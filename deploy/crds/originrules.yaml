@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 3d2f9d06d0e22f572156a86ff94ae10a82de0c565d488727ec4b2ca06ab016d6) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: originrules.kflare.dev
 spec:
   group: kflare.dev
@@ -135,7 +137,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

@@ -1,9 +1,11 @@
-# Generated from kinds/queue.toml (sha256 52c11614c003e88754435f57cb22f2e880fef0dd1c9bfeb6efc081f3247a7f74) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 52c11614c003e88754435f57cb22f2e880fef0dd1c9bfeb6efc081f3247a7f74) by kindgen, do not edit.
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: queues.kflare.dev
 spec:
   group: kflare.dev
@@ -65,7 +67,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every message that has not been consumed. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name
@@ -88,7 +90,7 @@ spec:
                 pattern: "^[a-z0-9]([a-z0-9-]*[a-z0-9])?$"
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every message that has not been consumed. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must be lowercase letters, digits and -, starting and ending with a letter or digit"
                   rule: self.matches("^[a-z0-9]([a-z0-9-]*[a-z0-9])?$")

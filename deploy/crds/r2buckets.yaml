@@ -1,9 +1,11 @@
-# Generated from kinds/r2_bucket.toml (sha256 24b414db0618c2737edef091263ed27062e21fb91523e9f02b932f38ed46175d) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 24b414db0618c2737edef091263ed27062e21fb91523e9f02b932f38ed46175d) by kindgen, do not edit.
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2buckets.kflare.dev
 spec:
   group: kflare.dev
@@ -68,7 +70,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name
@@ -84,7 +86,7 @@ spec:
                 - fedramp-high
                 type: string
                 x-kubernetes-validations:
-                - message: "jurisdiction: is immutable; delete and recreate the resource to change it"
+                - message: "jurisdiction: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
               locationHint:
                 description: The region in which to create the bucket. A jurisdiction takes precedence.
@@ -97,7 +99,7 @@ spec:
                 - oc
                 type: string
                 x-kubernetes-validations:
-                - message: "locationHint: is immutable; delete and recreate the resource to change it"
+                - message: "locationHint: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
               name:
                 description: "Name of the bucket, unique in the account and jurisdiction: 3 to 63 lowercase letters, digits and hyphens."
@@ -105,7 +107,7 @@ spec:
                 pattern: "^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$"
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must be 3 to 63 lowercase letters, digits and -, starting and ending with a letter or digit"
                   rule: self.matches("^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$")
@@ -121,7 +123,7 @@ spec:
             - name
             type: object
             x-kubernetes-validations:
-            - message: "locationHint: is immutable; delete and recreate the resource to add or remove it"
+            - message: "locationHint: is immutable; delete and recreate the resource to add or remove it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
               rule: has(self.locationHint) == has(oldSelf.locationHint)
           status:
             default:

@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: ratelimitrules.kflare.dev
 spec:
   group: kflare.dev
@@ -209,7 +211,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: redirectrules.kflare.dev
 spec:
   group: kflare.dev
@@ -137,7 +139,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

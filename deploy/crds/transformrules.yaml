@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: transformrules.kflare.dev
 spec:
   group: kflare.dev
@@ -147,7 +149,7 @@ spec:
                 - responseHeaders
                 type: string
                 x-kubernetes-validations:
-                - message: "type: is immutable; delete and recreate the resource to change it"
+                - message: "type: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
               uri:
                 description: "For `urlRewrite`: the parts of the URL to replace. The client does not see the new URL."
@@ -202,7 +204,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

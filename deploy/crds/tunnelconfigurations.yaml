@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelconfigurations.kflare.dev
 spec:
   group: kflare.dev
@@ -197,7 +199,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnels.kflare.dev
 spec:
   group: kflare.dev
@@ -68,7 +70,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

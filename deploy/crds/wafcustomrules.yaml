@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: wafcustomrules.kflare.dev
 spec:
   group: kflare.dev
@@ -217,7 +219,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

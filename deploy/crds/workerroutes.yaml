@@ -3,7 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerroutes.kflare.dev
 spec:
   group: kflare.dev
@@ -89,7 +91,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                   namespace:
                     description: Namespace of the Zone, if it is not this resource's. The Zone's `allowedReferences` must allow this namespace and hostname.
@@ -98,7 +100,7 @@ spec:
                     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                     type: string
                     x-kubernetes-validations:
-                    - message: "namespace: is immutable; delete and recreate the resource to change it"
+                    - message: "namespace: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                     - message: "namespace: must be a namespace name, such as dns"
                       rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
@@ -106,7 +108,7 @@ spec:
                 - name
                 type: object
                 x-kubernetes-validations:
-                - message: "namespace: is immutable; delete and recreate the resource to add or remove it"
+                - message: "namespace: is immutable; delete and recreate the resource to add or remove it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - pattern

@@ -1,9 +1,11 @@
-# Generated from kinds/worker_script.toml (sha256 d209e6308357f041e496c99319d7fdefaab72f3cd634082275a563438883d7ec) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 3a1704daef870aeb0a0718cfd11b1957589558c241b18643ad23ed6135cf3af1) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 d209e6308357f041e496c99319d7fdefaab72f3cd634082275a563438883d7ec) by kindgen, do not edit.
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 3a1704daef870aeb0a0718cfd11b1957589558c241b18643ad23ed6135cf3af1) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:
   group: kflare.dev
@@ -65,7 +67,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name
@@ -282,7 +284,7 @@ spec:
                 pattern: "^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$"
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must be lowercase letters, digits, _ and -, starting and ending with a letter or digit"
                   rule: self.matches("^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$")

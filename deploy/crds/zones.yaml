@@ -1,9 +1,11 @@
-# Generated from kinds/zone.toml (sha256 ca76b2c8044d39a338342a05f04ebf51b13f06c5d79c6c4dec27bb8c4d630afe) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 1badcd1542de4d53e3cd97b20001cd571f52e09c38b152441e8a76603457274c) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 ca76b2c8044d39a338342a05f04ebf51b13f06c5d79c6c4dec27bb8c4d630afe) by kindgen, do not edit.
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 1badcd1542de4d53e3cd97b20001cd571f52e09c38b152441e8a76603457274c) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zones.kflare.dev
 spec:
   group: kflare.dev
@@ -71,7 +73,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes everything in the zone, including settings, certificates and products that kflare has no kind for. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name
@@ -174,7 +176,7 @@ spec:
                 minLength: 4
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes everything in the zone, including settings, certificates and products that kflare has no kind for. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must be a domain such as example.com; use at least two dot-separated labels of letters, digits and inner hyphens, and a last label that is not numeric"
                   rule: self.matches('^([^\\x00-\\x2F\\x3A-\\x40\\x5B-\\x60\\x7B-\\x7F]([^\\x00-\\x2C\\x2E\\x2F\\x3A-\\x40\\x5B-\\x60\\x7B-\\x7F]*[^\\x00-\\x2F\\x3A-\\x40\\x5B-\\x60\\x7B-\\x7F])?\\.)+[^\\x00-\\x40\\x5B-\\x60\\x7B-\\x7F]([^\\x00-\\x2C\\x2E\\x2F\\x3A-\\x40\\x5B-\\x60\\x7B-\\x7F]*[^\\x00-\\x2F\\x3A-\\x40\\x5B-\\x60\\x7B-\\x7F])\\.?$')

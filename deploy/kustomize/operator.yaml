@@ -99,6 +99,34 @@ rules:
     verbs:
     - patch
   - apiGroups:
+    - apiextensions.k8s.io
+    resourceNames:
+    - cloudflareaccounts.kflare.dev
+    - d1databases.kflare.dev
+    - iplists.kflare.dev
+    - kvnamespaces.kflare.dev
+    - queues.kflare.dev
+    - r2buckets.kflare.dev
+    - tunnels.kflare.dev
+    - tunnelconfigurations.kflare.dev
+    - workerscripts.kflare.dev
+    - zones.kflare.dev
+    - cacherules.kflare.dev
+    - configurationrules.kflare.dev
+    - dnsrecords.kflare.dev
+    - managedrulesets.kflare.dev
+    - managedtransforms.kflare.dev
+    - originrules.kflare.dev
+    - ratelimitrules.kflare.dev
+    - redirectrules.kflare.dev
+    - transformrules.kflare.dev
+    - wafcustomrules.kflare.dev
+    - workerroutes.kflare.dev
+    resources:
+    - customresourcedefinitions
+    verbs:
+    - get
+  - apiGroups:
     - ""
     resources:
     - secrets

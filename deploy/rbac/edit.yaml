@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 1de210f619398a2f2896c3ea90b1e4b7cd6f1a20bf578c7dbaa4dae8629f3003) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 80aabf8f96a3a85980e8c3930ce9cc8039cff9db9c76db2bece5ac36e50731a6) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 1de210f619398a2f2896c3ea90b1e4b7cd6f1a20bf578c7dbaa4dae8629f3003) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 80aabf8f96a3a85980e8c3930ce9cc8039cff9db9c76db2bece5ac36e50731a6) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -23,6 +23,11 @@ rules:
 - apiGroups: [kflare.dev]
   resources: [cloudflareaccounts/status, d1databases/status, iplists/status, kvnamespaces/status, queues/status, r2buckets/status, tunnels/status, tunnelconfigurations/status, workerscripts/status, zones/status, cacherules/status, configurationrules/status, dnsrecords/status, managedrulesets/status, managedtransforms/status, originrules/status, ratelimitrules/status, redirectrules/status, transformrules/status, wafcustomrules/status, workerroutes/status]
   verbs: [patch]
+# Keep the Cloudflare objects of resources that are deleted because their CRD is
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [cloudflareaccounts.kflare.dev, d1databases.kflare.dev, iplists.kflare.dev, kvnamespaces.kflare.dev, queues.kflare.dev, r2buckets.kflare.dev, tunnels.kflare.dev, tunnelconfigurations.kflare.dev, workerscripts.kflare.dev, zones.kflare.dev, cacherules.kflare.dev, configurationrules.kflare.dev, dnsrecords.kflare.dev, managedrulesets.kflare.dev, managedtransforms.kflare.dev, originrules.kflare.dev, ratelimitrules.kflare.dev, redirectrules.kflare.dev, transformrules.kflare.dev, wafcustomrules.kflare.dev, workerroutes.kflare.dev]
+  verbs: [get]
 # Create Secrets for credentials that Cloudflare issues; delete the old one after a name change
 - apiGroups: [""]
   resources: [secrets]

@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 a94d08a5cd7e77ef7d46641c4dc64becf8b2e60d25eaf58e0e49ea08ec55b966) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 62fa93fbcf8d0f4c616587eac1c2dbf7decc80da32bdbb2a7f5fcc3dc67b4e73) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/queue.toml (sha256 52c11614c003e88754435f57cb22f2e880fef0dd1c9bfeb6efc081f3247a7f74) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Queue
 metadata:

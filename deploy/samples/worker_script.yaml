@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 d209e6308357f041e496c99319d7fdefaab72f3cd634082275a563438883d7ec) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 3a1704daef870aeb0a0718cfd11b1957589558c241b18643ad23ed6135cf3af1) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

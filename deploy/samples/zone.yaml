@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 ca76b2c8044d39a338342a05f04ebf51b13f06c5d79c6c4dec27bb8c4d630afe) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 1badcd1542de4d53e3cd97b20001cd571f52e09c38b152441e8a76603457274c) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

@@ -83,7 +83,7 @@ reasons! {
     /// the spec, or manage the resource to apply it. Also an Event on an observed Ingress.
     DriftDetected => Look,
     /// The resource is being deleted, and its object waits for `--rename-grace-period` in case a resource with another
-    /// name takes it over.
+    /// name takes it over. A rule waits up to a minute for an identical one that is being created.
     AwaitingSuccessor => Wait,
     /// Event: a deleted resource gave its Cloudflare object to another resource that describes the same object.
     HandedOff => None,
@@ -172,8 +172,8 @@ reasons! {
     /// The Secret for the tunnel token already exists and does not belong to this Tunnel, so kflare does not change it.
     /// Delete the Secret or set another name in `spec.credentialsSecretRef`.
     CredentialsSecretConflict => Wait,
-    /// The resource is being deleted, but other resources still reference it. Delete those resources to let the
-    /// deletion finish.
+    /// The resource is being deleted, but other resources still use it, or the deletion would destroy something that does
+    /// not belong to it alone. The message names what is affected, and how to finish the deletion.
     InUse => Wait,
     /// The R2Bucket is being deleted, but the bucket still holds objects, which kflare never deletes. Empty the bucket,
     /// or annotate the resource with `kflare.dev/deletion-policy: retain`.
@@ -192,9 +192,10 @@ reasons! {
     /// Another resource already manages this tunnel. Remove one of the two.
     TunnelConflict => Look,
     /// Another resource already manages the Worker, bucket, database, queue or list with this name, or the name belongs
-    /// to a list of another type. Use another name, or remove one of the two.
+    /// to a list of another type. Use another name, or move the object as the message says.
     NameConflict => Look,
-    /// Another resource already manages the KV namespace with this title. Use another title, or remove one of the two.
+    /// Another resource already manages the KV namespace with this title. Use another title, or move the namespace as the
+    /// message says.
     TitleConflict => Look,
     /// Another resource already manages the route with this pattern. Use another pattern, or remove one of the two.
     PatternConflict => Look,
@@ -221,11 +222,11 @@ reasons! {
     /// The annotation `kflare.dev/adoption-policy` has an unknown value. Set it to `adopt` or `adopt-or-create`, or
     /// remove it.
     InvalidAdoptionPolicy => Rejected + Stalled,
-    /// The annotation `kflare.dev/deletion-policy` has an unknown value. Set it to `delete` or `retain`, or remove it.
-    /// Nothing is deleted until then.
+    /// The annotation `kflare.dev/deletion-policy` has an unknown value, or is misspelled or misplaced. Correct it as the
+    /// message says, or remove it. Nothing is deleted until then.
     InvalidDeletionPolicy => Rejected + Stalled,
-    /// The annotation `kflare.dev/management-policy` has an unknown value. Set it to `manage` or `observe`, or remove
-    /// it. Nothing is written or deleted until then.
+    /// The annotation `kflare.dev/management-policy` has an unknown value, or is misspelled or misplaced. Correct it as
+    /// the message says, or remove it. Nothing is written or deleted until then.
     InvalidManagementPolicy => Rejected + Stalled,
     /// The spec is invalid in a way that the CRD's validation cannot detect. Correct the field named in the message.
     InvalidSpec => Rejected + Stalled,
@@ -257,7 +258,8 @@ reasons! {
     /// stay unchanged until you fix the problem named in the message.
     TransformFailed => Rejected,
     /// Event on an Ingress: an annotation has the prefix of kflare or of STRRL's ingress controller but does not exist,
-    /// so it has no effect. Correct or remove it. The message names the nearest known annotation.
+    /// so it has no effect. Correct or remove it. The message names the nearest known annotation. Also an Event on
+    /// any resource whose annotation to retain, observe or pause is misspelled or misplaced. That one still protects.
     UnknownAnnotation => None,
     /// Event on an Ingress: it has annotations of another ingress controller that restrict access or change routing.
     /// kflare serves the Ingress without them. Route the tunnel to that controller, or remove the annotations. Also used

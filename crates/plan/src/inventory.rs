@@ -1,6 +1,6 @@
 //! Builds the requests that list every object of a kind, whoever manages it, and interprets their responses.
 //!
-//! `kflare export` reads an account with them, and `kflare plan` the objects that are lost with a deleted parent.
+//! `kflare export` reads an account with them, and a deletion the objects that would be lost with their parent.
 
 use cf_api::error::Class as ErrorClass;
 use cf_api::request::{Method, Request};

@@ -46,6 +46,7 @@
 //! | [`audit`] | Describes each change in Cloudflare and its cause, for the change log |
 //! | [`predict`](mod@predict) | Predicts API responses for `kflare plan` |
 //! | [`inventory`] | Lists all objects of a kind, for `kflare export` and for what a deletion loses |
+//! | [`protective`] | Recognizes misspelled or misplaced annotations that were meant to protect an object |
 //! | [`ingress`] | Turns Ingresses into tunnel rules and DNS records. Start here to follow an Ingress edit |
 //! | [`connector`] | Plans the Kubernetes objects that run cloudflared |
 //! | [`limits`] | Limits, timeouts and retry intervals |
@@ -62,6 +63,7 @@ pub mod model;
 pub mod observe;
 pub mod ownership;
 pub mod predict;
+pub mod protective;
 pub mod report;
 pub mod shape;
 pub mod unknown_annotation;

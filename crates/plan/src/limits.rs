@@ -53,6 +53,20 @@ pub const POLL_INTERVAL_MAX: Duration = Duration::from_secs(600);
 /// The maximum number of names or rules that a message lists. The rest are summarized as "and N more".
 pub const NAMES_SHOWN: usize = 5;
 
+/// The maximum size in bytes of a lost object's name in a message, so that five and the advice fit into an Event.
+pub const LOST_NAME_BYTES_MAX: usize = 140;
+
+/// The least pause, for each read, before a waiting deletion checks its losses again. With hundreds of Workers to read,
+/// this keeps the checks below a tenth of the rate limit.
+pub const GUARD_PAUSE_PER_READ: Duration = Duration::from_secs(3);
+
+/// How long before its CRD a resource may seem to have been deleted, and still count as deleted with it. Two API servers
+/// with different clocks may have written the timestamps.
+pub const CRD_CLOCK_SKEW: Duration = Duration::from_secs(5);
+
+/// The longest time for which a deleted rule stays in force while its successor is created. That normally takes seconds.
+pub const RULE_SUCCESSOR_WAIT: Duration = Duration::from_secs(60);
+
 /// The maximum size of an Event's note in bytes. The API server rejects more than 1,024.
 pub const NOTE_BYTES_MAX: usize = 1_024;
 

@@ -181,12 +181,26 @@ fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     }
     Report {
         event,
-        notice: account::token_warning(member, now),
+        notice: attempt_warning(member, &status)
+            .or_else(|| account::token_warning(member, now))
+            .or_else(|| successor::event(member)),
         reason: Some(reason),
         token_rejected: hold.is_some_and(|hold| hold.token_rejected),
         next: next(member, hold, now),
         status: (status != old.status).then_some(status),
     }
+}
+
+/// Returns the Warning for a misspelled or misplaced protection, when the status first mentions it.
+fn attempt_warning(member: &Member, status: &Value) -> Option<Event> {
+    let mentions = |status: &Value, note: &str| {
+        let mut conditions = status["conditions"].as_array().into_iter().flatten();
+        conditions
+            .any(|condition| condition["message"].as_str().is_some_and(|message| message.contains(note)))
+    };
+    let mut notes = policy::attempts(member).map(|attempt| attempt.to_string());
+    let note = notes.find(|note| mentions(status, note) && !mentions(&member.object.status, note))?;
+    Some(Event { normal: false, reason: Reason::UnknownAnnotation, note })
 }
 
 /// Whether a Ready resource keeps its condition despite a hold that says nothing about its object. That is so for a rate
@@ -244,7 +258,7 @@ fn record_conditions(
 ) -> (Reason, Option<Event>) {
     let old = &member.object;
     let remark = (member.kind.hooks.remark)(&old.spec).filter(|_| hold.is_none());
-    let (ready, reason, message) = match hold {
+    let (ready, reason, mut message) = match hold {
         None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark.as_deref())),
         None => ("True", member.kind.ready, synced(member, remark.as_deref())),
         Some(hold) if hold.reason == Reason::Paused => {
@@ -252,6 +266,11 @@ fn record_conditions(
         }
         Some(hold) => ("False", member.kind.reported(hold.reason), hold.message.clone()),
     };
+    for note in policy::attempts(member).map(|attempt| attempt.to_string()) {
+        if !message.contains(&note) {
+            message = format!("{message}; {note}");
+        }
+    }
     let observed = if reason == Reason::Paused { observed_generation(old) } else { old.metadata.generation };
     // The message can include untrusted names and text, so remove terminal control characters.
     let message = shortened(&one_line(&message, limits::MESSAGE_BYTES_MAX), limits::MESSAGE_BYTES_MAX);
@@ -323,7 +342,8 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
     }
 }
 
-fn next_poll_delay(member: &Member, now: Timestamp) -> Duration {
+/// Returns the delay before Cloudflare is polled again, which grows with the time that the member has waited.
+pub(crate) fn next_poll_delay(member: &Member, now: Timestamp) -> Duration {
     let condition = member.object.condition().filter(|_| member.object.ready() == Some("False"));
     let since = condition.and_then(|condition| condition.get("lastTransitionTime")?.as_str()?.parse().ok());
     let waited = since.map(|since: Timestamp| now.duration_since(since)).unwrap_or_default();

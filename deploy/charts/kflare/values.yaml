@@ -65,6 +65,10 @@ driftCheckInterval: 1h
 # -- What deleting a resource does to its Cloudflare object, unless the resource has a policy of its own.
 # @schema {"enum": ["delete", "retain"]}
 defaultDeletionPolicy: delete
+# -- Make a deletion wait if it would destroy more than the resource's own object.
+deletionGuards: true
+# -- Adopt existing objects that already equal their spec. Set it while you rebuild a cluster.
+adoptIdentical: false
 # -- Time limit for one reconcile. 0 means none.
 # @schema duration
 reconcileTimeout: 5m

@@ -6,5 +6,6 @@ pub mod duration;
 pub(crate) mod ingress;
 pub mod log_format;
 pub mod manifests;
+pub mod ownership;
 pub mod scope;
 pub(crate) mod selector;

@@ -3,6 +3,7 @@
 
 use harness::text::nearest::nearest;
 use kinds::names;
+use plan::protective::{self, Attempt};
 use plan::unknown_annotation::UnknownAnnotation;
 
 use crate::manifest::Manifest;
@@ -43,18 +44,24 @@ const VALUES: &[Values] = &[
 pub(super) fn notes(manifest: &Manifest) -> Vec<String> {
     let annotations = manifest.object["metadata"]["annotations"].as_object().into_iter().flatten();
     let text = annotations.filter_map(|(name, value)| Some((name.as_str(), value.as_str()?)));
-    let said = text.filter_map(|(name, value)| {
+    let metadata = serde_json::from_value(manifest.object["metadata"].clone()).unwrap_or_default();
+    let attempts: Vec<Attempt> = protective::attempts(&operator::cache::object::meta(metadata)).collect();
+    let others = text.filter(|(name, _)| !attempts.iter().any(|attempt| attempt.key == *name));
+    let said = others.filter_map(|(name, value)| {
         let said = match UnknownAnnotation::check(name, names::ANNOTATIONS.iter().copied()) {
             Some(unknown) => unknown.to_string(),
             None => format!("annotation {name} {}", invalid_value(name, value)?),
         };
-        Some((name, said))
+        Some(("annotation", name, said))
     });
-    said.map(|(name, said)| {
-        let location = manifest.location_of(["metadata", "annotations", name].into_iter());
-        format!("{}: {}: {said}", location.short(), manifest.title())
-    })
-    .collect()
+    let attempted = attempts.iter().map(|attempt| (attempt.field, attempt.key.as_str(), attempt.to_string()));
+    attempted
+        .chain(said)
+        .map(|(field, name, said)| {
+            let location = manifest.location_of(["metadata", &format!("{field}s"), name].into_iter());
+            format!("{}: {}: {said}", location.short(), manifest.title())
+        })
+        .collect()
 }
 
 /// The warning for an empty or invalid value.
@@ -90,7 +97,7 @@ metadata:
     kflare.dev/deletion-polcy: retain
     kflare.de/paused: \"true\"
     kflare.dev/note: mine
-    kflare.dev/paused: \"yes\"
+    kflare.dev/paused: \"maybe\"
     kflare.dev/adopt-id: \"\"
     kflare.dev/deletion-policy: retian
     kflare.dev/adoption-policy: adopt
@@ -101,22 +108,19 @@ metadata:
         let mut said = notes(&manifests[0]);
         said.sort();
         let of = |line: usize, rest: &str| format!("a.yaml:{line}: DNSRecord www: annotation kflare.{rest}");
+        let [retain, pause] = ["deletion-policy: \"retain\"", "paused: \"true\""].map(|form| {
+            format!("is misspelled or misplaced; replace it with annotation kflare.dev/{form}, or remove it")
+        });
         let mut expected = [
-            of(
-                7,
-                "dev/deletion-polcy is unknown and has no effect (did you mean kflare.dev/deletion-policy?)",
-            ),
-            of(8, "de/paused is unknown and has no effect (did you mean kflare.dev/paused?)"),
+            of(7, &format!("dev/deletion-polcy: \"retain\" {retain}")),
+            of(8, &format!("de/paused: \"true\" {pause}")),
             of(
                 9,
                 "dev/note is unknown and has no effect (the nearest known annotation is kflare.dev/adopted)",
             ),
-            of(10, "dev/paused is \"yes\", which is ignored, so the resource is not paused; use \"true\""),
+            of(10, "dev/paused is \"maybe\", which is ignored, so the resource is not paused; use \"true\""),
             of(11, "dev/adopt-id is empty and is ignored"),
-            of(
-                12,
-                "dev/deletion-policy is \"retian\", which is invalid and will block the deletion of the resource; use \"retain\"",
-            ),
+            of(12, &format!("dev/deletion-policy: \"retian\" {retain}")),
         ];
         expected.sort();
         assert_eq!(said, expected);

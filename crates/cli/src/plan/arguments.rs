@@ -10,6 +10,7 @@ use url::Url;
 use crate::flags::deletion_policy::DeletionPolicy;
 use crate::flags::ingress::IngressArguments;
 use crate::flags::manifests::ManifestArguments;
+use crate::flags::ownership::OwnershipArguments;
 use crate::flags::scope::LeaseArguments;
 use crate::flags::selector;
 
@@ -63,6 +64,13 @@ pub struct PlanArguments {
     #[arg(long, env = "KFLARE_VALIDATE_RULES", value_parser = BoolishValueParser::new())]
     pub validate_rules: bool,
 
+    /// Exit with 1 if the plan destroys data or unmanaged objects
+    ///
+    /// That is the case if it deletes a zone, database, KV namespace, bucket or queue, or anything that is listed under
+    /// "Lost with it".
+    #[arg(long, env = "KFLARE_FAIL_ON_DATA_LOSS", value_parser = BoolishValueParser::new(), conflicts_with = "no_cluster")]
+    pub fail_on_data_loss: bool,
+
     /// Path to the kubeconfig file
     ///
     /// Defaults to KUBECONFIG, then ~/.kube/config, then the pod's service account.
@@ -90,6 +98,10 @@ pub struct PlanArguments {
     /// annotation.
     #[arg(long, env = "DEFAULT_DELETION_POLICY", value_name = "POLICY", default_value = "delete")]
     pub default_deletion_policy: DeletionPolicy,
+
+    /// The flags for deletion guards and adoption.
+    #[command(flatten)]
+    pub ownership: OwnershipArguments,
 
     /// Show the tunnel, rule and Service that would serve this URL or hostname (repeatable)
     #[arg(long, env = "KFLARE_URL", value_name = "URL", value_parser = parse_url)]
@@ -195,7 +207,7 @@ and to get the token Secrets. The API token needs only read permissions, except 
 
 Exit codes:
   0  No changes
-  1  The plan failed, or a resource is blocked
+  1  The plan failed, a resource is blocked, or --fail-on-data-loss applies
   2  There are changes, and nothing is blocked
 
 A resource can be blocked by a conflict, an API error or a missing parent, for example. Paused resources do not

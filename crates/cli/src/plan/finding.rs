@@ -62,6 +62,8 @@ pub(super) struct Findings {
     pub(super) served: Option<IngressPlan>,
     /// The plan should include Ingresses, but the cluster's Ingresses could not be read.
     pub(super) lacks_ingresses: bool,
+    /// Whether `--fail-on-data-loss` fails the plan.
+    pub(super) is_refused: bool,
 }
 
 /// The numbers in a plan's summary.
@@ -194,6 +196,7 @@ impl Findings {
             has_cluster,
             served: None,
             lacks_ingresses: false,
+            is_refused: false,
         }
     }
 
@@ -219,6 +222,22 @@ impl Findings {
             served.count(&self.acts, &mut counts);
         }
         counts
+    }
+
+    /// Fails the plan, with a note, for each deletion that destroys data or more than its own object.
+    pub(super) fn refuse_data_loss(&mut self) {
+        for object in self.objects.iter().filter(|object| object.has(|it| matches!(it, Action::Delete(_)))) {
+            if kinds::kind(object.member.kind).is_some_and(|kind| kind.holds_data)
+                || object.losses != Losses::default()
+            {
+                self.is_refused = true;
+                self.notes.push(format!(
+                    "--fail-on-data-loss: deleting {} destroys data; to keep it, first apply {}: retain",
+                    object.member,
+                    kinds::names::DELETION_POLICY
+                ));
+            }
+        }
     }
 
     /// Adds the plan for Ingresses and its notes.

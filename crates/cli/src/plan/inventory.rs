@@ -134,7 +134,7 @@ impl Inventory {
         };
         let bases = namespaces.iter().map(base).collect();
         let named = |namespace: v1::Namespace| {
-            let labels = object::labels(&namespace.metadata);
+            let labels = object::namespace_labels(&namespace.metadata);
             (namespace.metadata.name.unwrap_or_default(), labels)
         };
         let namespaces = namespaces.into_iter().map(named).collect();

@@ -1,9 +1,7 @@
-//! Describes what Cloudflare deletes together with an object, such as the records of a zone that no resource manages.
+//! Prints what Cloudflare deletes together with an object, such as the records of a zone that no resource manages.
 
 use std::collections::BTreeMap;
 
-use operator::preview::Contents;
-use plan::inventory::id_of;
 use plan::model::snapshot::ReadFault;
 use serde_json::{Value, json};
 
@@ -23,20 +21,10 @@ pub(super) struct Losses {
 }
 
 impl Losses {
-    pub(super) fn of(contents: &Contents) -> Self {
-        let lost = |(kind, object): &(&'static str, Value)| {
-            let kind = kinds::kind(kind)?;
-            // A document always exists, and has no description while it is empty.
-            let name = match kind.routes.whole {
-                Some(_) => (kind.hooks.described)(object)?,
-                None => titles::of_object(kind, object),
-            };
-            Some((kind.name, name, id_of(kind, object).to_owned()))
-        };
-        let mut losses =
-            Self { objects: contents.objects.iter().filter_map(lost).collect(), ..Self::default() };
-        losses.objects.sort();
-        for (kind, fault) in &contents.unread {
+    pub(super) fn of(found: &plan::ownership::losses::Losses) -> Self {
+        let objects = found.objects.iter().map(|lost| (lost.kind, titles::cut(&lost.name), lost.id.clone()));
+        let mut losses = Self { objects: objects.collect(), ..Self::default() };
+        for (kind, fault) in BTreeMap::from_iter(found.unread.iter().cloned()) {
             let why = match fault {
                 ReadFault::Api(error) if error.may_lack_permission() => {
                     "the token may not read them".to_owned()

@@ -82,7 +82,10 @@ pub fn execute(arguments: &PlanArguments) -> anyhow::Result<ExitCode> {
     drop(progress);
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
-    let findings = findings?;
+    let mut findings = findings?;
+    if arguments.fail_on_data_loss {
+        findings.refuse_data_loss();
+    }
     let text = match arguments.output {
         Output::Text => {
             let colour = terminal::wants_colour(&io::stdout());
@@ -98,7 +101,7 @@ pub fn execute(arguments: &PlanArguments) -> anyhow::Result<ExitCode> {
 }
 
 fn exit_code(findings: &Findings) -> ExitCode {
-    if findings.is_blocked() {
+    if findings.is_blocked() || findings.is_refused {
         ExitCode::from(BLOCKED)
     } else if findings.is_at_rest() {
         ExitCode::SUCCESS
@@ -126,6 +129,7 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
     let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
     let mut config = Config::new(Arc::new(operator::clock::now));
     config.default_deletion = arguments.default_deletion_policy.into();
+    config.settings = Arc::new(arguments.ownership.settings());
     config.ingress = Some(ingress);
     let question = PlanRequest {
         manifests,

@@ -63,5 +63,10 @@ impl<'p> Titles<'p> {
 
 /// Names a Cloudflare object.
 pub(crate) fn of_object(kind: &Kind, wire: &Value) -> String {
-    terminal::cut(&kind.title(wire), CHARACTERS_SHOWN).into_owned()
+    cut(&kind.title(wire))
+}
+
+/// Shortens a name.
+pub(super) fn cut(name: &str) -> String {
+    terminal::cut(name, CHARACTERS_SHOWN).into_owned()
 }

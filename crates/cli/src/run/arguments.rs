@@ -15,6 +15,7 @@ use crate::flags::deletion_policy::DeletionPolicy;
 use crate::flags::duration;
 use crate::flags::ingress::IngressArguments;
 use crate::flags::log_format::LogFormat;
+use crate::flags::ownership::OwnershipArguments;
 use crate::flags::scope::{ScopeArguments, namespace};
 
 const LOGGING: &str = "Logging";
@@ -76,6 +77,10 @@ pub struct RunArguments {
     /// Decides what happens in Cloudflare when a resource without the kflare.dev/deletion-policy annotation is deleted.
     #[arg(long, env = "DEFAULT_DELETION_POLICY", value_name = "POLICY", default_value = "delete")]
     pub default_deletion_policy: DeletionPolicy,
+
+    /// The flags for deletion guards and adoption.
+    #[command(flatten)]
+    pub ownership: OwnershipArguments,
 
     /// Time limit for one reconcile
     ///

@@ -33,7 +33,7 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
         rename_grace: arguments.rename_grace_period,
         token_check_interval: arguments.token_check_interval,
         token_expiry_warning: arguments.token_expiry_warning,
-        ..Settings::default()
+        ..arguments.ownership.settings()
     });
     arguments.scope.apply(&mut config);
     let host = ["POD_NAME", "HOSTNAME"]
@@ -81,6 +81,7 @@ mod tests {
             token_check_interval: Duration::ZERO,
             token_expiry_warning: Duration::from_hours(1),
             secret_namespaces: ["a".to_owned()].into(),
+            ..Settings::default()
         };
         assert_eq!(*config.settings, expected);
         assert_eq!((config.leader.unwrap().name, config.ingress.unwrap().lease), ("a.example", "a.example"));

@@ -219,8 +219,9 @@ async fn end_phase(world: &mut World, drawn: &GeneratedWorld) -> Vec<String> {
         patch_all(world, |object| {
             let is_known = ["", "delete", "retain"].contains(&annotation(object, names::DELETION_POLICY));
             let is_lost = is_stuck(world, object);
-            let policy = if is_lost { json!("retain") } else { Value::Null };
-            let is_due = is_lost || !is_known;
+            let policy =
+                if is_lost { Some("retain") } else { checker::is_guarded(world, object).then_some("delete") };
+            let is_due = policy.is_some() || !is_known;
             is_due.then(|| json!({ "metadata": { "annotations": { names::DELETION_POLICY: policy } } }))
         });
         // What hangs keeps its parents, which can only say then what they hang for.
@@ -263,5 +264,24 @@ fn revive(world: &mut World) {
     if !world.is_running() {
         world.crash();
         world.start();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn seeds_fail_without_the_deletion_guards() {
+        let loses_something = |seed| {
+            let mut drawn = draw(seed);
+            drawn.world.push_str(" guards=off");
+            attempt(&drawn, |_| ())
+                .err()
+                .into_iter()
+                .flatten()
+                .any(|problem| problem.contains("at the cost of"))
+        };
+        assert!((1..=16).any(loses_something));
     }
 }

@@ -42,6 +42,8 @@ impl Flags {
         let list = |names: &BTreeSet<String>| Vec::from_iter(names.iter().map(String::as_str)).join(",");
         let flags = [
             ("observe-only", settings.observes_only.to_string()),
+            ("deletion-guards", (!settings.skips_deletion_guards).to_string()),
+            ("adopt-identical", settings.adopts_identical.to_string()),
             ("rename-grace-period", millis(settings.rename_grace)),
             ("token-check-interval", millis(settings.token_check_interval)),
             ("token-expiry-warning", millis(settings.token_expiry_warning)),

@@ -13,8 +13,12 @@ pub(super) fn files(project: &Project) -> Vec<File> {
 }
 
 fn both(project: &Project, kind: &Kind) -> [File; 2] {
-    let crd = definition(project, kind);
+    let mut crd = definition(project, kind);
     let plural = &kind.table.plural;
+    // Pruning a CRD deletes all its resources. The chart adds these annotations itself, depending on `crds.keep`.
+    let annotations = &mut crd["metadata"]["annotations"];
+    annotations["argocd.argoproj.io/sync-options"] = json!("Delete=false,Prune=false");
+    annotations["kustomize.toolkit.fluxcd.io/prune"] = json!("disabled");
     let yaml = format!("# {}\n{}", origin(kind), yaml::document(&crd));
     let json = yaml::json(&crd);
     [

@@ -112,6 +112,16 @@ fn own_kinds(project: &Project) -> Vec<AccessRule> {
             &["list", "watch", "patch"],
         ),
         rule("Update the status of kflare resources", "/status", &["patch"]),
+        AccessRule {
+            groups: vec!["apiextensions.k8s.io".to_owned()],
+            resources: vec!["customresourcedefinitions".to_owned()],
+            names: with(&format!(".{}", project.manager.group)),
+            ..rule(
+                "Keep the Cloudflare objects of resources that are deleted because their CRD is",
+                "",
+                &["get"],
+            )
+        },
     ];
     rules.extend(issues.then_some(issued));
     rules

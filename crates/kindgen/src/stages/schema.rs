@@ -9,10 +9,10 @@ use crate::table::{Field, Lifecycle, ListType, Rule, Table, Type};
 /// `openAPIV3Schema`.
 pub(super) fn of(project: &Project, kind: &Kind) -> Value {
     let table = &kind.table;
-    let mut spec = object(&table.spec);
+    let mut spec = object(&table.spec, &cost_of_recreating(table));
     spec.insert("description".to_owned(), json!(format!("The desired state of the {}.", table.kind)));
     rules(&mut spec, &table.rules);
-    let mut status = object(&table.status);
+    let mut status = object(&table.status, "");
     status.insert("description".to_owned(), json!(format!("The observed state of the {}.", table.kind)));
     // Tools that compute readiness (kstatus) treat an object without a status as ready. Defaulting to a generation that
     // no object has shows that the object has not been reconciled yet.
@@ -109,11 +109,23 @@ fn conditions() -> Value {
     })
 }
 
-fn object(fields: &[Field]) -> Map<String, Value> {
+/// Completes the advice to recreate a resource with what that does in Cloudflare.
+fn cost_of_recreating(table: &Table) -> String {
+    if table.lifecycle != Lifecycle::Managed {
+        return String::new();
+    }
+    let warning =
+        table.deletion_warning.as_ref().map_or_else(String::new, |warning| format!(", which {warning}"));
+    format!(
+        ". That deletes its object in Cloudflare{warning}. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+    )
+}
+
+fn object(fields: &[Field], cost: &str) -> Map<String, Value> {
     let mut schema = Map::new();
     schema.insert("type".to_owned(), json!("object"));
     let properties: Map<String, Value> =
-        fields.iter().map(|field| (field.name.clone(), property(field, &field.name))).collect();
+        fields.iter().map(|field| (field.name.clone(), property(field, &field.name, cost))).collect();
     schema.insert("properties".to_owned(), Value::Object(properties));
     let mut required: Vec<&str> =
         fields.iter().filter(|field| field.required).map(|field| field.name.as_str()).collect();
@@ -127,19 +139,20 @@ fn object(fields: &[Field]) -> Map<String, Value> {
         // `namespace` is a reserved word in CEL.
         let escaped = if name == "namespace" { "__namespace__" } else { name };
         let rule = format!("has(self.{escaped}) == has(oldSelf.{escaped})");
-        let message = format!("{name}: is immutable; delete and recreate the resource to add or remove it");
+        let message =
+            format!("{name}: is immutable; delete and recreate the resource to add or remove it{cost}");
         rules(&mut schema, &[Rule { rule, message }]);
     }
     schema
 }
 
 /// `name` is the name that messages use. The item of a list or map has none of its own.
-fn property(field: &Field, name: &str) -> Value {
+fn property(field: &Field, name: &str, cost: &str) -> Value {
     let mut schema = match field.type_ {
-        Type::Object => object(&field.fields),
+        Type::Object => object(&field.fields, cost),
         _ => Map::new(),
     };
-    let item = || field.item.as_deref().map_or(Value::Null, |item| property(item, name));
+    let item = || field.item.as_deref().map_or(Value::Null, |item| property(item, name, cost));
     let mut set = |name: &str, value: Option<Value>| {
         if let Some(value) = value {
             schema.insert(name.to_owned(), value);
@@ -175,7 +188,8 @@ fn property(field: &Field, name: &str) -> Value {
         Type::String | Type::Integer | Type::Boolean | Type::Object => {}
     }
     if field.immutable {
-        let message = format!("{}: is immutable; delete and recreate the resource to change it", field.name);
+        let message =
+            format!("{}: is immutable; delete and recreate the resource to change it{cost}", field.name);
         rules(&mut schema, &[Rule { rule: "self == oldSelf".to_owned(), message }]);
     }
     // The API server's own message for a pattern shows only the regular expression.

@@ -48,6 +48,12 @@ pub struct Table {
     pub hooks: bool,
     /// Completes the sentence "Deleting the object ..." if more than the object itself is lost.
     pub deletion_warning: Option<String>,
+    /// Whether the object holds data that its spec cannot restore.
+    #[serde(default)]
+    pub holds_data: bool,
+    /// Whether the parent's deletion waits even if the token may not list these objects.
+    #[serde(default)]
+    pub must_be_read: bool,
     /// The spec field under whose value rule expressions use the object, as `$name`.
     pub list_name: Option<String>,
     /// One line for lists.

@@ -1,4 +1,4 @@
-// Generated from kinds/d1_database.toml (sha256 b5459a92a32059ccd5535433c697c5d3a65e8c7e16ec584a028124ceb0966646) by kindgen, do not edit.
+// Generated from kinds/d1_database.toml (sha256 1a3c9c80209ce785c8f51da8ca9608611731b384d5ce9fe7a34064cb254d0581) by kindgen, do not edit.
 //! The metadata of D1Database.
 
 use crate::Reason;
@@ -68,6 +68,8 @@ pub(crate) static KIND: Kind = Kind {
         recheck: None,
     }],
     deletion_warning: Some("destroys its data: every table and row in the database"),
+    holds_data: true,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "D1: Edit", on: GrantedOn::Account },

@@ -86,6 +86,8 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: None,
+    holds_data: false,
+    must_be_read: false,
     list_name: Some("name"),
     permissions: Permissions {
         read: Permission { name: "Account Filter Lists: Edit", on: GrantedOn::Account },

@@ -1,4 +1,4 @@
-// Generated from kinds/kv_namespace.toml (sha256 752c3bbc0cd25c0d02d07077227bd3cbc55f83198abea91206f80252d161b161) by kindgen, do not edit.
+// Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347) by kindgen, do not edit.
 //! The metadata of KVNamespace.
 
 use crate::Reason;
@@ -68,6 +68,8 @@ pub(crate) static KIND: Kind = Kind {
         recheck: None,
     }],
     deletion_warning: Some("destroys its data: every key and value in the namespace"),
+    holds_data: true,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Workers KV Storage: Edit", on: GrantedOn::Account },

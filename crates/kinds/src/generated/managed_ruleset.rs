@@ -84,6 +84,8 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: Some("stops the ruleset, unless that empties the phase and Cloudflare runs the ruleset by default"),
+    holds_data: false,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Zone WAF: Edit", on: GrantedOn::Zone },

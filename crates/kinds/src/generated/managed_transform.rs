@@ -61,6 +61,8 @@ pub(crate) static KIND: Kind = Kind {
     },
     errors: &[],
     deletion_warning: Some("turns off all managed transforms of the zone, including those that the spec does not list"),
+    holds_data: false,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Managed Headers: Edit", on: GrantedOn::Zone },

@@ -1,4 +1,4 @@
-// Generated from kinds/queue.toml (sha256 52c11614c003e88754435f57cb22f2e880fef0dd1c9bfeb6efc081f3247a7f74) by kindgen, do not edit.
+// Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc) by kindgen, do not edit.
 //! The metadata of Queue.
 
 use crate::Reason;
@@ -73,11 +73,13 @@ pub(crate) static KIND: Kind = Kind {
             status: None,
             code: Some(11005),
             reason: Reason::InUse,
-            advice: Some("remove the Workers' bindings to the queue"),
+            advice: Some("remove the Workers' bindings to the queue, or annotate the resource with kflare.dev/deletion-policy: retain to keep it"),
             recheck: None,
         },
     ],
     deletion_warning: Some("destroys its data: every message that has not been consumed"),
+    holds_data: true,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Queues: Edit", on: GrantedOn::Account },

@@ -1,4 +1,4 @@
-// Generated from kinds/r2_bucket.toml (sha256 24b414db0618c2737edef091263ed27062e21fb91523e9f02b932f38ed46175d) by kindgen, do not edit.
+// Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459) by kindgen, do not edit.
 //! The metadata of R2Bucket.
 
 use crate::Reason;
@@ -94,6 +94,8 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: Some("destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one"),
+    holds_data: true,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account },

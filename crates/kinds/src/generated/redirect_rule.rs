@@ -74,6 +74,8 @@ pub(crate) static KIND: Kind = Kind {
         recheck: None,
     }],
     deletion_warning: None,
+    holds_data: false,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Single Redirect: Edit", on: GrantedOn::Zone },

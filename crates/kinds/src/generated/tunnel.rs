@@ -77,6 +77,8 @@ pub(crate) static KIND: Kind = Kind {
         recheck: Some(std::time::Duration::from_secs(10)),
     }],
     deletion_warning: None,
+    holds_data: false,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Cloudflare Tunnel: Read", on: GrantedOn::Account },

@@ -99,6 +99,8 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     deletion_warning: None,
+    holds_data: false,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Workers Routes: Edit", on: GrantedOn::Zone },

@@ -1,4 +1,4 @@
-// Generated from kinds/worker_script.toml (sha256 d209e6308357f041e496c99319d7fdefaab72f3cd634082275a563438883d7ec) by kindgen, do not edit.
+// Generated from kinds/worker_script.toml (sha256 3a1704daef870aeb0a0718cfd11b1957589558c241b18643ad23ed6135cf3af1) by kindgen, do not edit.
 //! The metadata of WorkerScript.
 
 use crate::Reason;
@@ -187,7 +187,7 @@ pub(crate) static KIND: Kind = Kind {
             status: None,
             code: Some(10142),
             reason: Reason::InUse,
-            advice: Some("remove the service bindings of other Workers to this one"),
+            advice: Some("remove the service bindings of other Workers to this one, or annotate the resource with kflare.dev/deletion-policy: retain to keep it"),
             recheck: None,
         },
         ErrorRule {
@@ -195,11 +195,13 @@ pub(crate) static KIND: Kind = Kind {
             status: None,
             code: Some(10064),
             reason: Reason::InUse,
-            advice: Some("remove the Worker from the consumers of its queue"),
+            advice: Some("remove the Worker from the consumers of its queue, or annotate the resource with kflare.dev/deletion-policy: retain to keep it"),
             recheck: None,
         },
     ],
     deletion_warning: Some("also deletes its routes and any secrets that were set outside kflare"),
+    holds_data: false,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account },

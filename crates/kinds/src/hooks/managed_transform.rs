@@ -6,10 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::json_field::{items, text};
+use crate::Resource;
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for ManagedTransform. A zone has exactly one set of managed transforms, so duplicates are impossible.
-pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, described, ..Hooks::NONE };
+pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, described, unmanaged, ..Hooks::NONE };
 
 /// The two lists, as (name in the spec, name in Cloudflare).
 const LISTS: [(&str, &str); 2] = [
@@ -47,10 +48,17 @@ fn described(wire: &Value) -> Option<String> {
     (!on.is_empty()).then(|| format!("{} turned on", on.join(", ")))
 }
 
+fn unmanaged(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)> {
+    let unlisted = LISTS.into_iter().flat_map(|(field, list)| {
+        let listed = items(&resource.spec, field);
+        enabled(wire, list).into_iter().filter(|id| !listed.iter().any(|entry| entry["id"] == *id))
+    });
+    unlisted.map(|id| ("managed transform", id.to_owned())).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Resource;
 
     #[test]
     fn a_body_has_both_lists_in_the_order_of_the_spec() {

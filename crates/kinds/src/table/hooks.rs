@@ -72,6 +72,11 @@ pub struct Hooks {
     pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
     /// Returns the objects that are not children of this one but are deleted with it, each with the name of its kind.
     pub attached: fn(wire: &Value) -> Vec<(&'static str, Value)>,
+    /// Returns the parts of an object, or of an upload's settings, that a deletion destroys although the resource did
+    /// not set them. Each has a word for its type, and its name.
+    pub unmanaged: fn(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)>,
+    /// For a kind with [`super::Routes::upload`]: whether the settings bind the object `id` of a resource of `kind`.
+    pub binds: fn(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool,
     /// Names a normalized object for people, if the values of its key do not.
     pub title: fn(canonical: &Value) -> Option<String>,
     /// The inverse of `body`: builds the spec of an existing object, without the reference to its parent. Returns `None`
@@ -108,6 +113,8 @@ impl Hooks {
         incompatible: |_| None,
         excludes: |_, _, _| false,
         attached: |_| Vec::new(),
+        unmanaged: |_, _| Vec::new(),
+        binds: |_, _, _, _| false,
         title: |_| None,
         export: crate::hooks::derived::export,
         upload: |_, _, _| Ok(Upload::default()),

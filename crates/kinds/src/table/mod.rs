@@ -168,6 +168,10 @@ pub struct Kind {
     pub errors: &'static [ErrorRule],
     /// Completes the sentence "Deleting the object ..." if more than the object itself is lost.
     pub deletion_warning: Option<&'static str>,
+    /// Whether the object holds data that its spec cannot restore.
+    pub holds_data: bool,
+    /// Whether the parent's deletion waits even if the token may not list these objects.
+    pub must_be_read: bool,
     /// The spec field under whose value rule expressions use the object, as `$name`.
     pub list_name: Option<&'static str>,
     /// The required token permissions.
@@ -314,11 +318,10 @@ impl Kind {
         crate::KINDS.iter().any(|other| other.references.iter().any(|reference| reference.kind == self.name))
     }
 
-    /// Whether a deleted resource gives its object to another resource that describes the same one. Switches are
-    /// excluded, because those that the successor does not list would stay on.
+    /// Whether a deleted resource gives its object to another resource that describes the same one.
     #[must_use]
     pub const fn hands_over(&self) -> bool {
-        self.identity.claims && !matches!(self.routes.whole, Some(Singleton::Switches))
+        self.identity.label.is_some()
     }
 
     /// The Cloudflare ID that dependent resources use. Prefers the status, which only kflare writes, over the label, so

@@ -149,7 +149,9 @@ pub fn visible(kind: &Kind, resource: &Resource) -> u64 {
     let object = (kind.shown_id(resource), created.and_then(|field| resource.status_str(field.status)));
     // Observed children go on while their parent has drifted.
     let state = (resource.ready(), resource.has_reason(Reason::DriftDetected));
-    digest(&(uid, generation, resource.is_deleting(), state, object, bounds))
+    // A policy that is misplaced on an account protects the account's resources.
+    let policies = kind.secret.map(|_| plan::protective::on_account(&resource.metadata).count());
+    digest(&(uid, generation, resource.is_deleting(), state, object, bounds, policies))
 }
 
 /// Hashes the immutable spec fields of a resource: its name, and its type if it has one.
@@ -202,6 +204,12 @@ pub fn difference(from: &Value, to: &Value) -> Option<Value> {
 #[must_use]
 pub fn labels(meta: &ObjectMeta) -> BTreeMap<String, String> {
     meta.labels.clone().unwrap_or_default()
+}
+
+/// The labels of a Namespace, with its protective annotations.
+#[must_use]
+pub fn namespace_labels(metadata: &ObjectMeta) -> BTreeMap<String, String> {
+    plan::protective::namespace_labels(meta(metadata.clone()))
 }
 
 /// Hashes a value's JSON. The hash is stable within one process. Maps are sorted, so equal values have equal JSON.

@@ -16,11 +16,12 @@ pub(super) struct Excluded {
     uses: Box<[u64]>,
 }
 
-/// Hashes the Cloudflare object that a resource describes. Only a shared kind reaches across namespaces.
+/// Hashes the Cloudflare object that a resource describes. Only shared objects and data matter across namespaces.
 fn described(kind: &Kind, resource: &Resource) -> Option<u64> {
     let key: Vec<_> = kind.identity.key.iter().map(|field| &resource.spec[field]).collect();
-    let place = (!kind.is_shared())
-        .then(|| (&resource.metadata.namespace, kind.parent().map(|parent| &resource.spec[parent.field])));
+    let namespace = (!kind.holds_data).then_some(&resource.metadata.namespace);
+    let place =
+        (!kind.is_shared()).then(|| (namespace, kind.parent().map(|parent| &resource.spec[parent.field])));
     (!key.is_empty()).then(|| object::digest(&(kind.name, place, key)))
 }
 

@@ -23,6 +23,7 @@ use std::time::Duration;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use plan::model::unit::Projection;
+use plan::ownership::losses::Losses;
 use plan::{Act, MemberId, UnitKey};
 use tokio::time::Instant;
 
@@ -40,7 +41,7 @@ use crate::queue::{Queue, Requeue, RequeueCause, Slice, routing};
 use crate::reconcile::dispatcher::next_slice;
 use crate::reconcile::effects::Effects;
 use crate::reconcile::overlay::Overlay;
-pub use crate::reconcile::overlay::{Contents, PhaseOrder};
+pub use crate::reconcile::overlay::PhaseOrder;
 use crate::reconcile::send::Sender;
 use crate::reconcile::{self, Context};
 use crate::state::{Shared, State};
@@ -92,7 +93,7 @@ pub struct Preview {
     /// The rules that Cloudflare was to validate, but could not.
     pub unvalidated: Vec<MemberId>,
     /// The objects that are lost with each deleted one.
-    pub lost: BTreeMap<MemberId, Contents>,
+    pub lost: BTreeMap<MemberId, Losses>,
     /// The resources whose create Cloudflare would reject, each with the title of the object that is in the way.
     pub clashes: BTreeMap<MemberId, String>,
 }

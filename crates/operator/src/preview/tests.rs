@@ -75,6 +75,7 @@ fn snapshot() -> Snapshot {
         complete: true,
         rival: plan::Lookup::Missing,
         usage_asked: false,
+        deletions: Default::default(),
         unanswered: BTreeMap::new(),
         refused: Default::default(),
         memory: Default::default(),

@@ -124,7 +124,6 @@ impl Context {
                         failed => return failed,
                     }
                 }
-                overlay.read_contents(snapshot, act, (&self.sender, tokens, time)).await;
                 overlay.act(snapshot, act, &self.shared)
             }
         }

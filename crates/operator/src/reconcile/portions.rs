@@ -107,6 +107,10 @@ impl Reconcile<'_> {
         let tokens =
             gather::credentials(&mut self.snapshot, users, credentials, kubernetes, asked, known).await;
         gather::inputs(&mut self.snapshot, kubernetes, &context.shared).await;
+        match context.effects.overlay() {
+            Some(overlay) => self.snapshot.deletions.simulated = Some(overlay.written_ids(&self.snapshot)),
+            None => gather::crd(&mut self.snapshot, kubernetes).await,
+        }
         age::note(&mut self.snapshot, &context.shared.lock(), credentials, &tokens, now);
         self.tokens.extend(tokens);
     }

@@ -118,6 +118,7 @@ mod tests {
             rival: plan::Lookup::Missing,
             refused: BTreeSet::new(),
             usage_asked: false,
+            deletions: Default::default(),
             unanswered: BTreeMap::new(),
             memory: Memory::default(),
             deletion_default: plan::model::policy::Deletion::default(),

@@ -139,9 +139,12 @@ fn mention_sharer(
         snapshot.claims.get(external).and_then(|claims| holder(claims)).filter(|other| *other != id)
     });
     if let (Reason::AlreadyExists, Some(other)) = (hold.reason, holders.into_iter().next()) {
+        let otherwise = match other.key.namespace == id.key.namespace {
+            true => "deleting that resource hands the object over to this one".to_owned(),
+            false => policy::how_to_move(),
+        };
         hold.message = format!(
-            "{other} already manages this object; delete one of the two resources, or annotate this one with \
-             {}: adopt to share it",
+            "{other} already manages this object; annotate this resource with {}: adopt to share it; {otherwise}",
             names::ADOPTION_POLICY
         );
     }

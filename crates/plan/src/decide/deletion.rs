@@ -10,6 +10,7 @@ use kinds::{Reason, names};
 use serde_json::json;
 
 use crate::decide::api_error::hold_from_fault;
+use crate::decide::guards;
 use crate::decide::lifecycle::{await_create, delete, duplicates};
 use crate::decide::patches::patch;
 use crate::limits;
@@ -38,14 +39,23 @@ pub(crate) fn step(
         return Ok(Step::Ended);
     }
     policy::ensure_valid_management(member)?;
-    // A dependent whose spec has moved on to the successor cannot let go until the successor has the object.
-    if member.dependents.len() == member.former_dependents
-        && let Some(step) = successor::hand_over(snapshot, id, member)
-    {
+    if let Some(step) = successor::hand_over(snapshot, id, member) {
         return Ok(step);
     }
+    // Dependents keep working while the object stays, unless they need a Secret that is deleted with the resource.
+    if guards::is_deleted_with_crd(snapshot, member)
+        && (member.kind.issued.is_none() || member.dependents.is_empty())
+    {
+        return Ok(release(member));
+    }
     if !member.dependents.is_empty() {
-        return Err(Hold::new(Reason::InUse, format!("waiting for {}", listed(&member.dependents))));
+        let (dependents, kind) = (listed(&member.dependents), member.kind.name);
+        let message = format!(
+            "waiting for {dependents}; the deletion continues once nothing uses this {kind}, and a resource with {}: \
+             retain can be deleted without losing its object",
+            names::DELETION_POLICY
+        );
+        return Err(Hold::new(Reason::InUse, message));
     }
     if member.kind.lifecycle == Lifecycle::Observed {
         return Ok(protection::unprotect(member)?.unwrap_or_else(|| release(member)));
@@ -58,19 +68,16 @@ pub(crate) fn step(
         Teardown::Able(context) => Ok(context),
         Teardown::Held(hold) => Err(hold),
     };
-    if policy::retains_object(member.kind, &member.object, snapshot.deletion_default)? {
+    if policy::retains_object(member, snapshot.deletion_default)? {
         return Ok(release(member));
     }
     if sharing::share(id, member, snapshot.deletion_default)? == DeletionOwner::Others {
         return Ok(release(member));
     }
-    if !member.tenants.is_empty() {
-        return Err(hold_for_tenants(member));
-    }
+    guards::BEFORE_READING.iter().try_for_each(|guard| guard(snapshot, id, member, now))?;
     if member.kind.routes.ruleset.is_some() {
         return ruleset::delete(snapshot, id, member, &context?, now);
     }
-    successor::ensure_grace_is_over(snapshot, id, member, now)?;
     let (owned, mark) = match named(member)? {
         IdSource::By(owned, mark) => (owned, mark),
         // If the read is impossible, for example because the token is missing, report that instead.
@@ -84,7 +91,7 @@ pub(crate) fn step(
         (Some(external), _) if !member.progress.deleted => match &member.progress.hidden {
             None => match leaves_grant(member, &external)? {
                 Some(step) => Ok(step),
-                None => Ok(delete_owned(snapshot, id, member, &context, &external)),
+                None => delete_owned(snapshot, id, member, &context, &external, now),
             },
             Some(hold) => hidden(member, &external, hold),
         },
@@ -112,17 +119,6 @@ fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
             granted => granted.map(|()| None),
         },
     }
-}
-
-/// Builds the hold for an object that still contains other resources' data, such as a zone with the DNS records of
-/// Ingresses. Deleting it would destroy that data. A resource that retains its object does not wait.
-fn hold_for_tenants(member: &Member) -> Hold {
-    let (tenants, kind, policy) = (listed(&member.tenants), member.kind.name, names::DELETION_POLICY);
-    let message = format!(
-        "waiting for {tenants}: deleting this {kind} would also delete their data in Cloudflare; annotate it with \
-         {policy}: retain to delete the resource now and keep the {kind} in Cloudflare"
-    );
-    Hold::new(Reason::InUse, message)
 }
 
 /// Identifies the Cloudflare object of a member that is being deleted.
@@ -211,6 +207,12 @@ fn may_delete(member: &Member, look: &Observed<serde_json::Value>, external: &st
     }
 }
 
+/// Returns the ID of the object that the member's deletion would delete, once that is known.
+pub(crate) fn object_to_delete(member: &Member) -> Option<String> {
+    let Ok(IdSource::By(owned, _)) = named(member) else { return None };
+    owned.filter(|external| !member.progress.deleted && is_id_of(member.kind, external))
+}
+
 /// Returns the ID recorded in the status, if the deletion is waiting for a read of the object.
 pub(crate) fn status_id_to_read(member: &Member) -> Option<&str> {
     let waits = matches!(named(member), Ok(IdSource::Unread));
@@ -240,18 +242,22 @@ fn delete_owned(
     member: &Member,
     context: &Context<'_>,
     external: &str,
-) -> Step {
+    now: Timestamp,
+) -> Result<Step, Hold> {
     let claims = snapshot.claims.get(external).filter(|_| member.kind.identity.claims);
     if claims.and_then(|claims| holder(claims)).is_some_and(|other| other != id) {
-        return release(member);
+        return Ok(release(member));
     }
     if member.live.seen().or(member.recorded.seen()).is_some_and(|live| upload::is_replaced(member, live)) {
-        return release(member);
+        return Ok(release(member));
+    }
+    if let Some(step) = guards::ensure_nothing_else_is_lost(snapshot, member, now)? {
+        return Ok(step);
     }
     if member.kind.routes.absent_is_forbidden && member.object.annotation(names::DELETING) != Some(external) {
-        return mark_deleting(member, external);
+        return Ok(mark_deleting(member, external));
     }
-    delete(member, context, external, proof_of(member, external))
+    Ok(delete(member, context, external, proof_of(member, external)))
 }
 
 /// Writes the deleting annotation before the delete is sent.

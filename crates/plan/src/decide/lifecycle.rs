@@ -17,7 +17,7 @@ use crate::decide::patches::{
 };
 use crate::decide::rename::check_rename;
 use crate::decide::update::{Target, ensure_update_applied};
-use crate::decide::{account, deletion, quota, read_only};
+use crate::decide::{account, deletion, identical, quota, read_only};
 use crate::model::act::{Proof, Write};
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
@@ -85,7 +85,9 @@ pub(crate) fn take_back_create_intent(member: &Member) -> Option<Step> {
 }
 
 fn paused(member: &Member) -> Hold {
-    let message = if member.object.is_deleting() {
+    let message = if member.object.annotation(names::PAUSED) != Some("true") {
+        "paused as a precaution".to_owned()
+    } else if member.object.is_deleting() {
         format!("reconciliation is paused: the deletion waits until annotation {} is removed", names::PAUSED)
     } else {
         format!("paused by annotation {}: remove it to resume reconciliation", names::PAUSED)
@@ -153,9 +155,14 @@ pub(crate) fn ensure_no_conflict(snapshot: &Snapshot, id: &MemberId, external: &
 pub(crate) fn conflict(snapshot: &Snapshot, id: &MemberId, other: &MemberId) -> Hold {
     let kind = snapshot.members.get(id).map(|member| member.kind);
     let what = if kind.is_some_and(switches::is_switches) { "these settings" } else { "this object" };
+    let advice = if id.key.namespace == other.key.namespace {
+        "change or delete one of the two resources".to_owned()
+    } else {
+        format!("change or delete this resource; {}", policy::how_to_move())
+    };
     Hold::new(
         kind.map_or(Reason::AlreadyExists, |kind| kind.identity.conflict),
-        format!("{other} already manages {what}; change or delete one of the two resources"),
+        format!("{other} already manages {what}; {advice}"),
     )
 }
 
@@ -366,7 +373,7 @@ fn acquire(
             create(member, context, desired, mark, began, now)
         }
         Err(_) if mark.as_ref().is_some_and(over) => Ok(clear_create_intent(member)),
-        Err(hold) => Err(hold),
+        Err(hold) => identical::adopt_or(hold, snapshot, member, context, desired),
     }
 }
 

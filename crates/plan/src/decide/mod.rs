@@ -9,6 +9,8 @@ pub(crate) mod api_error;
 pub(crate) mod batch;
 pub mod deletion;
 pub mod difference;
+pub mod guards;
+pub(crate) mod identical;
 pub mod lifecycle;
 pub mod patches;
 pub mod quota;

@@ -6,6 +6,7 @@ use kinds::{Kind, Reason, Resource, names};
 
 use crate::model::hold::Hold;
 use crate::model::snapshot::Member;
+use crate::protective::{self, Attempt, Protection};
 
 /// JSON pointer to the status field that records the ID of an adopted object.
 pub(crate) const ADOPTED_ID: &str = "/adoptedID";
@@ -31,10 +32,35 @@ pub enum Deletion {
     Retain,
 }
 
-/// Returns true if reconciliation of the resource is paused. Annotation values other than `"true"` are ignored.
+/// Returns true if reconciliation of the resource is paused, or was evidently meant to be.
 #[must_use]
 pub fn is_paused(resource: &Resource) -> bool {
     resource.annotation(names::PAUSED) == Some("true")
+        || protective::attempt(&resource.metadata, Protection::Pause).is_some()
+}
+
+/// Returns the misspelled or misplaced protections that concern the member. Its own policy overrides those on its
+/// Namespace and its account.
+pub(crate) fn attempts(member: &Member) -> impl Iterator<Item = Attempt> {
+    let (object, metadata) = (&member.object, &member.object.metadata);
+    let namespace =
+        member.namespace.found().into_iter().flat_map(|it| protective::on_namespace(&metadata.namespace, it));
+    let account = member.account.found().into_iter().flat_map(|it| protective::on_account(&it.metadata));
+    let inherited = namespace.chain(account).filter(|it| object.annotation(it.protection.form().0).is_none());
+    protective::attempts(metadata).chain(inherited)
+}
+
+fn attempt_to_forbid_writes(member: &Member) -> Option<Attempt> {
+    attempts(member).find(|attempt| attempt.protection != Protection::Retain)
+}
+
+/// The advice for a resource that asks for the object of a resource in another namespace.
+pub(crate) fn how_to_move() -> String {
+    format!(
+        "to move the object here, annotate that resource with {}: retain and delete it, then annotate this one with {}: adopt",
+        names::DELETION_POLICY,
+        names::ADOPTION_POLICY
+    )
 }
 
 /// The management policy under which kflare only reads and compares.
@@ -51,16 +77,21 @@ pub fn forbids_writes(management_policy: Option<&str>) -> bool {
 pub fn is_observed(member: &Member) -> bool {
     member.kind.lifecycle == Lifecycle::Managed
         && (member.settings.observes_only
-            || forbids_writes(member.object.annotation(names::MANAGEMENT_POLICY)))
+            || forbids_writes(member.object.annotation(names::MANAGEMENT_POLICY))
+            || attempt_to_forbid_writes(member).is_some())
 }
 
 /// Fails if the management policy is unknown, so that a misspelled `observe` never writes. `--observe-only` overrides it.
 pub(crate) fn ensure_valid_management(member: &Member) -> Result<(), Hold> {
-    let value = member.object.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != OBSERVE);
-    match value.filter(|_| is_observed(member) && !member.settings.observes_only) {
-        Some(value) => Err(Hold::new(Reason::InvalidManagementPolicy, invalid_management(value))),
-        None => Ok(()),
+    let value = member.object.annotation(names::MANAGEMENT_POLICY);
+    if value == Some(OBSERVE) || member.settings.observes_only || !is_observed(member) {
+        return Ok(());
     }
+    let message = match attempt_to_forbid_writes(member) {
+        Some(attempt) => format!("{attempt}; nothing is written or deleted until then"),
+        None => invalid_management(value.unwrap_or_default()),
+    };
+    Err(Hold::new(Reason::InvalidManagementPolicy, message))
 }
 
 /// Describes an unknown management policy.
@@ -90,11 +121,19 @@ pub fn adoption(resource: &Resource) -> Result<Adoption, Hold> {
 
 /// Returns true if the Cloudflare object is retained when the resource is deleted. The deletion policy annotation takes
 /// precedence. Without it, adopted objects are retained and other objects follow `default`.
-pub fn retains_object(kind: &Kind, resource: &Resource, default: Deletion) -> Result<bool, Hold> {
-    match resource.annotation(names::DELETION_POLICY) {
-        Some("delete") => Ok(false),
+pub fn retains_object(member: &Member, default: Deletion) -> Result<bool, Hold> {
+    match member.object.annotation(names::DELETION_POLICY) {
         Some("retain") => Ok(true),
-        None => Ok(is_adopted(kind, resource) || default == Deletion::Retain),
+        None if is_adopted(member.kind, &member.object) || default == Deletion::Retain => Ok(true),
+        None | Some("delete") => {
+            let attempt = attempts(member).find(|attempt| attempt.protection == Protection::Retain);
+            attempt.filter(|_| !member.settings.skips_deletion_guards).map_or(Ok(false), |attempt| {
+                Err(Hold::new(
+                    Reason::InvalidDeletionPolicy,
+                    format!("{attempt}; deletion is blocked until then"),
+                ))
+            })
+        }
         Some(other) => Err(Hold::new(
             Reason::InvalidDeletionPolicy,
             format!(

@@ -46,6 +46,8 @@ pub enum ReadTarget {
     Verify,
     /// The quota usage of the unit's parent.
     Usage,
+    /// Objects that a deletion may destroy or break.
+    Losses,
     /// The secret that Cloudflare issues for the object, such as a tunnel token.
     Issued,
     /// More data about the object from the endpoint with this path template: a separate list, the settings of an

@@ -8,6 +8,10 @@ use std::time::Duration;
 pub struct Settings {
     /// Whether every resource is only observed, whatever its management policy.
     pub observes_only: bool,
+    /// Whether `--deletion-guards=false` lets a deletion destroy more than the resource's own object.
+    pub skips_deletion_guards: bool,
+    /// Whether an object that equals its spec is adopted without an adoption policy.
+    pub adopts_identical: bool,
     /// How long the object of a deleted resource waits for a successor.
     pub rename_grace: Duration,
     /// The time between two checks of an account's token.

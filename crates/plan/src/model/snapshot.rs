@@ -24,6 +24,7 @@ use crate::model::hold::Hold;
 pub use crate::model::progress::{IntentOrigin, Memory, Progress};
 use crate::model::settings::Settings;
 use crate::model::unit::{MemberId, UnitKey};
+use crate::ownership::losses::DeletionState;
 use crate::ownership::successor::Successor;
 use crate::shape::ruleset::Phase;
 
@@ -225,6 +226,10 @@ pub struct Member {
     pub former_dependents: usize,
     /// The resource that takes over the object of this one, which is being deleted.
     pub successor: Option<Box<Successor>>,
+    /// Display names of the other resources that ask for the object of this one, which is being deleted.
+    pub wanted_by: Vec<String>,
+    /// The resources that reference this one without holding up its deletion, such as the routes of a Worker.
+    pub followers: Vec<Member>,
     /// Display names of objects that are not child resources but would lose data if the Cloudflare object were deleted,
     /// such as Ingresses with hosts in a zone.
     pub tenants: Vec<String>,
@@ -280,6 +285,8 @@ impl Member {
             dependents: Vec::new(),
             former_dependents: 0,
             successor: None,
+            wanted_by: Vec::new(),
+            followers: Vec::new(),
             tenants: Vec::new(),
             sharers: BTreeMap::new(),
             newest: None,
@@ -348,6 +355,8 @@ pub struct Snapshot {
     pub usage_asked: bool,
     /// The tokens that Cloudflare rejected for the shared list or entry point in this reconcile.
     pub refused: BTreeSet<CredId>,
+    /// What has been read for the members that are being deleted.
+    pub deletions: DeletionState,
     /// The state kept between reconciles.
     pub memory: Memory,
     /// The deletion policy for resources that do not set one.

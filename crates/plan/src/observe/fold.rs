@@ -30,6 +30,9 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, bega
     match read.what {
         ReadTarget::List => listing::fold_list(snapshot, read, answer, began),
         ReadTarget::Usage => quota::fold(snapshot, read, &answer, began),
+        ReadTarget::Losses => {
+            snapshot.deletions.responses.insert((read.cred.clone(), read.request.uri()), answer);
+        }
         ReadTarget::EntryPoint => ruleset::fold(snapshot, read, answer, began),
         ReadTarget::Item => {
             each(snapshot, read, |member| {

@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::decide::adoption::replaces_own;
 use crate::decide::lifecycle::ensure_no_conflict;
 use crate::decide::rename::is_renaming;
-use crate::decide::{deletion, quota};
+use crate::decide::{deletion, guards, identical, quota};
 use crate::limits;
 use crate::model::access;
 use crate::model::context::{self, Context, Desired};
@@ -55,7 +55,9 @@ pub fn reads(snapshot: &Snapshot) -> Vec<Read> {
     }
     match shared_list(snapshot, &single) {
         Some(list) => vec![list],
-        None if single.is_empty() => quota::read(snapshot).into_iter().collect(),
+        None if single.is_empty() => {
+            quota::read(snapshot).into_iter().chain(guards::reads(snapshot)).collect()
+        }
         None => share_lookups(single),
     }
 }
@@ -135,7 +137,8 @@ fn stays(snapshot: &Snapshot, member: &Member) -> bool {
         && (policy::is_observed(member)
             || successor::hand_over(snapshot, &MemberId::new(member.kind, member.object.key()), member)
                 .is_some()
-            || policy::retains_object(member.kind, &member.object, snapshot.deletion_default) != Ok(false))
+            || guards::is_deleted_with_crd(snapshot, member)
+            || policy::retains_object(member, snapshot.deletion_default) != Ok(false))
 }
 
 /// Returns true if a request can be built for the next read that the member needs.
@@ -145,6 +148,7 @@ pub(crate) fn is_readable(snapshot: &Snapshot, member: &Member) -> bool {
     }
     let Ok(context) = reading_context(member) else { return false };
     single_request(snapshot, member, &context).is_some()
+        || !guards::losses(snapshot, member).pending.is_empty()
 }
 
 /// The page size of a lookup, such as for the records with one name and type. Every list endpoint allows 50.
@@ -264,6 +268,9 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     {
         return Need::ToAdopt(external.to_owned());
     }
+    if let Some(need) = identical::need(snapshot, member, context, desired) {
+        return need;
+    }
     if guarded(member, desired) || is_named(member) { Need::Nothing } else { lookup_if_unread(member) }
 }
 
@@ -294,6 +301,7 @@ pub(crate) fn guarded(member: &Member, desired: &Desired) -> bool {
         && member.progress.exists.is_none()
         && desired.rejects_duplicates
         && desired.upload.is_none()
+        && !member.settings.adopts_identical
         && policy::adoption(&member.object) == Ok(Adoption::Never)
         && !policy::is_observed(member)
         && (CreateIntent::of(&member.object).is_none() || member.progress.marked == Some(IntentOrigin::First))

@@ -3,6 +3,7 @@
 pub(crate) mod claim;
 pub(crate) mod fingerprint;
 pub mod issued_secret;
+pub mod losses;
 pub mod protection;
 pub(crate) mod sharing;
 pub mod successor;

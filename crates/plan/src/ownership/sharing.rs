@@ -37,7 +37,7 @@ pub(crate) fn share(id: &MemberId, member: &Member, default: Deletion) -> Result
         }
         let takes_it = sharer.object.is_deleting()
             && sharer.object.has_finalizer()
-            && policy::retains_object(sharer.kind, &sharer.object, default) == Ok(false);
+            && policy::retains_object(sharer, default) == Ok(false);
         if takes_it && order(other, sharer) < order(id, member) {
             return Ok(DeletionOwner::Others);
         }

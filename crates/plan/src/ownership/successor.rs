@@ -1,7 +1,7 @@
 //! Gives the object of a deleted resource to its successor: another resource of the same kind and namespace that
 //! describes the same object. Renaming a resource therefore changes nothing in Cloudflare.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -12,8 +12,9 @@ use serde_json::{Value, json};
 
 use crate::decide::deletion::release;
 use crate::decide::lifecycle::ensure_no_conflict;
+use crate::limits;
 use crate::model::act::{Patch, Target, Write};
-use crate::model::context::account_id;
+use crate::model::context::{account_id, is_barred};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::policy;
@@ -22,6 +23,7 @@ use crate::model::step::Step;
 use crate::model::unit::MemberId;
 use crate::ownership::fingerprint::digest;
 use crate::report::Event;
+use crate::shape::switches::is_switches;
 
 /// A resource that can take over an object.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,19 +37,28 @@ pub struct Successor {
     external: Option<String>,
     has_label: bool,
     is_observed: bool,
+    /// Whether it may have created an object of its own.
+    is_creating: bool,
+    /// Whether its namespace may not use the account.
+    is_barred: bool,
 }
 
-/// The resources that could take over an object, by the object that they describe.
+/// The resources that could take over an object, by the object that they describe or name in `adopt-id`.
 #[derive(Debug, Default)]
 pub struct Successors(BTreeMap<String, Vec<Successor>>);
 
 impl Successors {
-    /// Adds a resource, unless it is being deleted or may have created an object of its own.
+    /// Adds a resource, unless it is being deleted.
     pub fn add(&mut self, member: &Member) {
         let (object, metadata) = (&member.object, &member.object.metadata);
-        let is_free = !object.is_deleting() && CreateIntent::of(object).is_none();
-        let Some(described) = described(member).filter(|_| is_free) else { return };
-        self.0.entry(described).or_default().push(Successor {
+        // A rejected rule may need the place of its predecessor, as in a full phase.
+        let is_rejected = [Reason::TerminalError, member.kind.identity.conflict]
+            .into_iter()
+            .any(|it| object.has_reason(it));
+        if object.is_deleting() || !member.kind.hands_over() && is_rejected {
+            return;
+        }
+        let successor = Successor {
             key: object.key(),
             uid: metadata.uid.clone(),
             version: metadata.resource_version.clone(),
@@ -56,7 +67,27 @@ impl Successors {
             external: member.external_id().map(str::to_owned),
             has_label: member.label().is_some(),
             is_observed: policy::is_observed(member),
-        });
+            is_creating: member.kind.hands_over() && CreateIntent::of(object).is_some(),
+            is_barred: is_barred(member) == Ok(true),
+        };
+        for asked in
+            described(member).into_iter().chain(asked_by_id(member, object.annotation(names::ADOPT_ID)))
+        {
+            self.0.entry(asked).or_default().push(successor.clone());
+        }
+    }
+
+    /// Names the resources that ask for the data of a member that is being deleted. A namespace that may not use the
+    /// account cannot hold up a deletion.
+    #[must_use]
+    pub fn wanting(&self, member: &Member) -> Vec<String> {
+        let Some(external) = member.external_id().filter(|_| member.kind.holds_data) else {
+            return Vec::new();
+        };
+        let asked = described(member).into_iter().chain(asked_by_id(member, Some(external)));
+        let all = asked.filter_map(|asked| self.0.get(&asked)).flatten();
+        let keys: BTreeSet<&Key> = all.filter(|other| !other.is_barred).map(|other| &other.key).collect();
+        keys.into_iter().map(|key| format!("{} {key}", member.kind.name)).collect()
     }
 
     /// Returns the successor of a member that is being deleted: the one that already has its object, as after a
@@ -65,6 +96,8 @@ impl Successors {
     pub fn of(&self, member: &Member) -> Option<Box<Successor>> {
         let external = member.external_id().filter(|_| !self.0.is_empty())?;
         let all = self.0.get(&described(member)?)?.iter();
+        let all =
+            all.filter(|other| other.key.namespace == member.object.metadata.namespace && !other.is_creating);
         let free = all.filter(|other| other.external.as_deref().is_none_or(|other| other == external));
         free.min_by_key(|other| (!other.has_label, other.is_observed, other.created, &other.key))
             .cloned()
@@ -72,7 +105,14 @@ impl Successors {
     }
 }
 
-/// Identifies the object that a member describes, within its namespace.
+fn asked_by_id(member: &Member, external: Option<&str>) -> Option<String> {
+    Some(
+        json!([external?, account_id(member.account.found()?)?, member.kind.partition(&member.object)])
+            .to_string(),
+    )
+}
+
+/// Identifies the object that a member describes.
 ///
 /// A referenced resource may be renamed at the same time, and its successor has no ID until then. Its key therefore
 /// stands in for its ID.
@@ -96,12 +136,14 @@ fn described(member: &Member) -> Option<String> {
     let canonical = (kind.hooks.canonical)(&(kind.hooks.body)(&object.spec, &parents).ok()?, &parents);
     // The key of a CNAME lacks its content, which must be equal too.
     let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
-    let place = (&object.metadata.namespace, account, parent_kind.shown_id(parent)?, kind.partition(object));
-    Some(json!([place, (kind.hooks.key)(&canonical), fields.collect::<Vec<_>>()]).to_string())
+    let place = (account, parent_kind.shown_id(parent)?, kind.partition(object));
+    // A rule has no key, and switches that a successor does not list would stay on.
+    let content = (!kind.hands_over() || is_switches(kind)).then_some(&canonical);
+    Some(json!([place, (kind.hooks.key)(&canonical), fields.collect::<Vec<_>>(), content]).to_string())
 }
 
 /// Returns the ID of the object that the member can pass on.
-fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) -> Option<&'m str> {
+pub(crate) fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) -> Option<&'m str> {
     let is_foreign = member.object.has_reason(Reason::AlreadyExists) && member.kind.routes.upload.is_some();
     let may_pass =
         member.kind.hands_over() && !policy::is_observed(member) && !member.progress.deleted && !is_foreign;
@@ -113,8 +155,14 @@ fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) -> Option<&
 pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Option<Step> {
     let (successor, label) = (member.successor.as_ref()?, member.kind.identity.label?);
     let external = owned(snapshot, id, member)?;
+    // A dependent whose spec has moved on to the successor cannot let go until the successor has the object.
+    let is_unused = member.dependents.len() == member.former_dependents;
     if member.progress.handed_over || successor.has_label {
-        return Some(release(member));
+        return is_unused.then(|| release(member));
+    }
+    // A shared object is passed on at once, so that the successor's rules exist before the member's are deleted.
+    if !is_unused && !member.kind.is_shared() {
+        return None;
     }
     let mut finalizers = successor.finalizers.clone();
     if !finalizers.iter().any(|name| name == names::FINALIZER) {
@@ -135,6 +183,34 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
     ))
 }
 
+/// Keeps a rule in force until its successor has a rule too. Its ref contains the resource's name, so it cannot be handed
+/// over.
+pub(crate) fn ensure_rule_is_replaced(
+    _: &Snapshot,
+    _: &MemberId,
+    member: &Member,
+    now: Timestamp,
+) -> Result<(), Hold> {
+    let can_coexist = member.kind.routes.ruleset.is_some_and(|ruleset| ruleset.exclusive.is_none());
+    let successor =
+        member.successor.as_ref().filter(|it| can_coexist && it.external.is_none() && !it.is_observed);
+    let left = time_left(member, limits::RULE_SUCCESSOR_WAIT, now);
+    let Some(successor) = successor.filter(|_| !left.is_zero()) else { return Ok(()) };
+    let message = format!(
+        "the rule stays in force for up to {} s, until {} {} has replaced it",
+        limits::RULE_SUCCESSOR_WAIT.as_secs(),
+        member.kind.name,
+        successor.key
+    );
+    Err(Hold { retry_after: Some(left), ..Hold::new(Reason::AwaitingSuccessor, message) })
+}
+
+/// Returns what is left of a wait that began with the member's deletion.
+fn time_left(member: &Member, wait: Duration, now: Timestamp) -> Duration {
+    let deleted = member.object.metadata.deletion_timestamp.unwrap_or(now);
+    wait.saturating_sub(Duration::try_from(now.duration_since(deleted)).unwrap_or_default())
+}
+
 /// Holds a deletion for the grace period, because tools such as Helm and Argo CD may create the successor only after
 /// they have deleted the old resource.
 pub(crate) fn ensure_grace_is_over(
@@ -144,10 +220,8 @@ pub(crate) fn ensure_grace_is_over(
     now: Timestamp,
 ) -> Result<(), Hold> {
     let grace = member.settings.rename_grace;
-    let deleted = member.object.metadata.deletion_timestamp.filter(|_| owned(snapshot, id, member).is_some());
-    let Some(deleted) = deleted else { return Ok(()) };
-    let left = grace.saturating_sub(Duration::try_from(now.duration_since(deleted)).unwrap_or_default());
-    if left.is_zero() {
+    let left = time_left(member, grace, now);
+    if left.is_zero() || owned(snapshot, id, member).is_none() {
         return Ok(());
     }
     let message = format!(

@@ -35,6 +35,7 @@ fn snapshot(kind: &str, object: Value, live: Value) -> Snapshot {
         complete: true,
         rival: Lookup::Missing,
         usage_asked: false,
+        deletions: Default::default(),
         unanswered: [].into(),
         refused: Default::default(),
         memory: Default::default(),

@@ -24,6 +24,8 @@ serveIngresses: auto
 observeOnly: false
 driftCheckInterval: 1h
 defaultDeletionPolicy: delete
+deletionGuards: true
+adoptIdentical: false
 reconcileTimeout: 5m
 renameGracePeriod: 30s
 tokenCheckInterval: 1h

@@ -24,6 +24,8 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "CLOUDFLARED_PROTOCOL" $v.cloudflared.protocol
     "CLOUDFLARED_REPLICA_COUNT" (toString $v.cloudflared.replicaCount)
     "DEFAULT_DELETION_POLICY" $v.defaultDeletionPolicy
+    "DELETION_GUARDS" (ternary "" "false" $v.deletionGuards)
+    "ADOPT_IDENTICAL" $v.adoptIdentical
     "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval)
     "RECONCILE_TIMEOUT" (toString $v.reconcileTimeout)
     "RENAME_GRACE_PERIOD" (toString $v.renameGracePeriod)

@@ -28,7 +28,7 @@ of resolved.roleNamespaces, and `secrets` for each of resolved.secretNamespaces.
 {{- $rules := index . 1 -}}
 {{- $rule := last . -}}
 {{- /* Events about a CloudflareAccount go to the namespace `default`. */ -}}
-{{- $clusterWide := list "cloudflareaccounts" "events" "ingressclasses" "namespaces" -}}
+{{- $clusterWide := list "cloudflareaccounts" "customresourcedefinitions" "events" "ingressclasses" "namespaces" -}}
 {{- $parts := dict -}}
 {{- range $resource := $rule.resources -}}
   {{- $place := ternary "cluster" "watched" (or (empty $resolved.roleNamespaces) (has (splitList "/" $resource | first) $clusterWide)) -}}

@@ -25,6 +25,7 @@
 {{- if $.Values.crds.keep }}
 {{- $_ = set $crd.metadata.annotations "helm.sh/resource-policy" "keep" }}
 {{- $_ = set $crd.metadata.annotations "argocd.argoproj.io/sync-options" "Delete=false,Prune=false" }}
+{{- $_ = set $crd.metadata.annotations "kustomize.toolkit.fluxcd.io/prune" "disabled" }}
 {{- end }}
 ---
 {{ toYaml $crd }}

@@ -251,9 +251,8 @@ impl<'c> Layer<'c> {
         match intent {
             Intent::Apply => match self.admission.apply(manifest, base) {
                 Ok(stored) => {
-                    let labels =
-                        serde_json::from_value(stored["metadata"]["labels"].clone()).unwrap_or_default();
-                    self.overlay.world.namespaces.insert(name, labels);
+                    let metadata = serde_json::from_value(stored["metadata"].clone()).unwrap_or_default();
+                    self.overlay.world.namespaces.insert(name, plan::protective::namespace_labels(metadata));
                 }
                 Err(refusal) => self.refused.push(refusal),
             },

@@ -339,6 +339,12 @@ fn setup(words: &mut Words) -> Result<Setup, Problem> {
             Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
             Some(("domains", list)) => list.clone_into(&mut setup.domains),
             Some(("observe", state)) => settings.observes_only = one_of("value", state, ["off", "on"])? == 1,
+            Some(("guards", state)) => {
+                settings.skips_deletion_guards = one_of("value", state, ["off", "on"])? == 0
+            }
+            Some(("adopt-identical", state)) => {
+                settings.adopts_identical = one_of("value", state, ["off", "on"])? == 1
+            }
             Some(("grace", time)) => settings.rename_grace = duration(time)?,
             Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
             Some(("token-warning", time)) => settings.token_expiry_warning = duration(time)?,
@@ -365,7 +371,7 @@ fn setup(words: &mut Words) -> Result<Setup, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 22] = [
+const WORLD_OPTIONS: [&str; 24] = [
     "empty",
     "stopped",
     "latency=",
@@ -379,6 +385,8 @@ const WORLD_OPTIONS: [&str; 22] = [
     "domains=",
     "observe=",
     "grace=",
+    "guards=",
+    "adopt-identical=",
     "token-check=",
     "token-warning=",
     "secrets=",

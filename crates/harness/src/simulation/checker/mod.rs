@@ -3,6 +3,7 @@
 
 mod account;
 mod backoff;
+mod deletions;
 mod idle;
 mod ingress;
 mod ingress_model;
@@ -83,6 +84,7 @@ pub(super) fn drawn_promises(world: &World, drawn: &GeneratedWorld) -> Vec<Strin
     let lists = late_commits.then(|| ownership::lists(world));
     broken.extend(ownership::duplicates(&facts, lists.as_deref(), world.clock.now()));
     broken.extend(ownership::surplus(&facts, late_commits || clock_was_wrong(drawn)));
+    broken.extend(deletions::collateral(world, &facts));
     let watches_hang = watches_may_hang(drawn);
     broken.extend(paused::forbidden_writes(&facts, watches_hang));
     broken.extend(status::changed_while_paused(&facts, watches_hang));
@@ -111,6 +113,12 @@ pub(super) fn is_undeletable(world: &World, object: &Value) -> bool {
     let Some(model) = Model::of_kind(text(object, "/kind")) else { return false };
     let (facts, live) = (&History::new(Vec::new(), Vec::new()), &world.cloudflare.objects());
     model.refusal(&Subject { world, facts, live, kind: model.kind, object }) == Some(object::ready(object).1)
+}
+
+/// True when a resource's deletion waits because it would destroy more than its own object.
+pub(super) fn is_guarded(world: &World, object: &Value) -> bool {
+    object::ready(object).2.contains("deletion-policy: delete")
+        && deletions::must_wait(world, &History::of(world), object)
 }
 
 /// Resources that say Ready and are not.

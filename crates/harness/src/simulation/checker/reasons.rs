@@ -66,6 +66,9 @@ impl Subject<'_> {
                 let tunnel = self.tunnel().map(|tunnel| text(&tunnel, "/spec/name").to_owned());
                 self.world.options().ingress.is_some() && tunnel.as_deref() == Some(crate::world::TUNNEL)
             }
+            "InUse" if message.contains("deletion-policy: delete") => {
+                super::deletions::must_wait(self.world, self.facts, self.object)
+            }
             "InUse" => {
                 is_going(self.object)
                     && (self.has_children() || self.is_shared() || self.has_ingresses() || by_oracle())

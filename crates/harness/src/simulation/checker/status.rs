@@ -97,5 +97,7 @@ fn turns(life: &Versions) -> usize {
     let turned = pairs.filter(|pair| {
         pair[1].author == Author::Client && condition(&pair[0].object) != condition(&pair[1].object)
     });
-    turned.count()
+    // A misspelled protection gets one more Event when the message first mentions it.
+    let warns = |version: &Version| ready(&version.object).2.contains("is misspelled or misplaced");
+    turned.count() + life.versions.windows(2).filter(|pair| !warns(&pair[0]) && warns(&pair[1])).count()
 }

@@ -35,6 +35,8 @@ pub(super) fn of(kind: &Kind) -> String {
             ("identity", identity(table)),
             ("errors", Code::Slice(table.errors.iter().map(error).collect())),
             ("deletion_warning", text(&table.deletion_warning)),
+            ("holds_data", boolean(table.holds_data)),
+            ("must_be_read", boolean(table.must_be_read)),
             ("list_name", text(&table.list_name)),
             ("permissions", permissions(table)),
             ("fields", Code::Slice(table.spec.iter().filter_map(|it| field(table, it)).collect())),

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::short_hash;
+use super::{APPLIED_SECRETS, short_hash};
+use crate::Resource;
 use crate::hooks::json_field::{invalid, items, present, text};
 use crate::table::{Parents, Source, SpecError};
 use crate::upload::{HIDDEN, Inputs};
@@ -90,6 +91,38 @@ fn public(binding: &Value, parents: &Parents<'_>, place: &str) -> Option<Value> 
     let service = present(binding, "service")?;
     let wire = json!({ "type": "service", "service": text(service, "name") });
     Some(with(wire, "entrypoint", service.get("entrypoint").and_then(Value::as_str)))
+}
+
+/// Whether a Worker's settings bind the storage `id` of a resource of `kind`.
+pub(super) fn binds(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool {
+    let jurisdiction = |of: &Value| present(of, "jurisdiction").filter(|it| *it != "default").cloned();
+    items(settings, "bindings").iter().any(|binding| match (kind, text(binding, "type")) {
+        ("KVNamespace", "kv_namespace") => binding["namespace_id"] == id,
+        ("D1Database", "d1") => binding["database_id"] == id || binding["id"] == id,
+        ("Queue", "queue") => binding["queue_name"] == resource.spec["name"],
+        ("R2Bucket", "r2_bucket") => {
+            binding["bucket_name"] == id && jurisdiction(binding) == jurisdiction(&resource.spec)
+        }
+        _ => false,
+    })
+}
+
+/// Returns the secrets that were set outside kflare, and the Durable Objects whose storage is deleted with the Worker.
+pub(super) fn unmanaged(resource: &Resource, settings: &Value) -> Vec<(&'static str, String)> {
+    let is_own = |name: &str| {
+        resource.status[APPLIED_SECRETS].get(name).is_some()
+            || items(&resource.spec, "bindings").iter().any(|own| own["name"] == name)
+    };
+    let part = |binding: &Value| match (text(binding, "type"), text(binding, "name")) {
+        (SECRET | "secret_key", name) if !is_own(name) => Some(("secret", name.to_owned())),
+        ("durable_object_namespace", name)
+            if ["", text(&resource.spec, "name")].contains(&text(binding, "script_name")) =>
+        {
+            Some(("Durable Object", name.to_owned()))
+        }
+        _ => None,
+    };
+    items(settings, "bindings").iter().filter_map(part).collect()
 }
 
 fn with(mut wire: Value, field: &str, value: Option<&str>) -> Value {

@@ -14,6 +14,7 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
 
+use self::bindings::{binds, unmanaged};
 use self::export::export;
 use self::replace::{leftovers, replace};
 use super::derived::derived_hooks;
@@ -24,8 +25,18 @@ use crate::table::{Hooks, Parents, SpecError};
 use crate::upload::{Inputs, Upload};
 
 /// The hooks for WorkerScript.
-pub static HOOKS: Hooks =
-    Hooks { body, canonical, export, upload, replace, leftovers, attached, ..derived_hooks!(KIND) };
+pub static HOOKS: Hooks = Hooks {
+    body,
+    canonical,
+    export,
+    upload,
+    replace,
+    leftovers,
+    attached,
+    unmanaged,
+    binds,
+    ..derived_hooks!(KIND)
+};
 
 /// The status field with the hash of the whole upload.
 const APPLIED_HASH: &str = "appliedHash";

@@ -5,6 +5,7 @@
 //! duplicate create.
 
 mod access;
+mod crd;
 mod inputs;
 mod name_claims;
 mod view;
@@ -22,6 +23,7 @@ use plan::model::context::{self, Teardown};
 use plan::model::create_intent::CreateIntent;
 use plan::model::policy;
 use plan::model::snapshot::{Claim, Credential, Lookup, Member, Observed, SecretMetadata, Snapshot};
+use plan::ownership::losses::DeletionState;
 use plan::ownership::{issued_secret, protection};
 use plan::shape::ruleset::Phase;
 use plan::{CredId, MemberId, ReadResponse, UnitKey};
@@ -29,6 +31,7 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 pub use self::access::{Access, AccessSource, access, place};
+pub use self::crd::crd;
 pub use self::inputs::inputs;
 use self::view::{CacheView, has_foreign_parent};
 use crate::cache::{Cache, object};
@@ -55,6 +58,7 @@ pub fn begin(
         rival: state.rival(&slice.unit),
         refused: BTreeSet::new(),
         usage_asked: false,
+        deletions: DeletionState { began: now, ..DeletionState::default() },
         unanswered: unanswered(&state.cache, &slice.unit),
         memory: state.memory(&slice.unit, now),
         deletion_default,

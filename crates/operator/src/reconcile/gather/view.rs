@@ -100,6 +100,7 @@ impl<'c> CacheView<'c> {
             |other: &'static Kind| other.references.iter().filter(|it| it.kind == kind && it.blocks_deletion);
         for child in cache.children(kind, &key) {
             let Some(of) = kinds::kind(child.kind).filter(|of| blocking(of).next().is_some()) else {
+                member.followers.extend(kinds::kind(child.kind).and_then(|of| self.member(of, &child.key)));
                 continue;
             };
             if child.key.namespace != key.namespace && self.is_refused(child) {
@@ -117,14 +118,16 @@ impl<'c> CacheView<'c> {
         member.dependents.extend(unknown.map(|other| format!("permission to list {}", other.plural)));
     }
 
-    /// Finds the successors of the members that are being deleted.
+    /// Finds the successors of the members that are being deleted, and the other resources that ask for their data.
     pub(super) fn fill_successors(&mut self, members: &mut BTreeMap<MemberId, Member>) {
         let (cache, mut successors) = (self.cache, Successors::default());
-        let may_have_one = |member: &Member| member.object.is_deleting() && member.kind.hands_over();
+        let may_have_one = |member: &Member| member.object.is_deleting() && member.kind.parent().is_some();
         let deleted = || members.values().filter(|member| may_have_one(member));
         let Some(kind) = deleted().next().map(|member| member.kind) else { return };
-        let namespaces: BTreeSet<&str> =
+        let mut namespaces: BTreeSet<&str> =
             deleted().map(|member| member.object.metadata.namespace.as_str()).collect();
+        let all: Vec<MemberId> = if kind.holds_data { cache.all(kind.name).collect() } else { Vec::new() };
+        namespaces.extend(all.iter().map(|other| other.key.namespace.as_str()));
         let free = namespaces.into_iter().flat_map(|namespace| cache.unclaiming(kind.name, namespace));
         // A successor may have got its label just before a restart.
         let claims = cache.claims(kind.name, deleted().filter_map(|member| kind.external_id(&member.object)));
@@ -134,6 +137,7 @@ impl<'c> CacheView<'c> {
         }
         for member in members.values_mut().filter(|member| may_have_one(member)) {
             member.successor = successors.of(member);
+            member.wanted_by = successors.wanting(member);
         }
     }
 

@@ -26,7 +26,6 @@ use plan::predict::{self, KNOWN_AFTER_APPLY};
 use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, Snapshot, UnitKey, Write};
 use serde_json::{Value, json};
 
-pub use self::neighbours::Contents;
 use self::neighbours::Neighbours;
 pub use self::phases::PhaseOrder;
 pub(crate) use self::predicted::PredictedState;
@@ -99,6 +98,7 @@ impl Overlay {
         let inner = self.lock();
         match read.what {
             ReadTarget::Verify => None,
+            ReadTarget::Losses => inner.written_settings(read),
             // The token of an object that does not exist yet is unknown, so return a placeholder.
             ReadTarget::Issued => read
                 .request
@@ -161,7 +161,7 @@ impl Overlay {
     fn corrected_at(&self, place: &Collection, read: &Read, answer: ReadResponse) -> ReadResponse {
         let inner = self.lock();
         let (items, one_page) = match &answer {
-            _ if matches!(read.what, ReadTarget::Detail(_)) => return answer,
+            _ if matches!(read.what, ReadTarget::Detail(_) | ReadTarget::Losses) => return answer,
             ReadResponse::Many { items, one_page } => (items, one_page),
             ReadResponse::One(usage) if read.what == ReadTarget::Usage => {
                 return ReadResponse::One(inner.counted(place, usage));
@@ -195,6 +195,7 @@ impl Overlay {
         }
         let outcome = predict::predict(act, snapshot);
         let mut inner = self.lock();
+        inner.note_losses(snapshot, act);
         inner.acts.push((snapshot.unit.clone(), act.clone()));
         match (&act.request, &outcome) {
             (Request::Kubernetes(patch), Outcome::Done(Reply::Kubernetes(object))) => match patch.target {

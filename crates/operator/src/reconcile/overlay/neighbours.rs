@@ -7,26 +7,12 @@ use std::sync::Arc;
 use cf_api::items::Items;
 use kinds::table::Parents;
 use kinds::{Kind, Resource};
-use plan::inventory::{self, ObjectList};
-use plan::model::context::account_of;
-use plan::model::read::ReadTarget;
-use plan::model::snapshot::ReadFault;
-use plan::{Act, MemberId, Read, Request, Snapshot, Write};
+use plan::decide::guards;
+use plan::ownership::losses::Losses;
+use plan::{Act, MemberId, Read, ReadResponse, Request, Snapshot, Write, inventory};
 use serde_json::Value;
 
-use super::{Collection, Inner, Overlay, place};
-use crate::credentials::Tokens;
-use crate::reconcile::send::Sender;
-use crate::timings::deadline::ReconcileTimer;
-
-/// The objects that Cloudflare deletes together with their parent, such as the records of a zone.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Contents {
-    /// Each object with the name of its kind.
-    pub objects: Vec<(&'static str, Value)>,
-    /// The kinds that could not be listed, each with the failure.
-    pub unread: BTreeMap<&'static str, ReadFault>,
-}
+use super::{Collection, Inner, Overlay, absent, place};
 
 /// What the overlay remembers for these predictions.
 #[derive(Debug, Default)]
@@ -35,7 +21,7 @@ pub(super) struct Neighbours {
     pub(super) lists: BTreeMap<Collection, Items>,
     /// The simulated creates of each collection, in order.
     creates: BTreeMap<Collection, Vec<Create>>,
-    contents: BTreeMap<MemberId, Contents>,
+    lost: BTreeMap<MemberId, Losses>,
 }
 
 #[derive(Debug)]
@@ -46,54 +32,24 @@ struct Create {
 }
 
 impl Overlay {
-    /// Reads the contents of the object that an act deletes.
-    pub(crate) async fn read_contents(
-        &self,
-        snapshot: &Snapshot,
-        act: &Act,
-        (sender, tokens, time): (&Sender, &Tokens, &ReconcileTimer),
-    ) {
-        let (Request::Cloudflare { cred, .. }, [part]) = (&act.request, act.parts.as_slice()) else { return };
-        let (Write::Delete(id), Some(member)) = (&part.write, snapshot.members.get(&part.member)) else {
-            return;
-        };
-        let account = account_of(member).unwrap_or_default();
-        let objects = member.live.seen().map(member.kind.hooks.attached).unwrap_or_default();
-        let mut contents = Contents { objects, ..Contents::default() };
-        for list in inventory::children(member.kind).flat_map(|kind| ObjectList::all(kind, account, id)) {
-            let Some((request, paging)) = list.request() else { continue };
-            let (cred, members) = (cred.clone(), vec![part.member.clone()]);
-            let read = Read { cred, members, what: ReadTarget::List, request, paging, class: member.class };
-            match list.objects(sender.read(&read, account, tokens, time).await) {
-                Ok(objects) => contents.objects.extend(objects.into_iter().map(|it| (list.kind.name, it))),
-                Err(fault) => drop(contents.unread.insert(list.kind.name, fault)),
-            }
+    /// Returns the IDs of the objects that the plan has deleted or updated, such as a route that got another Worker. Only
+    /// a snapshot with a deletion needs them.
+    pub(crate) fn written_ids(&self, snapshot: &Snapshot) -> BTreeSet<String> {
+        if !snapshot.members.values().any(|member| member.object.is_deleting()) {
+            return BTreeSet::new();
         }
-        self.lock().neighbours.contents.insert(part.member.clone(), contents);
+        let inner = self.lock();
+        let ids = inner.acts.iter().flat_map(|(_, act)| &act.parts).filter_map(|part| match &part.write {
+            Write::Delete(id) | Write::Update(id, _) => Some(id.clone()),
+            _ => None,
+        });
+        ids.collect()
     }
 
-    /// Returns the contents of each deleted object, except for those that the plan deletes by themselves or updates, such
-    /// as a route that gets another Worker.
+    /// Returns what is lost with each deleted object.
     #[must_use]
-    pub fn lost(&self) -> BTreeMap<MemberId, Contents> {
-        let inner = self.lock();
-        let mut lost = inner.neighbours.contents.clone();
-        lost.retain(|_, contents| *contents != Contents::default());
-        let parts = inner.acts.iter().flat_map(|(_, act)| &act.parts);
-        // A document has the ID of its parent, so the parent's own delete must not count.
-        let written: BTreeSet<&str> = parts
-            .filter(|part| !lost.contains_key(&part.member))
-            .filter_map(|part| match &part.write {
-                Write::Delete(id) | Write::Update(id, _) => Some(id.as_str()),
-                _ => None,
-            })
-            .collect();
-        for contents in lost.values_mut() {
-            contents.objects.retain(|(kind, object)| {
-                kinds::kind(kind).is_some_and(|kind| !written.contains(inventory::id_of(kind, object)))
-            });
-        }
-        lost
+    pub fn lost(&self) -> BTreeMap<MemberId, Losses> {
+        self.lock().neighbours.lost.clone()
     }
 
     /// Returns the members whose create Cloudflare would reject because of another object, each with that object's title.
@@ -108,6 +64,25 @@ impl Overlay {
 }
 
 impl Inner {
+    /// Remembers what is lost with the objects that an act deletes.
+    pub(super) fn note_losses(&mut self, snapshot: &Snapshot, act: &Act) {
+        let deletes = act.parts.iter().filter(|part| matches!(part.write, Write::Delete(_)));
+        let members = deletes.filter_map(|part| snapshot.members.get_key_value(&part.member));
+        let lost = members.map(|(id, member)| (id.clone(), guards::losses(snapshot, member)));
+        self.neighbours.lost.extend(lost.filter(|(_, losses)| *losses != Losses::default()));
+    }
+
+    /// Answers the read of the settings of a Worker that the plan has uploaded or deleted.
+    pub(super) fn written_settings(&self, read: &Read) -> Option<ReadResponse> {
+        let object = read.request.path.strip_suffix("/settings")?;
+        self.acts.iter().rev().find_map(|(_, act)| match &act.request {
+            Request::Cloudflare { call, .. } if call.path == object => {
+                Some(call.body.clone().map_or_else(absent, ReadResponse::One))
+            }
+            _ => None,
+        })
+    }
+
     /// Remembers a simulated create of an object that has a hostname.
     pub(super) fn note_create(&mut self, member: &plan::Member, id: &str, object: &Value) {
         let parent = member.kind.parent().and_then(|it| member.references.get(it.field)?.found());

@@ -154,7 +154,7 @@ pub(super) struct Namespaces {
 
 impl Sink<PartialObjectMeta<Object>> for Namespaces {
     fn applied(&mut self, namespace: PartialObjectMeta<Object>, _: Source) {
-        let labels = object::labels(&namespace.metadata);
+        let labels = object::namespace_labels(&namespace.metadata);
         self.shared.lock().apply_namespace(&namespace.name_any(), Some(labels));
     }
 

@@ -319,6 +319,7 @@ impl World {
                 Some(rival) => Lookup::Found(rival.to_owned()),
             },
             usage_asked: false,
+            deletions: Default::default(),
             unanswered: BTreeMap::new(),
             refused: Default::default(),
             memory: self.memory.clone(),
@@ -359,6 +360,7 @@ impl World {
         }
         member.account =
             Lookup::Found(Arc::new(if kind.secret.is_some() { member.object.clone() } else { account }));
+        std::sync::Arc::make_mut(&mut member.settings).skips_deletion_guards = true;
         member.namespace = Lookup::Found(self.namespace_labels.clone());
         member.credential = match (&self.secret, kind.secret) {
             (None, Some(_)) => Credential::SecretMissing(secret.clone()),
@@ -401,6 +403,7 @@ impl World {
             ReadTarget::EntryPoint => panic!("the tests of rules answer this read themselves"),
             ReadTarget::Issued => self.issue(read.request.path.rsplit('/').nth(1).unwrap_or_default()),
             ReadTarget::Detail(path) => panic!("no kind in these tests reads {path}"),
+            ReadTarget::Losses => panic!("scenarios test the deletion guards"),
             ReadTarget::Usage => {
                 ReadResponse::One(json!({"record_quota": self.quota, "record_usage": self.live.len()}))
             }

@@ -104,7 +104,7 @@ impl Planned {
 }
 
 impl Model {
-    pub(super) const PLAIN: Self = Self {
+    pub(in crate::simulation) const PLAIN: Self = Self {
         kind: "",
         product: "",
         path: "",

@@ -1,0 +1,34 @@
+//! The flags for deletion and adoption that `kflare run` and `kflare plan` share.
+
+use clap::builder::BoolishValueParser;
+use clap::{ArgAction, Args};
+use plan::model::settings::Settings;
+
+/// The flags `--deletion-guards` and `--adopt-identical`.
+#[derive(Args, Debug)]
+pub struct OwnershipArguments {
+    /// Make a deletion wait if it would destroy more than the resource's own object
+    ///
+    /// Examples are a zone with unmanaged records, and a database that a Worker binds or another resource asks for. The
+    /// annotation kflare.dev/deletion-policy: delete ends the wait for one resource.
+    #[arg(long, hide_short_help = true, env = "DELETION_GUARDS", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "true", default_missing_value = "true", value_parser = BoolishValueParser::new())]
+    pub deletion_guards: bool,
+
+    /// Adopt existing objects that already equal their spec, without an annotation
+    ///
+    /// Use it while you rebuild a cluster from its manifests. Such an adoption writes nothing to Cloudflare. Workers
+    /// still need the annotation, because their code cannot be compared.
+    #[arg(long, hide_short_help = true, env = "ADOPT_IDENTICAL", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
+    pub adopt_identical: bool,
+}
+
+impl OwnershipArguments {
+    /// Returns the default settings with these flags applied.
+    pub(crate) fn settings(&self) -> Settings {
+        Settings {
+            skips_deletion_guards: !self.deletion_guards,
+            adopts_identical: self.adopt_identical,
+            ..Settings::default()
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! Checks that a deletion without `deletion-policy: delete` destroys only what belongs to its resource alone.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+use kinds::names;
+use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
+use serde_json::Value;
+
+use super::oracle::{MANAGED_TRANSFORM, Model, listed};
+use super::ownership::UNDER_WAY;
+use super::products::{has_exact_reads, json};
+use super::tenants;
+use super::transforms::TRANSFORMS;
+use crate::simulation::history::{History, after, before, named_ids};
+use crate::simulation::object::{annotation, is_going, items, key, text};
+use crate::world::World;
+
+/// Deletions that destroyed or broke something that had been there long enough for kflare to see it.
+pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
+    let unseen = if has_exact_reads(world) { 1 } else { UNDER_WAY };
+    let requests = world.cloudflare.log().lines();
+    let mut broken = Vec::new();
+    for change in facts.changes.iter().filter(|it| it.kind == ChangeKind::Delete && it.who != OUT_OF_BAND) {
+        let Some(kind) = kind_of(change) else { continue };
+        let since = before(change.at, unseen);
+        let versions =
+            facts.of_kind(kind).flat_map(|life| life.between(since, change.at)).map(|it| &*it.object);
+        let owners: Vec<&Value> = versions.filter(|it| is_going(it) && owns(it, change)).collect();
+        let Some(owner) = owners.last().filter(|_| !owners.iter().copied().any(says_delete)) else {
+            continue;
+        };
+        // A product that the token may not read blocks no deletion, except for DNS records.
+        let was_refused = requests
+            .iter()
+            .any(|line| (since..=change.at).contains(&line.at) && [401, 403].contains(&line.status));
+        let earlier = at_stake(facts, owner, since);
+        let lost = at_stake(facts, owner, change.at).into_iter().filter(|it| earlier.contains(it));
+        let lost = lost.filter(|it| !was_refused || it.starts_with("DnsRecord"));
+        broken.extend(
+            lost.map(|it| format!("deleting {kind} {} at {} was at the cost of {it}", change.id, change.at)),
+        );
+    }
+    broken
+}
+
+/// Whether a resource's deletion has to wait for an explicit deletion policy.
+pub(super) fn must_wait(world: &World, facts: &History, resource: &Value) -> bool {
+    is_going(resource)
+        && !says_delete(resource)
+        && !at_stake(facts, resource, after(world.clock.now(), 1)).is_empty()
+}
+
+fn says_delete(resource: &Value) -> bool {
+    annotation(resource, names::DELETION_POLICY) == "delete"
+}
+
+fn kind_of(change: &Change) -> Option<&'static str> {
+    match change.object {
+        ObjectKind::Zone => Some("Zone"),
+        ObjectKind::Tunnel => Some("Tunnel"),
+        TRANSFORMS => Some(MANAGED_TRANSFORM),
+        ObjectKind::Product(product) => Some(Model::of_product(product)?.kind),
+        _ => None,
+    }
+}
+
+fn owns(resource: &Value, object: &Change) -> bool {
+    let kind = text(resource, "/kind");
+    let named = Model::of_kind(kind).filter(|model| model.is_named);
+    kind_of(object) == Some(kind)
+        && named_ids(kind, resource).contains(&object.id.as_str())
+        && named.is_none_or(|model| model.key(&resource["spec"]) == model.key(json(object)))
+}
+
+/// Names what depended on the resource's object just before a time.
+fn at_stake(facts: &History, resource: &Value, time: Timestamp) -> Vec<String> {
+    let changes = facts.changes.iter().filter(|change| change.at < time);
+    let mut live: BTreeMap<_, _> =
+        changes.map(|it| ((it.object, &it.id, text(json(it), "/jurisdiction")), it)).collect();
+    live.retain(|_, change| change.kind != ChangeKind::Delete);
+    let Some(own) = live.values().find(|object| owns(resource, object)) else { return Vec::new() };
+    let others = live
+        .values()
+        .filter(|other| depends_on(other, own) && !follows(facts, other, resource, time))
+        .map(|it| format!("{:?} {}", it.object, it.id));
+    let transforms =
+        items(json(own), "/enabled").iter().filter(|id| !listed(resource).any(|it| it["id"] == **id));
+    let secrets =
+        items(json(own), "/bindings").iter().filter(|it| it["type"] == "secret_text").map(|it| &it["name"]);
+    let secrets = secrets.filter(|name| {
+        !items(resource, "/spec/bindings").iter().any(|it| it["name"] == **name)
+            && resource["status"]["appliedSecrets"][name.as_str().unwrap_or_default()].is_null()
+    });
+    others
+        .chain(transforms.chain(secrets).map(Value::to_string))
+        .chain(rivals(facts, resource, own, time))
+        .collect()
+}
+
+/// Whether an object is a route that kflare recreates when its WorkerScript returns.
+fn follows(facts: &History, object: &Change, worker: &Value, time: Timestamp) -> bool {
+    let mut routes = facts.of_kind("WorkerRoute").filter_map(|life| life.at(time));
+    worker["kind"] == "WorkerScript"
+        && routes.any(|route| {
+            let is_plain =
+                || [names::DELETION_POLICY, names::ADOPTED].iter().all(|it| annotation(route, it).is_empty());
+            owns(route, object)
+                && key(worker) == (key(route).0, text(route, "/spec/workerScriptRef/name").to_owned())
+                && annotation(route, names::PAUSED).is_empty()
+                && (says_delete(route) || is_plain() && !facts.keeps_by_default)
+        })
+}
+
+fn depends_on(other: &Change, own: &Change) -> bool {
+    let binds = |is_it: &dyn Fn(&Value) -> bool| items(json(other), "/bindings").iter().any(is_it);
+    match (own.object, other.object) {
+        (ObjectKind::Zone, ObjectKind::Zone | ObjectKind::Product("ruleset")) => false,
+        (ObjectKind::Zone, _) => other.zone_id == own.id,
+        (ObjectKind::Tunnel, ObjectKind::TunnelConfiguration) => {
+            other.id == own.id && items(json(other), "/config/ingress").len() > 1
+        }
+        (ObjectKind::Product("worker"), _) => json(other)["script"] == own.id,
+        (ObjectKind::Product("kv"), _) => binds(&|it| it["namespace_id"] == own.id),
+        (ObjectKind::Product("d1"), _) => binds(&|it| it["database_id"] == own.id),
+        (ObjectKind::Product("queue"), _) => binds(&|it| it["queue_name"] == json(own)["queue_name"]),
+        (ObjectKind::Product("r2"), _) => binds(&|it| {
+            it["bucket_name"] == own.id && (it["jurisdiction"] == "eu") == (json(own)["jurisdiction"] == "eu")
+        }),
+        _ => false,
+    }
+}
+
+/// Names the other resources that ask for the same data, and may use its account.
+fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> Vec<String> {
+    if !matches!(own.object, ObjectKind::Zone | ObjectKind::Product("kv" | "d1" | "r2" | "queue")) {
+        return Vec::new();
+    }
+    let kind = text(resource, "/kind");
+    let name = |of: &Value| Model::of_kind(kind).unwrap_or(&Model::PLAIN).key(&of["spec"]);
+    let account = |of: &Value| facts.named("CloudflareAccount", "", text(of, "/spec/accountRef/name"), time);
+    let account_id = |of: &Value| account(of).map(|it| &it["spec"]["accountID"]);
+    let asks = |other: &&Value| {
+        !is_going(other)
+            && key(other) != key(resource)
+            && (name(other) == name(resource) || annotation(other, names::ADOPT_ID) == own.id)
+            && (named_ids(kind, other).is_empty() || owns(other, own))
+            && account_id(other) == account_id(resource)
+            && account(other).is_some_and(|it| tenants::is_allowed(facts, it, &key(other).0, time))
+    };
+    facts
+        .of_kind(kind)
+        .filter_map(|life| life.at(time))
+        .filter(asks)
+        .map(|it| format!("{kind} {:?}", key(it)))
+        .collect()
+}
