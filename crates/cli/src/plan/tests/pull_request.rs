@@ -58,7 +58,7 @@ fn a_record_that_cannot_share_its_name_is_blocked_as_in_the_operator() {
 }
 
 #[test]
-fn deleting_a_zone_lists_what_is_lost_with_it() {
+fn deleting_a_zone_waits_or_lists_what_is_lost_with_it() {
     in_world(Options::default(), async |world| {
         let kept = record("kept", "type: A, content: 192.0.2.2").replacen(
             "kept",
@@ -76,7 +76,13 @@ fn deleting_a_zone_lists_what_is_lost_with_it() {
         world.cloudflare.put_object("rule", &zone, &json!({"description": "Block bots"})).unwrap();
         let routes = Target { path: Some("workers/routes".to_owned()), ..Target::default() };
         world.cloudflare.faults().arm(Fault::Forbidden, routes, 0, u32::MAX);
-        let findings = ask(world, Ask::delete(&manifests)).await.unwrap();
+        let mut guarded = ask(world, Ask::delete(&manifests)).await.unwrap();
+        let said = text(&guarded);
+        assert!(said.contains("InUse: the deletion would also destroy DNSRecord A kept.example.com 192.0.2.2, DNSRecord TXT"), "{said}");
+        guarded.refuse_data_loss();
+        assert!(!guarded.is_refused, "a record holds no data");
+        apply(world, &ZONE.replacen("metadata: {", "metadata: {annotations: {kflare.dev/deletion-policy: delete}, ", 1));
+        let mut findings = ask(world, Ask::delete(&manifests)).await.unwrap();
         expect![[r#"
             - Zone default/example-com  a.yaml:1
                   will delete example.com from Cloudflare
@@ -101,6 +107,9 @@ fn deleting_a_zone_lists_what_is_lost_with_it() {
             (deletion["lost"].as_array().unwrap().len(), &deletion["unread"]),
             (3, &json!(["WorkerRoute"]))
         );
+        assert_eq!(exit_code(&findings), ExitCode::from(CHANGES));
+        findings.refuse_data_loss();
+        assert_eq!(exit_code(&findings), ExitCode::from(BLOCKED));
     });
 }
 
