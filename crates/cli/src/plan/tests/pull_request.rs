@@ -78,10 +78,22 @@ fn deleting_a_zone_waits_or_lists_what_is_lost_with_it() {
         world.cloudflare.faults().arm(Fault::Forbidden, routes, 0, u32::MAX);
         let mut guarded = ask(world, Ask::delete(&manifests)).await.unwrap();
         let said = text(&guarded);
-        assert!(said.contains("InUse: the deletion would also destroy DNSRecord A kept.example.com 192.0.2.2, DNSRecord TXT"), "{said}");
+        assert!(
+            said.contains(
+                "InUse: the deletion would also destroy DNSRecord A kept.example.com 192.0.2.2, DNSRecord TXT"
+            ),
+            "{said}"
+        );
         guarded.refuse_data_loss();
         assert!(!guarded.is_refused, "a record holds no data");
-        apply(world, &ZONE.replacen("metadata: {", "metadata: {annotations: {kflare.dev/deletion-policy: delete}, ", 1));
+        apply(
+            world,
+            &ZONE.replacen(
+                "metadata: {",
+                "metadata: {annotations: {kflare.dev/deletion-policy: delete}, ",
+                1,
+            ),
+        );
         let mut findings = ask(world, Ask::delete(&manifests)).await.unwrap();
         expect![[r#"
             - Zone default/example-com  a.yaml:1

@@ -45,6 +45,22 @@ fn a_changed_type_is_refused_with_the_fix() {
 }
 
 #[test]
+fn the_advice_to_recreate_a_database_warns_of_losing_its_data() {
+    let refused = async {
+        let world = World::new(Options::default()).unwrap();
+        let mut database = json!({
+            "apiVersion": "kflare.dev/v1alpha1", "kind": "D1Database", "metadata": { "name": "a", "namespace": "default" },
+            "spec": { "name": "a", "accountRef": { "name": "main" } },
+        });
+        world.kubernetes.apply(database.clone()).unwrap();
+        database["spec"]["primaryLocationHint"] = json!("weur");
+        refusal(&world, &database)
+    };
+    let told = simulate(refused).unwrap();
+    assert!(told.contains("destroys its data") && told.contains("deletion-policy: retain"), "{told}");
+}
+
+#[test]
 fn a_changed_name_is_refused_with_the_fix() {
     let told = refused_change(
         &json!({ "type": "CNAME", "name": "old", "content": "lb.example.net" }),
