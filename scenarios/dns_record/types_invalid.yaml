@@ -42,3 +42,23 @@ apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata: {name: good, namespace: default}
 spec: {zoneRef: {name: example-com}, name: good, type: A, content: "192.0.2.10"}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: DNSRecord
+metadata: {name: short-ds, namespace: default}
+spec: {zoneRef: {name: example-com}, name: _a._tcp, type: DS, content: "1 13 2 abababababababababababababababababababab"}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: DNSRecord
+metadata: {name: short-tlsa, namespace: default}
+spec: {zoneRef: {name: example-com}, name: _a._tcp, type: TLSA, content: "3 1 1 abababababababababababababababababababab"}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: DNSRecord
+metadata: {name: short-sshfp, namespace: default}
+spec: {zoneRef: {name: example-com}, name: _a._tcp, type: SSHFP, content: "4 2 abababababababababababababababababababab"}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: DNSRecord
+metadata: {name: short-srv, namespace: default}
+spec: {zoneRef: {name: example-com}, name: _a._tcp, type: SRV, content: "0 1 443"}

@@ -1,12 +1,12 @@
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata: {name: tlsa-one, namespace: default}
-spec: {zoneRef: {name: example-com}, name: _443._tcp, type: TLSA, data: {usage: 3, selector: 1, matching_type: 1, certificate: aa}}
+spec: {zoneRef: {name: example-com}, name: _443._tcp, type: TLSA, data: {usage: 3, selector: 1, matching_type: 1, certificate: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}}
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata: {name: tlsa-two, namespace: default}
-spec: {zoneRef: {name: example-com}, name: _443._tcp, type: TLSA, data: {usage: 3, selector: 1, matching_type: 1, certificate: bb}}
+spec: {zoneRef: {name: example-com}, name: _443._tcp, type: TLSA, data: {usage: 3, selector: 1, matching_type: 1, certificate: bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb}}
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
@@ -21,12 +21,12 @@ spec: {zoneRef: {name: example-com}, name: sub, type: NS, content: ns2.example.n
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata: {name: ds-one, namespace: default}
-spec: {zoneRef: {name: example-com}, name: sub, type: DS, content: "1 13 2 aabb"}
+spec: {zoneRef: {name: example-com}, name: sub, type: DS, content: "1 13 2 aabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabb"}
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata: {name: ds-two, namespace: default}
-spec: {zoneRef: {name: example-com}, name: sub, type: DS, content: "2 13 2 aabb"}
+spec: {zoneRef: {name: example-com}, name: sub, type: DS, content: "2 13 2 aabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabbaabb"}
 ---
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord

@@ -459,3 +459,15 @@
   facts: document
   why: Managed transforms are part of the Rulesets API, many of whose errors have no code.
   source: Observed on the live API, for rulesets, by the authors of the Go kflare
+- operation: "*/workers/routes*"
+  side: request
+  at: [/body/request_limit_fail_open]
+  flaw: unknown
+  why: The dashboard's failure mode of a route is not documented.
+  source: CrowdSec's Cloudflare Worker bouncer
+- operation: "*/workers/routes*"
+  side: answer
+  at: [/result/request_limit_fail_open, /result/*/request_limit_fail_open]
+  flaw: unknown
+  why: The dashboard's failure mode of a route is not documented.
+  source: CrowdSec's Cloudflare Worker bouncer

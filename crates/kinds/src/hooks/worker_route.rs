@@ -1,4 +1,4 @@
-//! Hooks for WorkerRoute. Its fields map directly to Cloudflare's, so only its hostname needs code.
+//! Hooks for WorkerRoute. Its fields map directly to Cloudflare's.
 
 use serde_json::Value;
 
@@ -9,8 +9,17 @@ use crate::generated::worker_route::KIND;
 use crate::table::Hooks;
 
 /// The hooks for WorkerRoute.
-pub static HOOKS: Hooks = Hooks { host, ..derived_hooks!(KIND) };
+pub static HOOKS: Hooks = Hooks { host, preserve, ..derived_hooks!(KIND) };
 
 fn host(route: &Value, _zone: &Resource) -> Option<String> {
     route["pattern"].as_str()?.split('/').next().map(domain_name::canonical)
+}
+
+/// The dashboard's choice to bypass the Worker, instead of failing, once a Free account's daily requests are used up.
+const FAIL_OPEN: &str = "request_limit_fail_open";
+
+fn preserve(body: &mut Value, route: &Value) {
+    if let (Some(body), Some(fails_open)) = (body.as_object_mut(), route[FAIL_OPEN].as_bool()) {
+        body.insert(FAIL_OPEN.to_owned(), fails_open.into());
+    }
 }

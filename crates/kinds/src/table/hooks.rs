@@ -60,6 +60,12 @@ pub struct Hooks {
     pub uncreatable: fn(body: &Value) -> Option<SpecError>,
     /// Returns a message if the spec's defaults would harm this existing object, so that it must not be adopted.
     pub unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String>,
+    /// Whether adoption may overwrite an object that has the same loose key but another key.
+    pub may_overwrite: fn(canonical: &Value, wire: &Value) -> bool,
+    /// Adds to the body of a PUT what the existing object has and no spec can express.
+    pub preserve: fn(body: &mut Value, wire: &Value),
+    /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
+    pub compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]>,
     /// Whether Cloudflare has accepted the wanted value of a field, but applies it later.
     pub is_pending: fn(field: &str, wanted: &Value, wire: &Value) -> bool,
     /// For a kind with [`super::Reference::grants`]: returns the normalized hostname of a spec or a Cloudflare object.
@@ -107,6 +113,9 @@ impl Hooks {
         refused: |_, _| None,
         uncreatable: |_| None,
         unsafe_to_adopt: |_, _| None,
+        may_overwrite: |_, _| true,
+        preserve: |_, _| (),
+        compared: |_, _| None,
         is_pending: |_, _, _| false,
         host: |_, _| None,
         remark: |_| None,

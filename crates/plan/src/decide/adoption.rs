@@ -263,6 +263,11 @@ fn adopt_by_key(
             (None, None) => Ok(None),
         };
     }
+    if exact.is_empty()
+        && !free.iter().any(|object| (member.kind.hooks.may_overwrite)(&desired.canonical, object))
+    {
+        return Ok(None);
+    }
     let candidates = if exact.is_empty() { free.iter().filter_map(|o| id_of(o)).collect() } else { exact };
     match candidates.as_slice() {
         [] => Ok(None),

@@ -3,6 +3,7 @@
 //! Both sides are normalized to a canonical form first. An unmanaged field that the spec leaves unset is ignored,
 //! unless kflare set it earlier (`status.appliedFields`), in which case it is cleared.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use kinds::hooks::put;
@@ -24,7 +25,10 @@ pub fn differences(
     live: &Value,
     parents: &Parents<'_>,
 ) -> Vec<FieldDiff> {
-    let canonical = (kind.hooks.canonical)(live, parents);
+    let (canonical, wanted) = match (kind.hooks.compared)(live, &desired.body) {
+        Some([live, wanted]) => (live, Cow::Owned(wanted)),
+        None => ((kind.hooks.canonical)(live, parents), Cow::Borrowed(&desired.canonical)),
+    };
     let mut applied = resource.applied_fields();
     applied.extend(just_applied);
     let mut diffs = Vec::new();
@@ -35,7 +39,7 @@ pub fn differences(
             WhenUnset::Kept if !is_set => continue,
             WhenUnset::Unmanaged { .. } if !is_set && !applied.contains(field.name) => continue,
             WhenUnset::Unmanaged { clear } if !is_set => cleared(kind, field.wire, clear, parents),
-            _ => desired.canonical.pointer(field.wire).cloned().unwrap_or_default(),
+            _ => wanted.pointer(field.wire).cloned().unwrap_or_default(),
         };
         if wants == has || (kind.hooks.is_pending)(field.name, &wants, live) {
             continue;
@@ -101,6 +105,7 @@ pub(crate) fn replacement_body(
             put(&mut body, field.wire, value);
         }
     }
+    (kind.hooks.preserve)(&mut body, live);
     body
 }
 

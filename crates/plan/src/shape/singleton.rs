@@ -135,7 +135,13 @@ pub(crate) const fn method(shape: &Singleton) -> Method {
 pub(crate) fn body(member: &Member, shape: &Singleton, desired: &Desired) -> Value {
     match shape {
         Singleton::List { entries, .. } => {
-            with_entries(entries, seen(member), desired.body.pointer(entries).cloned().unwrap_or_default())
+            let mut body = with_entries(
+                entries,
+                seen(member),
+                desired.body.pointer(entries).cloned().unwrap_or_default(),
+            );
+            (member.kind.hooks.preserve)(&mut body, seen(member).unwrap_or(&Value::Null));
+            body
         }
         Singleton::Switches => switches::body(member.kind, desired, seen(member)),
     }

@@ -229,9 +229,15 @@ pub(crate) fn record_receipt(member: &Member, status: &mut Value) {
         references.extend(targets.map(|(_, key)| format!("{}/{}", reference.kind, key.name)));
     }
     let references = if references.is_empty() { Value::Null } else { json!(references) };
-    for (field, value) in
-        upload.receipt.clone().into_iter().chain([(APPLIED_REFERENCES.to_owned(), references)])
+    let mut receipt = upload.receipt.clone();
+    // The Go kflare's hash stays until the next upload, so that it uploads nothing after a rollback.
+    if let Some((field, hash)) = &upload.go_receipt
+        && !member.progress.uploaded
+        && member.object.status[field] == *hash
     {
+        receipt.remove(*field);
+    }
+    for (field, value) in receipt.into_iter().chain([(APPLIED_REFERENCES.to_owned(), references)]) {
         match value {
             Value::Null => status.remove(&field),
             value => status.insert(field, value),

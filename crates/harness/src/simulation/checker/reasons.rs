@@ -186,7 +186,13 @@ impl Subject<'_> {
     /// It is to adopt, and nothing stands at its place that nobody else holds.
     fn has_nothing_to_adopt(&self) -> bool {
         let adopts = annotation(self.object, names::ADOPTION_POLICY) == "adopt";
-        adopts && self.zones_of_name() == 0 && !self.records_here().iter().any(|record| self.is_free(record))
+        // The generated TXT contents have no leading key, so none has the purpose of another.
+        let fits = |record: &Value| {
+            record["type"] != "TXT" || text(record, "/name").starts_with('_') || self.would_be(record)
+        };
+        adopts
+            && self.zones_of_name() == 0
+            && !self.records_here().iter().any(|record| self.is_free(record) && fits(record))
     }
 
     /// A record of the resource's type that no resource holds.

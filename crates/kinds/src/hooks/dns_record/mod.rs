@@ -41,6 +41,7 @@ pub static HOOKS: Hooks = Hooks {
     refused: validation::refused,
     uncreatable,
     unsafe_to_adopt,
+    may_overwrite,
     host,
     remark,
     excludes,
@@ -99,6 +100,25 @@ fn unsafe_to_adopt(spec: &Value, wire: &Value) -> Option<String> {
         "the existing record is proxied, and adopting it without spec.proxied would turn the proxy off and expose the \
          origin; set spec.proxied to true to keep the proxy, or to false to turn it off"
             .to_owned()
+    })
+}
+
+/// One name holds unrelated TXT records, such as SPF and site verifications, unless it is reserved for one purpose by a
+/// leading underscore (RFC 8552).
+fn may_overwrite(canonical: &Value, wire: &Value) -> bool {
+    let existing = || purpose(&text::canonical(json_field::text(wire, "content")));
+    canonical["type"] != "TXT"
+        || json_field::text(canonical, "name").starts_with('_')
+        || purpose(json_field::text(canonical, "content")).is_some_and(|wanted| existing() == Some(wanted))
+}
+
+/// Returns the leading version tag of a TXT record, such as `v=spf1`, or else its leading key.
+fn purpose(content: &str) -> Option<String> {
+    let content = content.to_ascii_lowercase();
+    let (key, value) = content.split_once('=')?;
+    Some(match key.trim() {
+        "v" => format!("v={}", value.trim_start().split([' ', ';']).next()?),
+        key => key.to_owned(),
     })
 }
 

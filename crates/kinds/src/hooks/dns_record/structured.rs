@@ -3,7 +3,7 @@
 
 use serde_json::{Map, Value};
 
-use super::layout::{self, Layout};
+use super::layout::{self, Layout, Line};
 use crate::hooks::json_field::{self, invalid};
 use crate::table::SpecError;
 
@@ -85,6 +85,14 @@ impl Written {
                 (layout.read(content).ok_or_else(|| invalid("content", problem()))?, "content")
             }
         };
+        // An SRV record's priority may be left out, so three numbers would be read as weight, port and target.
+        if field == "content"
+            && layout.line == Line::WordsAfterFirst
+            && data["priority"].is_null()
+            && json_field::count(&data["target"]).is_some()
+        {
+            return Err(invalid(field, format!("its target is missing; write {}", layout.names())));
+        }
         // Parts of other types are dropped, because users copy them from API responses. An unknown name is a typo.
         let unknown = data.as_object().and_then(|data| data.keys().find(|name| !layout::is_known_part(name)));
         if let Some(unknown) = unknown {

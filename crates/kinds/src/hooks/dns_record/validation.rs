@@ -94,8 +94,31 @@ fn refused_value(canonical: &Value) -> Option<SpecError> {
         {
             Some(invalid("data.target", "is an IP address; use a hostname (RFC 2782)"))
         }
-        record_type => too_long(record_type, canonical),
+        record_type => {
+            wrong_digest_length(record_type, &canonical["data"]).or_else(|| too_long(record_type, canonical))
+        }
     }
+}
+
+/// A digest of the wrong length matches nothing, so validating clients refuse the domain or the server.
+fn wrong_digest_length(record_type: RecordType, data: &Value) -> Option<SpecError> {
+    const SHA_1: (&str, usize) = ("SHA-1", 40);
+    const SHA_256: (&str, usize) = ("SHA-256", 64);
+    let (selector, field, hashes): (_, _, &[_]) = match record_type {
+        RecordType::Ds => ("digest_type", "digest", &[(1, SHA_1), (2, SHA_256), (4, ("SHA-384", 96))]),
+        RecordType::Sshfp => ("type", "fingerprint", &[(1, SHA_1), (2, SHA_256)]),
+        RecordType::Tlsa | RecordType::Smimea => {
+            ("matching_type", "certificate", &[(1, SHA_256), (2, ("SHA-512", 128))])
+        }
+        _ => return None,
+    };
+    let (number, (hash, digits)) =
+        hashes.iter().find(|(number, _)| data[selector].as_u64() == Some(*number))?;
+    let length = json_field::text(data, field).len();
+    (length != *digits).then(|| {
+let problem = format!("has {length} hexadecimal digits, but {selector} {number} ({hash}) needs {digits}; correct one of them");
+invalid(&format!("data.{field}"), problem)
+})
 }
 
 // Checks the record's size in wire format. TXT records are checked while parsing, because their size depends on how

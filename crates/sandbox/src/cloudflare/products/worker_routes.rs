@@ -83,6 +83,8 @@ pub(super) struct Route {
     id: String,
     pattern: String,
     script: Option<String>,
+    /// The undocumented `request_limit_fail_open`, which a PUT without it resets.
+    fails_open: Option<bool>,
 }
 
 impl Object for Route {
@@ -105,7 +107,11 @@ impl Object for Route {
     }
 
     fn json(&self) -> Value {
-        json!({ "id": self.id, "pattern": self.pattern, "script": self.script })
+        let mut route = json!({ "id": self.id, "pattern": self.pattern, "script": self.script });
+        if let Some(fails_open) = self.fails_open {
+            route["request_limit_fail_open"] = fails_open.into();
+        }
+        route
     }
 }
 
@@ -174,7 +180,8 @@ fn write(world: &mut World, context: &Context<'_>, id: Option<&str>, body: &Valu
         return Err(RouteError::Exists.into());
     }
     let id = id.map_or_else(|| world.ids.next(), str::to_owned);
-    let route = Route { id, pattern: pattern.to_owned(), script: script.map(str::to_owned) };
+    let fails_open = body["request_limit_fail_open"].as_bool();
+    let route = Route { id, pattern: pattern.to_owned(), script: script.map(str::to_owned), fails_open };
     table::store(world, context, route.clone());
     Ok(route)
 }

@@ -2,10 +2,13 @@
 //! rejects configurations that cloudflared would not load, because they would block updates for every host of the
 //! tunnel.
 
+mod overrides;
+
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
+use self::overrides::{compared, is_known, is_set, preserve};
 use super::domain_name;
 use super::json_field::{count, invalid, items, present, text};
 use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
@@ -13,8 +16,19 @@ use crate::export::{Export, Exported};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for TunnelConfiguration. A tunnel has exactly one configuration, so duplicates are impossible.
-pub static HOOKS: Hooks =
-    Hooks { body, canonical, key, loose_key: key, described, refused, remark, export, ..Hooks::NONE };
+pub static HOOKS: Hooks = Hooks {
+    body,
+    canonical,
+    key,
+    loose_key: key,
+    described,
+    refused,
+    remark,
+    export,
+    compared,
+    preserve,
+    ..Hooks::NONE
+};
 
 /// The spec field that references the Tunnel.
 const TUNNEL: &str = "tunnelRef";
@@ -31,6 +45,10 @@ const FLAGS: [&str; 5] =
 
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     let rules = spec.get("ingress").and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
+    if let Some(index) = rules.iter().position(lacks_domain) {
+        let problem = "has no domain, so the rule would match every host; add the domain, or write * to match every host";
+        return Err(invalid(&format!("ingress[{index}].hostname"), problem));
+    }
     let last = json!({ "service": text(spec, "defaultService") });
     let mut rules: Vec<Value> = rules.iter().map(as_written).collect();
     if let Some(index) = rules.iter().rev().skip(1).rposition(is_catch_all) {
@@ -41,6 +59,13 @@ fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     // cloudflared rejects a configuration with a rule after the catch-all rule.
     rules.extend((!rules.last().is_some_and(is_catch_all)).then_some(last));
     Ok(json!({ "config": { "ingress": rules } }))
+}
+
+/// Whether the hostname is what a template leaves of `DOMAIN` or `*.DOMAIN` when the domain is empty.
+fn lacks_domain(rule: &Value) -> bool {
+    rule["hostname"]
+        .as_str()
+        .is_some_and(|host| host != "*" && matches!(&*domain_name::canonical(host), "" | "*"))
 }
 
 fn is_catch_all(rule: &Value) -> bool {
@@ -64,8 +89,8 @@ fn as_written(rule: &Value) -> Value {
     Value::Object(members.map(written).collect())
 }
 
-// Only fields that a spec can set are compared. Cloudflare and the dashboard add empty fields and settings that are
-// false.
+// Keeps only the fields that a spec can set. Cloudflare and the dashboard add empty fields and settings that are false.
+// `overrides` adds those that have an effect.
 fn canonical(wire: &Value, parents: &Parents<'_>) -> Value {
     let rules = wire.pointer("/config/ingress").and_then(Value::as_array);
     let rules: Vec<Value> = rules.into_iter().flatten().map(rule).collect();
@@ -120,15 +145,13 @@ fn copy_flags(into: &mut Map<String, Value>, from: &Value, names: &[&str]) {
 
 fn export(wire: &Value, _export: &Export<'_>) -> Result<Option<Exported>, String> {
     let rules = items(&wire["config"], "ingress");
-    let is_known = |name: &str| [&TEXTS[..], &NUMBERS, &FLAGS, &["access"]].concat().contains(&name);
-    let is_set = |value: &Value| ![json!(null), json!(false), json!(""), json!(0), json!([])].contains(value);
     let mut settings = rules.iter().filter_map(|rule| rule["originRequest"].as_object()).flatten();
     if let Some((name, _)) = settings.find(|(name, value)| !is_known(name) && is_set(value)) {
         return Err(format!(
             "a rule has the origin setting {name:?}, which a TunnelConfiguration cannot keep"
         ));
     }
-    let mut rules: Vec<Value> = rules.iter().map(rule).collect();
+    let mut rules = overrides::exported(wire);
     let last = rules.pop_if(|last| last.as_object().is_some_and(|members| members.len() == 1));
     if rules.is_empty() {
         return Ok(None);
@@ -160,11 +183,18 @@ fn described(wire: &Value) -> Option<String> {
 }
 
 /// Warns about a service on localhost or a Unix socket. With several connectors, it may be reachable from only some.
+/// Also warns about an empty path, which may be a template's missing value.
 fn remark(spec: &Value) -> Option<String> {
     let rules = spec.get("ingress").and_then(Value::as_array).into_iter().flatten().enumerate();
     let services = rules.map(|(index, rule)| (format!("ingress[{index}].service"), text(rule, "service")));
     let last = ("defaultService".to_owned(), text(spec, "defaultService"));
-    let (field, service) = services.chain([last]).find(|(_, service)| is_beside_connector(service))?;
+    let Some((field, service)) = services.chain([last]).find(|(_, service)| is_beside_connector(service))
+    else {
+        let index = items(spec, "ingress").iter().position(|rule| rule["path"] == "")?;
+        return Some(format!(
+            "spec.ingress[{index}].path is empty, so every path is public; set a path, or remove the field"
+        ));
+    };
     Some(format!(
         "spec.{field} {service} is local to the cloudflared that handles the request; with several connectors, run \
          it next to each one or use a host that all of them can reach"
@@ -253,6 +283,42 @@ mod tests {
         for origin in [texts.to_vec(), numbers.to_vec(), flags.to_vec(), access.to_vec()].concat() {
             assert_ne!(rule(origin.clone()), plain, "{origin}");
         }
+    }
+
+    #[test]
+    fn an_empty_setting_counts_and_is_exported_only_where_it_overrides_the_tunnel() {
+        let access = |required| json!({ "required": required, "teamName": if required { "a" } else { "" }, "audTag": [] });
+        let texts = TEXTS.map(|name| (name, json!("x"), json!("")));
+        let numbers = NUMBERS.map(|name| (name, json!(7), json!(0)));
+        let flags = FLAGS.map(|name| (name, json!(true), json!(false)));
+        for (name, on, off) in
+            [&texts[..], &numbers, &flags, &[("access", access(true), access(false))]].concat()
+        {
+            let config = |wide: &Value, own: &Value| {
+                let rule = json!({ "hostname": "a", "service": "https://a", "originRequest": { name: own } });
+                json!({ "config": { "originRequest": { name: wide }, "ingress": [rule] } })
+            };
+            let unset = Value::Null;
+            let differs = |wide, live, spec| {
+                compared(&config(wide, live), &config(&unset, spec)).is_some_and(|[a, b]| a != b)
+            };
+            assert!(differs(&on, &off, &unset) && differs(&on, &unset, &off), "{name}");
+            assert!(!differs(&on, &off, &off) && !differs(&off, &off, &unset), "{name}");
+            assert_eq!(differs(&on, &unset, &on), name == "access", "{name}");
+            assert_eq!(overrides::exported(&config(&on, &off))[0]["originRequest"][name], off);
+        }
+    }
+
+    #[test]
+    fn a_setting_without_a_spec_field_stays_with_its_rule_or_shows_as_lost() {
+        let config = |rule| json!({ "config": { "ingress": [rule] } });
+        let live = config(json!({ "service": "tcp://a:1", "originRequest": { "proxyPort": 9 } }));
+        let mut same = config(json!({ "service": "tcp://a:1" }));
+        assert!(compared(&live, &same).is_some_and(|[live, wanted]| live == wanted));
+        preserve(&mut same, &live);
+        assert_eq!(same, live);
+        let other = config(json!({ "service": "tcp://b:1" }));
+        assert_eq!(compared(&live, &other), Some([live, other]));
     }
 
     #[test]
