@@ -1532,7 +1532,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 62fa93fbcf8d0f4c616587eac1c2dbf7decc80da32bdbb2a7f5fcc3dc67b4e73)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 1dfe2be5673dbe0d4755991cc93f822971187cbe1f530983b85ba7f3aebd9fce)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4697,7 +4697,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen,
+      a4529853deb4dd037763e26a494af4014d99d4d32b2ef5269936ef74ad763686) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4780,7 +4780,9 @@ spec:
                       description: Hostname to match, such as `app.example.com`, or
                         `*.example.com` for all subdomains. Case and a trailing dot
                         are ignored. If unset, the rule matches every host. A last
-                        rule with `*` and no path replaces `defaultService`.
+                        rule with `*` and no path replaces `defaultService`. An empty
+                        hostname and `*.` are refused, because they usually come from
+                        a template that lacks its domain.
                       maxLength: 255
                       type: string
                       x-kubernetes-validations:
@@ -4805,7 +4807,10 @@ spec:
                     originRequest:
                       description: Settings for connections from cloudflared to the
                         service. Unset fields use the tunnel-wide origin settings,
-                        or else cloudflared's defaults.
+                        or else cloudflared's defaults. A field that is set overrides
+                        them, even with `false`. Settings that have no field here,
+                        such as `ipRules`, are kept while the rule's hostname, path
+                        and service stay the same.
                       properties:
                         access:
                           description: Cloudflare Access settings, to allow only requests

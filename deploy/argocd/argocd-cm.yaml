@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 80aabf8f96a3a85980e8c3930ce9cc8039cff9db9c76db2bece5ac36e50731a6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 cd0f31cb55d8c50219dd89d6a78c28f7a2b5d793765f7d6faa63a3c216665efd) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1

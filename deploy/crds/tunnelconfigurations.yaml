@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 a4529853deb4dd037763e26a494af4014d99d4d32b2ef5269936ef74ad763686) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 a4529853deb4dd037763e26a494af4014d99d4d32b2ef5269936ef74ad763686) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelconfigurations.kflare.dev
 spec:
@@ -69,7 +69,7 @@ spec:
                 items:
                   properties:
                     hostname:
-                      description: Hostname to match, such as `app.example.com`, or `*.example.com` for all subdomains. Case and a trailing dot are ignored. If unset, the rule matches every host. A last rule with `*` and no path replaces `defaultService`.
+                      description: Hostname to match, such as `app.example.com`, or `*.example.com` for all subdomains. Case and a trailing dot are ignored. If unset, the rule matches every host. A last rule with `*` and no path replaces `defaultService`. An empty hostname and `*.` are refused, because they usually come from a template that lacks its domain.
                       maxLength: 255
                       type: string
                       x-kubernetes-validations:
@@ -86,7 +86,7 @@ spec:
                       - message: "hostname: has an empty label; remove the extra dot, or write *.example.com for all subdomains"
                         rule: "!self.startsWith('.') && !self.contains('..')"
                     originRequest:
-                      description: Settings for connections from cloudflared to the service. Unset fields use the tunnel-wide origin settings, or else cloudflared's defaults.
+                      description: Settings for connections from cloudflared to the service. Unset fields use the tunnel-wide origin settings, or else cloudflared's defaults. A field that is set overrides them, even with `false`. Settings that have no field here, such as `ipRules`, are kept while the rule's hostname, path and service stay the same.
                       properties:
                         access:
                           description: Cloudflare Access settings, to allow only requests that carry a valid Access token.

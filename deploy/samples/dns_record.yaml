@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 62fa93fbcf8d0f4c616587eac1c2dbf7decc80da32bdbb2a7f5fcc3dc67b4e73) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 1dfe2be5673dbe0d4755991cc93f822971187cbe1f530983b85ba7f3aebd9fce) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:

@@ -33,9 +33,13 @@ pub const SEND_CHUNK: usize = 256;
 /// block lasts five minutes, in which a user may pause or retain the resource, or disallow its namespace.
 pub const SNAPSHOT_WAIT_MAX: Duration = Duration::from_secs(30);
 
-/// The number of earlier failures after which a member whose write times out is retried apart from its unit. Fewer may
-/// be a brief outage.
-pub const ISOLATED_AFTER: u32 = 2;
+/// The time without a response after which a unit goes on without the members that wait for one. Nearly every call
+/// takes less.
+pub const DETACH_AFTER: Duration = Duration::from_secs(3);
+
+/// Maximum number of members that are detached together: a Free zone's batch. A larger batch is slow because of its size,
+/// and overlapping those would multiply the memory use.
+pub const DETACHED_MAX: usize = 200;
 
 /// The longest time between two comparisons of observed Ingresses with Cloudflare, unless drift checks are more frequent.
 /// Each lists the records of their zones.

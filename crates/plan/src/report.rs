@@ -289,8 +289,11 @@ fn record_conditions(
     let stalled = is_stalled.then(|| condition(names::STALLED, "True"));
     set_conditions(status, condition(names::READY, ready), stalled);
     let is_new_remark = remark.is_some() && old.condition().is_some_and(|old| old["message"] != message);
-    let normal =
-        ready == "True" && remark.is_none() || matches!(reason, Reason::Paused | Reason::AwaitingSuccessor);
+    let normal = ready == "True" && remark.is_none()
+        || matches!(
+            reason,
+            Reason::Paused | Reason::AwaitingSuccessor | Reason::ReplacingItems | Reason::IPListNotReady
+        );
     let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX) };
     (reason, (turned(old, ready, reason) || is_new_remark).then(event))
 }

@@ -248,6 +248,17 @@ impl ApiError {
         self.errors.iter().any(named) || NO_ROUTE.iter().any(|code| self.has_code(*code))
     }
 
+    /// Returns true for the rate limit that blocks every call of the token. A product's own limit, such as one list
+    /// operation at a time, comes with a code of that product.
+    pub fn blocks_token(&self) -> bool {
+        let is_general = |error: &ApiMessage| {
+            error.code.is_none_or(|code| code == AUTHENTICATION)
+                || RATE_LIMITED.iter().any(|code| error.has_code(*code))
+                || error.message.contains("requests per 300 seconds")
+        };
+        self.class() == Class::RateLimited && (self.errors.is_empty() || self.errors.iter().any(is_general))
+    }
+
     /// Returns true if the parent already has as many objects as its plan allows.
     pub fn exceeds_quota(&self) -> bool {
         FULL.iter().any(|code| self.has_code(*code))

@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel_configuration.toml (sha256 6bb7010cfb6fde7627c1f8b7efb97176e23ac73081e2de936911b9f0191c7af0) by kindgen, do not edit.
+// Generated from kinds/tunnel_configuration.toml (sha256 a4529853deb4dd037763e26a494af4014d99d4d32b2ef5269936ef74ad763686) by kindgen, do not edit.
 //! The metadata of TunnelConfiguration.
 
 use crate::Reason;

@@ -39,6 +39,8 @@ pub struct ObjectSummary {
     pub references: Box<[(&'static str, Key)]>,
     /// The names of the lists that its expressions use, or its own name if it is a list.
     pub lists: Box<[String]>,
+    /// Whether it is a list that rules must wait for.
+    pub lacks_first_items: bool,
 }
 
 /// The effect of an update or deletion on a cached object.
@@ -80,8 +82,6 @@ pub struct Cache {
     unwatched: BTreeMap<MemberId, unwatched::Excluded>,
     /// The same resources, by the hashes of what they use.
     unwatched_uses: BTreeSet<(u64, MemberId)>,
-    /// The members whose writes keep timing out. Each is a unit of its own, so that it does not delay its neighbours.
-    pub(crate) isolated: BTreeSet<MemberId>,
     stores: BTreeMap<&'static str, Store>,
     children: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,
     /// The subset of `children` that is not Ready.
@@ -175,7 +175,6 @@ impl Cache {
         }
         let member = MemberId { kind: kind.name, key: key.clone() };
         let before = self.remove_row(&member)?;
-        self.isolated.remove(&member);
         before.secrets.iter().for_each(|secret| self.secrets.unused(secret, &member));
         before.config_maps.iter().for_each(|key| self.config_maps.unused(key, &member));
         Some(Change { member, foreign: true, before: Some(before.seen), after: None })

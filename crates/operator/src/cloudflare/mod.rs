@@ -285,7 +285,9 @@ impl Cloudflare {
         let mut budget = lock(&token.budget);
         budget.answered(ratelimit, now);
         if let Some(error) = error.filter(|error| error.class() == error::Class::RateLimited) {
-            budget.too_many(error.retry_after, now);
+            if error.blocks_token() {
+                budget.too_many(error.retry_after, now);
+            }
             // A scrape locks the metrics first and the budget second.
             drop(budget);
             self.metrics.rate_limit.rate_limited(cred);

@@ -111,7 +111,11 @@ impl Reader {
                 Err(CallError::NoAnswer(cause)) => ReadFault::Cause(cause),
             };
             match delays.next().filter(|_| is_temporary(&fault)) {
-                Some(delay) => tokio::time::sleep(delay).await,
+                Some(delay) => {
+                    // The budget does not wait for a product's own limit.
+                    let asked = if let ReadFault::Api(error) = &fault { error.retry_after } else { None };
+                    tokio::time::sleep(delay.max(asked.unwrap_or_default())).await;
+                }
                 None => return Err(fault),
             }
         }

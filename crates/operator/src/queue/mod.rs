@@ -5,10 +5,12 @@
 //!
 //! # Guarantees
 //! - A unit has at most one reconcile running, and a member is in at most one running reconcile.
+//!   Members that wait for a slow call can be detached, and then no longer count towards their unit.
 //! - Units that write to the same Cloudflare location, such as the records of one zone, run one at a time.
 //! - Members that become due while their unit is running cause exactly one more reconcile.
 //! - Ready units run in order of budget class, then first in, first out. A timer never postpones a member that is due.
 
+mod detached;
 mod due;
 mod entries;
 pub mod routing;
@@ -40,6 +42,8 @@ pub struct Queue {
     timers: BTreeMap<(Instant, u64), Timer>,
     members: BTreeMap<MemberId, MemberState>,
     running: BTreeMap<MemberId, UnitKey>,
+    /// The running members that their unit does not wait for.
+    detached: BTreeSet<MemberId>,
     /// For each member, the held members that are waiting for its reconcile to finish.
     blocked: BTreeMap<MemberId, BTreeSet<(UnitKey, MemberId)>>,
     /// The Cloudflare locations for which a unit is running, each with the units waiting for it.
@@ -58,6 +62,7 @@ impl Queue {
             timers: BTreeMap::new(),
             members: BTreeMap::new(),
             running: BTreeMap::new(),
+            detached: BTreeSet::new(),
             blocked: BTreeMap::new(),
             places: BTreeMap::new(),
             schedules: Schedules::new(timings.resync, drift_interval, seed),
@@ -190,6 +195,9 @@ impl Queue {
 
     /// Marks a unit's reconcile as finished and requeues each member as specified in `again`.
     pub fn finish(&mut self, unit: &UnitKey, again: Vec<(MemberId, Requeue)>, now: Instant) {
+        if again.iter().any(|(member, _)| self.detached.contains(member)) {
+            return self.finish_detached(unit, again, now);
+        }
         let Some(state) = self.units.get_mut(unit) else { return };
         state.is_running = false;
         let ran = std::mem::take(&mut state.running);
@@ -319,7 +327,12 @@ impl Queue {
             // Timers are sorted, so the first one for each cause is the earliest.
             delayed.entry(why).or_insert((0, *at)).0 += 1;
         }
-        let running = self.units.values().filter(|unit| unit.is_running).count();
+        let running = self
+            .units
+            .values()
+            .filter(|unit| unit.is_running)
+            .count()
+            .max(usize::from(!self.detached.is_empty()));
         let held = self.units.values().map(|unit| unit.held.len()).sum();
         Depth { ready: self.ready.len(), running, held, delayed }
     }

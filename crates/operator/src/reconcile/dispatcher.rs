@@ -128,7 +128,7 @@ impl Dispatcher {
 }
 
 /// Returns the kind whose concurrency limit a unit counts towards. A member outside its group does not count: it has no
-/// parent yet and makes no calls, or its writes hang and must not delay the group.
+/// parent yet and makes no calls.
 fn limited_kind(unit: &UnitKey) -> Option<&'static str> {
     match unit {
         UnitKey::Object(member) => {

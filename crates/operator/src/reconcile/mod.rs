@@ -6,7 +6,9 @@
 
 pub mod age;
 mod audit;
+mod calls;
 mod context;
+mod detach;
 pub mod dispatcher;
 pub mod drift;
 pub mod effects;
@@ -18,20 +20,20 @@ pub mod send;
 pub mod status;
 mod token_verdict;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::panic::AssertUnwindSafe;
 use std::time::Duration;
 
 use cf_api::error::TransportFailure;
-use futures::{FutureExt, StreamExt};
+use futures::FutureExt;
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
-use plan::decide::stage::class_of;
 use plan::model::snapshot::{Member, Snapshot};
 use plan::{
     Act, Decision, Hold, MemberId, NextCheck, Outcome, Read, ReadResponse, Reply, Report, Request, UnitKey,
 };
 
+use self::calls::Call;
 pub use self::context::Context;
 pub use self::portions::Portions;
 use self::send::WriteError;
@@ -39,7 +41,7 @@ use self::status::StatusUpdate;
 use crate::cache::object;
 use crate::credentials::Tokens;
 use crate::ingress;
-use crate::limits::{ISOLATED_AFTER, MAX_CONCURRENT_SENDS, SEND_CHUNK};
+use crate::limits::SEND_CHUNK;
 use crate::queue::{Due, Requeue, Slice};
 use crate::state::State;
 use crate::timings::deadline::ReconcileTimer;
@@ -49,7 +51,6 @@ use crate::timings::deadline::ReconcileTimer;
 /// A panic is caught and counted in the metrics, and the members are retried with backoff. Members that are kflare
 /// resources also report it in their status.
 pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
-    let controller = controller(&slice.unit);
     if matches!(slice.unit, UnitKey::Projection { .. }) {
         return reconcile_projection(context, slice).await;
     }
@@ -57,22 +58,21 @@ pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
     if let Ok(again) = reconcile.await {
         return again;
     }
-    context.shared.metrics.reconcile_panicked(controller);
-    tracing::error!(unit = %slice.unit, "reconcile panicked: this is a bug in kflare");
-    let told = AssertUnwindSafe(Reconcile::report_panic(context, slice)).catch_unwind().await;
-    told.unwrap_or_else(|_| {
-        slice.members.keys().map(|member| (member.clone(), Requeue::Fault(None))).collect()
-    })
+    let retries = panicked(context, slice);
+    AssertUnwindSafe(Reconcile::report_panic(context, slice)).catch_unwind().await.unwrap_or(retries)
 }
 
 /// Reconciles one of the units that are derived from Ingresses, and catches a panic.
 async fn reconcile_projection(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
     let reconcile = AssertUnwindSafe(ingress::run(context, slice)).catch_unwind();
-    reconcile.await.unwrap_or_else(|_| {
-        context.shared.metrics.reconcile_panicked(controller(&slice.unit));
-        tracing::error!(unit = %slice.unit, "reconcile panicked: this is a bug in kflare");
-        slice.members.keys().map(|member| (member.clone(), Requeue::Fault(None))).collect()
-    })
+    reconcile.await.unwrap_or_else(|_| panicked(context, slice))
+}
+
+/// Logs and counts a panic, and returns a retry for each member.
+fn panicked(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
+    context.shared.metrics.reconcile_panicked(controller(&slice.unit));
+    tracing::error!(unit = %slice.unit, "reconcile panicked: this is a bug in kflare");
+    slice.members.keys().map(|member| (member.clone(), Requeue::Fault(None))).collect()
 }
 
 /// Returns the `controller` metric label for a unit: the kind of its members, or the name of its projection.
@@ -87,6 +87,7 @@ pub fn controller(unit: &UnitKey) -> &'static str {
 
 struct Reconcile<'c> {
     context: &'c Context,
+    slice: &'c Slice,
     snapshot: Snapshot,
     tokens: Tokens,
     time: ReconcileTimer,
@@ -99,34 +100,52 @@ struct Reconcile<'c> {
     moved: bool,
     /// True if a member has an error that only the user can fix.
     is_terminal: bool,
+    /// Members that another reconcile handles. They are in the snapshot only as neighbours.
+    elsewhere: BTreeSet<MemberId>,
+    /// The members that this reconcile still handles, if their unit has gone on without them.
+    detached: Option<BTreeSet<MemberId>>,
 }
 
 impl<'c> Reconcile<'c> {
-    async fn run(context: &'c Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
+    async fn run(context: &'c Context, slice: &'c Slice) -> Vec<(MemberId, Requeue)> {
         let mut reconcile = Reconcile::begin(context, slice);
+        let detached = context.shared.lock().queue.detached_from(&slice.unit);
         reconcile.gather(slice).await;
+        reconcile.add_detached_rules(detached);
         reconcile.rounds().await;
-        reconcile.finish(slice).await
+        reconcile.finish().await
     }
 
     /// Reports a panic of the previous attempt in the status of each member, without reconciling them.
-    async fn report_panic(context: &'c Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
+    async fn report_panic(context: &'c Context, slice: &'c Slice) -> Vec<(MemberId, Requeue)> {
         let mut reconcile = Reconcile::begin(context, slice);
         reconcile.take_members(&slice.members);
         for member in reconcile.snapshot.members.values_mut() {
             let message = "reconcile failed due to a bug in kflare; please report it with the log";
             member.progress.hold = Some(Hold::new(Reason::InternalError, message));
         }
-        reconcile.finish(slice).await
+        reconcile.finish().await
     }
 
-    fn begin(context: &'c Context, slice: &Slice) -> Self {
+    fn begin(context: &'c Context, slice: &'c Slice) -> Self {
         let time = ReconcileTimer::start(context.reconcile_timeout, context.parked.clone());
         let now = (context.clock)();
         let mut state = context.shared.lock();
         let snapshot = gather::begin(&mut state, slice, context.default_deletion, now);
         let (tokens, left) = (Tokens::new(), BTreeMap::new());
-        Self { context, snapshot, tokens, time, left, has_backlog: false, moved: false, is_terminal: false }
+        Self {
+            context,
+            slice,
+            snapshot,
+            tokens,
+            time,
+            left,
+            has_backlog: false,
+            moved: false,
+            is_terminal: false,
+            elsewhere: BTreeSet::new(),
+            detached: None,
+        }
     }
 
     /// Copies the due members from the caches into the snapshot. A member whose cached copy cannot be read is requeued,
@@ -154,37 +173,23 @@ impl<'c> Reconcile<'c> {
     }
 
     async fn rounds(&mut self) {
-        for _ in 0..plan::limits::rounds_max(&self.snapshot.unit) {
+        for round in 0..plan::limits::rounds_max(&self.snapshot.unit) {
+            // A list that is applied together with its rule can appear while the rule is being reconciled.
+            if round == 0 || self.context.effects.overlay().is_none() {
+                gather::lists(&self.context.shared.lock().cache, &mut self.snapshot);
+            }
             let reads = plan::reads(&self.snapshot);
             if self.time.is_over() {
                 return;
             }
             if !reads.is_empty() {
-                self.read(reads).await;
+                self.exchange(reads.into_iter().map(Call::Read).collect()).await;
                 continue;
             }
             match plan::decide(&self.snapshot, self.now()) {
                 Decision::Done => return,
                 Decision::Stage(acts) => self.send(acts).await,
             }
-        }
-    }
-
-    async fn read(&mut self, reads: Vec<Read>) {
-        let (context, snapshot, tokens, time) = (self.context, &self.snapshot, &self.tokens, &self.time);
-        let sends = reads.into_iter().map(|read| {
-            let account = self.account_of(&read);
-            async move {
-                let began = (context.clock)();
-                let answer = context.read(snapshot, &read, &account, tokens, time).await;
-                (read, answer, began)
-            }
-        });
-        let answers: Vec<(Read, ReadResponse, Timestamp)> =
-            futures::stream::iter(sends).buffered(MAX_CONCURRENT_SENDS).collect().await;
-        for (read, answer, began) in answers {
-            gather::claims_of_answer(&context.shared.lock().cache, &mut self.snapshot, &answer);
-            self.fold(&read, answer, began);
         }
     }
 
@@ -210,36 +215,10 @@ impl<'c> Reconcile<'c> {
 
     /// Sends a stage in chunks, so that the responses to thousands of patches are not all held at once.
     async fn send(&mut self, acts: Vec<Act>) {
-        let mut acts = acts.into_iter().peekable();
-        while acts.peek().is_some() {
-            self.send_chunk(acts.by_ref().take(SEND_CHUNK).collect()).await;
-        }
-    }
-
-    async fn send_chunk(&mut self, acts: Vec<Act>) {
-        let (context, snapshot, tokens, time) = (self.context, &self.snapshot, &self.tokens, &self.time);
-        let sends = acts.into_iter().map(|act| {
-            let class = class_of(&self.snapshot, &act);
-            let expected = self.expected(&act);
-            async move {
-                let outcome = if time.is_over() {
-                    Outcome::NotSent(TransportFailure::OutOfTime)
-                } else {
-                    expect_watch_event(context, &act, expected);
-                    context.act(snapshot, &act, class, tokens, time).await
-                };
-                note(context, &act, &outcome, expected);
-                let at = (context.clock)();
-                (act, outcome, at)
-            }
-        });
-        let outcomes: Vec<(Act, Outcome, Timestamp)> =
-            futures::stream::iter(sends).buffered(MAX_CONCURRENT_SENDS).collect().await;
-        for (act, outcome, at) in outcomes {
-            self.moved |= matches!(outcome, Outcome::Done(_));
-            token_verdict::note_outcome(&mut self.snapshot, &act, &outcome);
-            plan::absorb(&mut self.snapshot, &act, outcome, at);
-            self.record_creation_time(&act);
+        let (mut acts, was_detached) = (acts.into_iter().peekable(), self.detached.is_some());
+        // After a split, both parts plan the remaining acts again.
+        while acts.peek().is_some() && self.detached.is_some() == was_detached {
+            self.exchange(acts.by_ref().take(SEND_CHUNK).map(Call::Write).collect()).await;
         }
     }
 
@@ -260,13 +239,15 @@ impl<'c> Reconcile<'c> {
         expected(&self.snapshot.members.get(&act.parts.first()?.member)?.object, act)
     }
 
-    async fn finish(mut self, slice: &Slice) -> Vec<(MemberId, Requeue)> {
+    async fn finish(mut self) -> Vec<(MemberId, Requeue)> {
+        let slice = self.slice;
         if self.time.is_over() {
             self.context.shared.metrics.reconcile_timed_out(controller(&slice.unit));
             self.time_out();
         }
         self.postpone_statuses();
         let mut reports = plan::report(&self.snapshot, self.now());
+        reports.retain(|(id, _)| !self.elsewhere.contains(id));
         self.is_terminal |= reports.iter().any(|(_, report)| report.reason == Some(Reason::TerminalError));
         if self.is_terminal {
             self.context.shared.metrics.reconcile_was_terminal(controller(&slice.unit));
@@ -280,13 +261,17 @@ impl<'c> Reconcile<'c> {
         }
         let mut state = self.context.shared.lock();
         let now = self.now();
-        self.isolate(&mut state, &reports);
-        state.remember(&slice.unit, std::mem::take(&mut self.snapshot.memory), now);
+        let memory = std::mem::take(&mut self.snapshot.memory);
+        match self.detached.take() {
+            Some(members) => state.memories.keep_late(&slice.unit, members, memory, now),
+            None => state.remember(&slice.unit, memory, now),
+        }
         let mut again = Vec::with_capacity(slice.members.len());
         let is_gone =
             |id: &&MemberId| !self.snapshot.members.contains_key(*id) && !self.left.contains_key(*id);
         again.extend(slice.members.keys().filter(is_gone).map(|id| (id.clone(), Requeue::Forget)));
         again.extend(self.left);
+        again.retain(|(id, _)| !self.elsewhere.contains(id));
         for (id, report) in reports {
             let Some(member) = self.snapshot.members.get(&id) else { continue };
             let version = member.object.metadata.resource_version.as_str();
@@ -305,19 +290,6 @@ impl<'c> Reconcile<'c> {
             again.push((id, next));
         }
         again
-    }
-
-    /// Makes a member whose write keeps timing out a unit of its own, so that its retries do not delay its neighbours.
-    /// It returns once it is in sync and every read shows its last write.
-    fn isolate(&self, state: &mut State, reports: &[(MemberId, Report)]) {
-        for (id, report) in reports {
-            let has_hung = self.snapshot.members.get(id).is_some_and(|member| member.progress.hung);
-            if has_hung && state.queue.failures(id) >= ISOLATED_AFTER && state.cache.contains(id) {
-                state.cache.isolated.insert(id.clone());
-            } else if report.next == NextCheck::Drift && self.snapshot.memory.written.is_empty() {
-                state.cache.isolated.remove(id);
-            }
-        }
     }
 
     /// Sets a timeout error on the members that were interrupted. Members that had finished keep their result.

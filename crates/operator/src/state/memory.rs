@@ -3,7 +3,7 @@
 //! Ages are measured on the monotonic clock, so changes to the wall clock do not affect them. Losing a memory costs
 //! extra requests, and can leave an optional field set that the spec has just dropped.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
 use plan::{MemberId, Memory, UnitKey};
@@ -31,19 +31,29 @@ impl StoredMemory {
         let listed = memory.listed;
         Self { memory: Some(memory), listed, at: Instant::now(), clock: now, deletions: None, lost: None }
     }
+
+    /// Shifts the times of writes by as much as the wall clock has been set since the memory was stored.
+    fn adjust(&self, memory: &mut Memory, now: Timestamp) {
+        let set_by = now.duration_since(self.clock).saturating_sub(elapsed_since(self.at));
+        for written in memory.written.values_mut() {
+            *written = written.checked_add(set_by).unwrap_or(now);
+        }
+    }
 }
 
 /// The memories of all units.
 #[derive(Debug)]
 pub struct Memories {
     units: BTreeMap<UnitKey, StoredMemory>,
+    /// The memories of detached members, until the next reconcile of their unit.
+    late: Vec<(UnitKey, BTreeSet<MemberId>, StoredMemory)>,
     /// The number of memories at which the next cleanup is due.
     sweep_at: usize,
 }
 
 impl Default for Memories {
     fn default() -> Self {
-        Self { units: BTreeMap::new(), sweep_at: MEMORIES_SLACK }
+        Self { units: BTreeMap::new(), late: Vec::new(), sweep_at: MEMORIES_SLACK }
     }
 }
 
@@ -62,9 +72,12 @@ impl Memories {
             Memory { listed: kept.listed, ..Memory::default() }
         });
         kept.listed = memory.listed;
-        let set_by = now.duration_since(kept.clock).saturating_sub(elapsed_since(kept.at));
-        for written in memory.written.values_mut() {
-            *written = written.checked_add(set_by).unwrap_or(now);
+        kept.adjust(&mut memory, now);
+        for (_, members, mut stored) in self.late.extract_if(.., |(of, ..)| of == unit) {
+            let mut late = stored.memory.take().unwrap_or_default();
+            stored.adjust(&mut late, now);
+            memory.merge(late, &members);
+            kept.deletions = None;
         }
         forget_old(&mut memory, now);
         let since = since.max(kept.lost);
@@ -114,6 +127,11 @@ impl Memories {
         }
     }
 
+    /// Stores what a reconcile has learned about detached members. The unit's own memory may be lent out.
+    pub fn keep_late(&mut self, unit: &UnitKey, members: BTreeSet<MemberId>, memory: Memory, now: Timestamp) {
+        self.late.push((unit.clone(), members, StoredMemory::new(memory, now)));
+    }
+
     /// Removes a unit's memory.
     pub fn forget(&mut self, unit: &UnitKey) {
         self.units.remove(unit);
@@ -128,6 +146,7 @@ impl Memories {
     /// Removes the memories of units for which `exists` returns false.
     pub fn sweep(&mut self, exists: impl Fn(&UnitKey) -> bool) {
         self.units.retain(|unit, _| exists(unit));
+        self.late.retain(|(unit, ..)| exists(unit));
         self.sweep_at = 2 * self.units.len() + MEMORIES_SLACK;
     }
 }

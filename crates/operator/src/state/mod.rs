@@ -46,7 +46,7 @@ pub struct State {
     started: Instant,
     /// The time at which this process became leader. Writes from before it are not in any unit's memory.
     pub since: Option<Instant>,
-    memories: Memories,
+    pub(crate) memories: Memories,
     /// Creation times of parent objects that this process just created, and that may still be propagating within
     /// Cloudflare.
     founded: BTreeMap<MemberId, Instant>,

@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
-/// Counts the reconciles that are waiting for request budget. They free their concurrency slots for other reconciles.
+/// Counts the reconciles that are waiting for request budget or a slow call. They free their concurrency slots.
 #[derive(Clone, Debug, Default)]
 pub struct Parked {
     count: Arc<AtomicUsize>,
@@ -25,6 +25,23 @@ impl Parked {
     pub async fn changed(&self) {
         self.changed.notified().await;
     }
+
+    /// Counts a reconcile as waiting until the guard is dropped.
+    pub(crate) fn park(&self) -> ParkedGuard {
+        self.count.fetch_add(1, Ordering::Relaxed);
+        self.changed.notify_one();
+        ParkedGuard(Arc::clone(&self.count))
+    }
+}
+
+/// The guard returned by [`Parked::park`].
+#[derive(Debug)]
+pub(crate) struct ParkedGuard(Arc<AtomicUsize>);
+
+impl Drop for ParkedGuard {
+    fn drop(&mut self) {
+        self.0.fetch_sub(1, Ordering::Relaxed);
+    }
 }
 
 /// The timer of one reconcile. It is paused while any of the reconcile's requests is waiting for request budget.
@@ -41,6 +58,7 @@ struct Waits {
     open: usize,
     since: Option<Instant>,
     total: Duration,
+    parked: Option<ParkedGuard>,
 }
 
 impl ReconcileTimer {
@@ -87,8 +105,7 @@ impl ReconcileTimer {
         waits.open += 1;
         if waits.open == 1 {
             waits.since = Some(Instant::now());
-            self.parked.count.fetch_add(1, Ordering::Relaxed);
-            self.parked.changed.notify_one();
+            waits.parked = Some(self.parked.park());
         }
         Waiting(self)
     }
@@ -106,7 +123,7 @@ impl Drop for Waiting<'_> {
             && let Some(since) = waits.since.take()
         {
             waits.total += Instant::now() - since;
-            self.0.parked.count.fetch_sub(1, Ordering::Relaxed);
+            waits.parked = None;
         }
     }
 }

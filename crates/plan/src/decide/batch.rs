@@ -53,11 +53,10 @@ pub(crate) fn record_failure(snapshot: &mut Snapshot, act: &Act, outcome: &Outco
     let (size, has_hung) = (act.parts.len(), has_hung(outcome));
     let is_server_error = matches!(outcome, Outcome::Refused(error) if error.status >= 500);
     for part in act.parts.iter().filter(|_| has_hung || is_server_error && size > 1) {
-        let Some(member) = snapshot.members.get_mut(&part.member) else { continue };
+        let Some(member) = snapshot.members.get(&part.member) else { continue };
         if member.kind.routes.batch.is_none() {
             continue;
         }
-        member.progress.hung = size == 1;
         let first = FailedBatch { generation: member.object.metadata.generation, size, splits: 1, at: now };
         let failed = match failed(&snapshot.memory, &part.member, member) {
             None => FailedBatch { splits: has_hung.into(), ..first },

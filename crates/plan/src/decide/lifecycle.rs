@@ -108,7 +108,7 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     if member.kind.routes.ruleset.is_some() {
         return ruleset::apply(snapshot, id, member, &context, desired, now);
     }
-    if let Some(step) = sub_resource::await_operation(member)? {
+    if let Some(step) = sub_resource::await_operation(snapshot, member)? {
         return Ok(step);
     }
     let made = member.progress.marked.and_then(|_| {
@@ -219,6 +219,9 @@ fn owned(
     sharing::ensure_specs_agree(id, member, &diffs)?;
     ensure_update_applied(member, &diffs)?;
     sub_resource::ensure_applied(member, &diffs)?;
+    if sub_resource::starts_operation(member, &diffs) {
+        sub_resource::await_turn(snapshot, member)?;
+    }
     let writes = Target { member, context, desired, live, external, proof }.updates(diffs)?;
     Ok(Step::Cloudflare(context.cred.clone(), writes))
 }

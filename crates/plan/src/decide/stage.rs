@@ -21,7 +21,7 @@ use crate::model::request::{reading_context, request};
 use crate::model::snapshot::{Member, Snapshot};
 use crate::model::step::{MemberStep, Planned, Step};
 use crate::model::unit::{MemberId, UnitKey};
-use crate::shape::ruleset;
+use crate::shape::{ruleset, sub_resource};
 
 /// Returns the next stage of writes for the unit, or [`Decision::Done`] if there are none.
 ///
@@ -160,8 +160,13 @@ fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<Ready<'_>>) -> Vec<Act> {
     }
     let mut single = Vec::new();
     let mut batches: BTreeMap<(CredId, usize), Vec<Ready<'_>>> = BTreeMap::new();
+    let mut has_operation = false;
     for ready in calls {
         let (id, member, cred, planned) = &ready;
+        if sub_resource::starts_operation(member, &planned.why) && std::mem::replace(&mut has_operation, true)
+        {
+            continue;
+        }
         let quarantined = snapshot.memory.quarantine.get(*id) == Some(&member.object.metadata.generation);
         match batch_of(member.kind) {
             Some(batch) if planned.batchable && !quarantined => {

@@ -77,8 +77,6 @@ pub struct Progress {
     pub missed_update: Option<Hold>,
     /// The hold for a write that may have needed the other of POST and PUT, which is tried next.
     pub wrong_method: Option<Hold>,
-    /// The member's write, sent alone, timed out.
-    pub hung: bool,
     /// The ID of the object that an observed member has found. It gets no label, so only its status will record this.
     pub observed: Option<String>,
     /// The member's object now belongs to its successor.
@@ -115,6 +113,37 @@ pub struct Memory {
     pub full: bool,
     /// The ID and version of a phase's entry point after the last write in `written`.
     pub revision: Option<(String, u64)>,
+    /// The member whose asynchronous write is running. It counts only while the member is in `written`, so that an
+    /// operation that is stuck does not hold up the others for long.
+    pub operating: Option<MemberId>,
+}
+
+impl Memory {
+    /// Takes over what another copy of this memory has since learned about these members.
+    pub fn merge(&mut self, other: Self, members: &BTreeSet<MemberId>) {
+        fn replace<V>(
+            own: &mut BTreeMap<MemberId, V>,
+            other: BTreeMap<MemberId, V>,
+            members: &BTreeSet<MemberId>,
+        ) {
+            own.retain(|id, _| !members.contains(id));
+            own.extend(other.into_iter().filter(|(id, _)| members.contains(id)));
+        }
+        replace(&mut self.quarantine, other.quarantine, members);
+        replace(&mut self.failed_batches, other.failed_batches, members);
+        replace(&mut self.written, other.written, members);
+        replace(&mut self.applied, other.applied, members);
+        self.made.retain(|_, id| !members.contains(id));
+        self.made.extend(other.made.into_iter().filter(|(_, id)| members.contains(id)));
+        self.succeeded = self.succeeded.max(other.succeeded);
+        self.full |= other.full;
+        self.operating = other.operating.filter(|id| members.contains(id)).or(self.operating.take());
+        if let Some((id, version)) = other.revision
+            && self.revision.as_ref().is_none_or(|own| own.0 == id && own.1 < version)
+        {
+            self.revision = Some((id, version));
+        }
+    }
 }
 
 /// A member's write that keeps failing with a server error or without a response.

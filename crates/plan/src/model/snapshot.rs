@@ -200,6 +200,8 @@ pub struct Member {
     pub references: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
     /// The CloudflareAccount of each referenced resource that must be in the member's own account, by the same path.
     pub accounts: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
+    /// For a rule: the list resources of each name that it uses, if one of them lacks its first items.
+    pub lists: Vec<Arc<Member>>,
     /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
     pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
     /// The CloudflareAccount at the end of the chain of parents. For a CloudflareAccount, the resource itself.
@@ -273,6 +275,7 @@ impl Member {
             is_due: true,
             references: BTreeMap::new(),
             accounts: BTreeMap::new(),
+            lists: Vec::new(),
             inputs: BTreeMap::new(),
             account: Lookup::Unread,
             namespace: Lookup::Unread,

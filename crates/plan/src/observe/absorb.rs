@@ -256,7 +256,9 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
                 upload::written(member, part);
             }
             if let Some(call) = own_list {
-                return sub_resource::written(member, &call, result, now);
+                sub_resource::written(member, &call, result, now);
+                snapshot.memory.operating = member.progress.operation.as_ref().map(|_| part.member.clone());
+                return;
             }
             // The response from a separate route, such as a zone's subscription, lacks the object, so it is read again.
             let shows = result.pointer(member.kind.identity.wire).and_then(Value::as_str)

@@ -18,7 +18,7 @@ use crate::observe::lag;
 use crate::observe::listing::{self, exists};
 use crate::observe::read::{Need, need};
 use crate::ownership::issued_secret;
-use crate::shape::{ruleset, switches};
+use crate::shape::{ruleset, sub_resource, switches};
 
 /// Updates the snapshot with the response to a read that started at `began`.
 pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, began: Timestamp) {
@@ -52,6 +52,7 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, bega
         }),
         ReadTarget::Detail(path) => {
             each(snapshot, read, |member| drop(member.details.insert(path, detail_seen(&answer, began))));
+            sub_resource::end_turn(snapshot);
         }
         ReadTarget::Verify => each(snapshot, read, |member| {
             member.verified = match answer.clone() {

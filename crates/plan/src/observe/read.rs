@@ -222,7 +222,7 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     if !member.kind.inputs.is_empty() && context::desired(member, context).is_err() {
         return Need::Nothing;
     }
-    if let Some(need) = sub_resource::operation_need(member) {
+    if let Some(need) = sub_resource::operation_need(snapshot, member) {
         return need;
     }
     if let Some(external) = singleton::named_id(member, context) {

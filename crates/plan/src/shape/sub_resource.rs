@@ -3,7 +3,7 @@
 //!
 //! Such a list is read separately and merged into the object, so that it is compared like any other field. Its write
 //! may be asynchronous. The operation's ID is then kept in the status and polled. If the ID is lost in a crash, the list
-//! is compared and written again.
+//! is compared and written again. Cloudflare runs one operation per account, so the members of a unit take turns.
 
 use std::borrow::Cow;
 
@@ -20,8 +20,9 @@ use crate::decide::difference::{is_set, remove};
 use crate::limits;
 use crate::model::act::FieldDiff;
 use crate::model::hold::Hold;
+use crate::model::policy;
 use crate::model::request::can_be_id;
-use crate::model::snapshot::{Member, Observed, ReadFault};
+use crate::model::snapshot::{Member, Observed, ReadFault, Snapshot};
 use crate::model::step::Step;
 use crate::observe::fold::unexpected_response;
 use crate::observe::read::Need;
@@ -129,16 +130,16 @@ fn is_for_current_spec(member: &Member, operation: &Operation) -> bool {
 
 /// Returns the read that an operation needs, which is nothing while it holds the member. Returns `None` if the member
 /// can go on to read its object.
-pub(crate) fn operation_need(member: &Member) -> Option<Need> {
+pub(crate) fn operation_need(snapshot: &Snapshot, member: &Member) -> Option<Need> {
     let (_, operation) = operation(member)?;
     match state(member, &operation) {
         State::Unread(id) => Some(Need::Detail(operation.path, id.to_owned(), None)),
-        _ => await_operation(member).is_err().then_some(Need::Nothing),
+        _ => await_operation(snapshot, member).is_err().then_some(Need::Nothing),
     }
 }
 
 /// Holds the member while an operation runs, and after one for the current spec has failed.
-pub(crate) fn await_operation(member: &Member) -> Result<Option<Step>, Hold> {
+pub(crate) fn await_operation(snapshot: &Snapshot, member: &Member) -> Result<Option<Step>, Hold> {
     let Some((field, operation)) = operation(member) else { return Ok(None) };
     let name = field.name;
     let (reason, message, after) = match state(member, &operation) {
@@ -154,9 +155,45 @@ pub(crate) fn await_operation(member: &Member) -> Result<Option<Step>, Hold> {
             let message = format!("Cloudflare could not replace the {name} and kept the old ones: {error}");
             (Reason::TerminalError, message, limits::FAILED_OPERATION_RECHECK)
         }
+        // A member that is already waiting for its turn need not read its list again.
+        State::None if member.object.has_reason(operation.reason) && member.live == Observed::Unread => {
+            return await_turn(snapshot, member).map(|()| None);
+        }
         State::Failed(_) | State::Completed | State::None => return Ok(None),
     };
     Err(Hold { retry_after: Some(after), ..Hold::new(reason, message) })
+}
+
+/// Whether the write of these differences starts an operation.
+pub(crate) fn starts_operation(member: &Member, diffs: &[FieldDiff]) -> bool {
+    operation(member).is_some_and(|(field, _)| diffs.iter().any(|diff| diff.field == field.name))
+}
+
+/// Holds the member while another member's operation runs.
+pub(crate) fn await_turn(snapshot: &Snapshot, member: &Member) -> Result<(), Hold> {
+    let memory = &snapshot.memory;
+    let is_taken = memory
+        .operating
+        .as_ref()
+        .is_some_and(|other| other.key != member.object.key() && memory.written.contains_key(other));
+    let Some((field, operation)) = operation(member).filter(|_| is_taken && !policy::is_observed(member))
+    else {
+        return Ok(());
+    };
+    let message = format!(
+        "waiting until Cloudflare has replaced the {} of another {} in the account",
+        field.name, member.kind.name
+    );
+    Err(Hold { retry_after: Some(limits::OPERATION_POLL_INTERVAL), ..Hold::new(operation.reason, message) })
+}
+
+/// Ends a member's turn once its operation is no longer known to run.
+pub(crate) fn end_turn(snapshot: &mut Snapshot) {
+    let has_ended = |member: &Member| {
+        operation(member)
+            .is_some_and(|(_, it)| !matches!(state(member, &it), State::Running | State::Unread(_)))
+    };
+    snapshot.memory.operating.take_if(|id| snapshot.members.get(id).is_some_and(has_ended));
 }
 
 /// Holds the member if a list still differs after the operation that wrote it. Otherwise a list that Cloudflare stores

@@ -39,6 +39,22 @@ async fn deploy(world: &mut World, rules: &str) {
 }
 
 #[test]
+fn a_rule_follows_the_items_of_its_list_without_a_warning() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &rule("a", 10, "ssl")).await;
+        let list = LIST
+            .replace("{name: office}", "{name: office, namespace: default}")
+            .replace(", name: office}", ", name: office, items: [{ip: 192.0.2.1}]}");
+        let both = rule("b", 20, "not ip.src in $office") + &list;
+        let shown = text::changes(&ask(world, Ask::apply(&both)).await.unwrap(), Style::default());
+        assert!(shown.contains("Plan: 2 to create, 0 to change, 0 to delete."), "{shown}");
+        apply(world, &both);
+        run(world).await;
+        assert!(world.kubernetes.list("Event").iter().all(|event| event["type"] == "Normal"));
+    });
+}
+
+#[test]
 fn the_order_is_shown_before_and_after_and_the_operator_sends_the_same_writes() {
     in_world(Options::default(), async |world| {
         deploy(world, &[rule("a", 10, "ssl"), rule("b", 20, "ssl"), rule("c", 30, "ssl")].concat()).await;

@@ -21,7 +21,6 @@ pub fn unit_of(cache: &Cache, member: &MemberId) -> UnitKey {
     let Some(kind) = kinds::kind(member.kind) else { return alone() };
     let grouped = match kind.grouping {
         Grouping::Object => None,
-        _ if cache.isolated.contains(member) => None,
         Grouping::ParentList | Grouping::ParentDocument => kind.parent(),
     };
     let parent = grouped.and_then(|parent| {

@@ -11,6 +11,7 @@ mod name_claims;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use cf_api::token::Secret;
 use futures::StreamExt;
@@ -117,6 +118,24 @@ pub fn from_caches<'d>(
         add_claims(cache, snapshot, claims);
     }
     unknown
+}
+
+/// Gives each rule that has none yet the list resources that it may have to wait for.
+pub fn lists(cache: &Cache, snapshot: &mut Snapshot) {
+    if !matches!(snapshot.unit, UnitKey::Phase { .. }) {
+        return;
+    }
+    let (mut known, mut parsed) = (CacheView::new(cache), BTreeMap::new());
+    for rule in snapshot.members.values_mut().filter(|rule| rule.lists.is_empty()) {
+        let mut names = rule.kind.lists(&rule.object);
+        names.retain(|name| cache.has_unfilled_list(std::slice::from_ref(name)));
+        for id in cache.lists_named(&names) {
+            let list = parsed
+                .entry(id)
+                .or_insert_with_key(|id| known.member(kinds::kind(id.kind)?, &id.key).map(Arc::new));
+            rule.lists.extend(list.clone());
+        }
+    }
 }
 
 /// Adds claims to the snapshot. Existing entries are kept, because they reflect this reconcile's own patches.

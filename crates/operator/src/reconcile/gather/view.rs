@@ -30,7 +30,7 @@ impl<'c> CacheView<'c> {
     }
 
     /// Returns a cached resource as a member with its references, if it exists.
-    fn member(&mut self, kind: &'static Kind, key: &Key) -> Option<Member> {
+    pub(super) fn member(&mut self, kind: &'static Kind, key: &Key) -> Option<Member> {
         let Lookup::Found(object) = self.cache.get(kind.name, key) else { return None };
         let mut member = Member::new(kind, object, Class::User);
         self.fill(&mut member);

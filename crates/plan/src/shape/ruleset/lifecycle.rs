@@ -10,6 +10,7 @@ use super::adoption;
 use super::arrange::anchor;
 use super::difference::differences;
 use super::entry_point::text;
+use super::lists::ensure_filled;
 use super::request::Target;
 use crate::audit::resources::was_in_sync;
 use crate::decide::api_error::hold_from_fault;
@@ -73,6 +74,10 @@ pub(crate) fn apply(
     }
     ensure_exclusive(snapshot, id, member, desired)?;
     ensure_update_applied(member, &why)?;
+    // A rule can always be switched off.
+    if desired.canonical["enabled"] == true {
+        ensure_filled(member)?;
+    }
     ensure_due(member)?;
     let rule = with_ref(desired, text(live, "ref"));
     let call = target.rule(Method::Patch, member, live)?.body(rule.clone());
@@ -168,6 +173,9 @@ fn create(
 ) -> Result<Step, Hold> {
     if member.progress.created {
         return Err(Hold::new(Reason::APIError, "Cloudflare accepted the rule but does not show it"));
+    }
+    if let Err(hold) = ensure_filled(member) {
+        return take_back_create_intent(member).ok_or(hold);
     }
     ensure_due(member)?;
     if let Some(hold) = &snapshot.phase.full {

@@ -175,6 +175,12 @@ pub(super) fn explains(subject: &Subject<'_>, reason: &str, message: &str) -> bo
     };
     match reason {
         "TerminalError" => phase.is_refused(message),
+        "IPListNotReady" => {
+            let is_awaited =
+                |list: &Value| list["spec"]["name"] == LIST && (!is_ready(list) || is_paused(list));
+            text(subject.object, "/spec/expression").contains(LIST)
+                && subject.world.kubernetes.list("IPList").iter().any(is_awaited)
+        }
         "RulesetConflict" => phase.has_rival(),
         "PositionNotFound" => phase.anchor_name().is_some() && phase.anchor().is_none(),
         "InvalidSpec" => phase.anchor_name().is_some_and(names_a_resource),
