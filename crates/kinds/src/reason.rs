@@ -274,7 +274,7 @@ reasons! {
     /// Event on an Ingress: a path or the default backend returns 503, for example because its Service or port does not
     /// exist. Create the Service or correct the backend.
     BackendUnavailable => Wait,
-    /// Event on an Ingress: a path has an invalid type, format or regular expression, so it gets no tunnel rule.
+    /// Event on an Ingress: a path has an invalid type, format or regular expression, so its requests return 503.
     /// Correct the path.
     PathRefused => Rejected,
     /// Event on an Ingress: a `Prefix` or `Exact` path looks like a pattern. A final `/*` of a prefix is treated as `/`,
@@ -290,18 +290,24 @@ reasons! {
     /// `backend-protocol` annotation to `https`.
     PlainHTTP => None,
     /// Event on an Ingress: kflare cannot create the DNS record for a host, usually because a record that it does not
-    /// manage already exists. Delete that record, or annotate the Ingress with `kflare.dev/adoption-policy: adopt` to
-    /// replace it.
+    /// manage already exists. Use another host. If the record is no longer needed, annotate the Ingress with
+    /// `kflare.dev/adoption-policy: adopt` to replace it for good.
     DNSRecordConflict => Look,
     /// Event on an Ingress: a host is too many levels below the zone for the zone's Universal SSL certificate. Use
     /// another host, or order a certificate that covers it.
     CertificateNotCovering => None,
+    /// Event on an Ingress: the zone of a host is pending, moved or paused, so visitors do not reach the tunnel. Set the
+    /// name servers in the message at your registrar, or resume the zone.
+    ZoneNotActive => None,
+    /// Event on an Ingress: its finalizer stays because kflare may not remove its tunnel rules or DNS records. The
+    /// message says why, and how to finish the deletion.
+    DeletionBlocked => Wait,
     /// Event on an Ingress: the tunnel has rules that kflare did not create, so nothing is written. Use another tunnel,
-    /// or set `--adopt-tunnel-configuration` to replace the rules.
+    /// or set `--adopt-tunnel-configuration`, which deletes the rules that no Ingress declares.
     TunnelConfigurationConflict => Look,
     /// Event on a Tunnel or on kflare's own Deployment: an object with the name that kflare needs for cloudflared
-    /// already exists, and kflare does not manage it or cannot update it. The object is left unchanged. Delete it to
-    /// let kflare create its own.
+    /// already exists, and kflare does not manage it or cannot update it. The object is left unchanged. If nothing
+    /// else needs it, delete it to let kflare create its own.
     ConnectorConflict => Wait,
     /// Event on an Ingress, and on its Tunnel or kflare's own Deployment: no cloudflared Pod has been available for two
     /// minutes, so no request reaches the cluster. Fix the cause that the message quotes from the Deployment.

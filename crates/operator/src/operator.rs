@@ -269,7 +269,12 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     cache.unlisted.clone_from(&config.unlisted);
     (cache.scope, cache.settings) = (config.scope.clone(), Arc::clone(&config.settings));
     let queue = Queue::new(config.timings.clone(), config.seed, config.drift_check_interval);
-    let shared = Shared::new(cache, queue, config.ingress.clone().map(Index::new), metrics);
+    let mut index = config.ingress.clone().map(Index::new);
+    if let Some(index) = &mut index {
+        index.scope.namespaces.clone_from(&config.scope.namespaces);
+        index.scope.has_selector = !config.scope.selector.is_null();
+    }
+    let shared = Shared::new(cache, queue, index, metrics);
     shared.lock().budgets = Arc::clone(&config.budgets);
     Arc::new(shared)
 }

@@ -144,6 +144,10 @@ pub const REJECTED_HOST_RETRY: Duration = Duration::from_secs(3_600);
 /// The delay before a zone with a new conflict is read once more. Another installation lets go of a host within seconds.
 pub const NEW_CONFLICT_RECHECK: Duration = Duration::from_secs(10);
 
+/// How often a host that waits to move checks for a cloudflared on its new tunnel. It is served in the meantime, and
+/// each check costs four API calls.
+pub const MOVE_RECHECK: Duration = Duration::from_secs(60);
+
 /// How often in a row another writer replaces a tunnel's rules before Ingresses are warned. Once may be an edit by hand.
 pub const OVERWRITES_REPORTED: usize = 2;
 

@@ -64,6 +64,8 @@ pub(super) struct Findings {
     pub(super) lacks_ingresses: bool,
     /// Whether `--fail-on-data-loss` fails the plan.
     pub(super) is_refused: bool,
+    /// Whether the Ingresses of the default tunnel are left out, because the flags name none.
+    pub(super) omits_ingresses: bool,
 }
 
 /// The numbers in a plan's summary.
@@ -197,6 +199,7 @@ impl Findings {
             served: None,
             lacks_ingresses: false,
             is_refused: false,
+            omits_ingresses: false,
         }
     }
 
@@ -256,11 +259,11 @@ impl Findings {
             || self.served.as_ref().is_some_and(IngressPlan::changes_rules)
     }
 
-    /// Whether Ingresses on the default tunnel are shown without its name, so that their rules could not be compared
+    /// Whether Ingresses on the default tunnel are planned without its name, so that their rules could not be compared
     /// with Cloudflare.
     pub(super) fn has_uncompared(&self) -> bool {
         let mut tunnels = self.served.iter().flat_map(IngressPlan::tunnels);
-        tunnels.any(|tunnel| tunnel.object.is_none() && tunnel.tunnel.name.is_empty())
+        self.omits_ingresses || tunnels.any(|tunnel| tunnel.object.is_none() && tunnel.tunnel.name.is_empty())
     }
 
     /// Whether everything in the plan is confirmed to be in sync. State that was not read does not count as in sync.

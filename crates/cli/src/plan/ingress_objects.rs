@@ -15,7 +15,7 @@ use operator::preview::{Extent, IngressObjects};
 use operator::watch::scope::{self, EVERYWHERE};
 use plan::MemberId;
 use plan::ingress::class::{ClassNames, Classes, of_class};
-use plan::ingress::objects::{Ingress, IngressClass};
+use plan::ingress::objects::{Ingress, IngressClass, ParseError};
 use plan::ingress::{Selection, select};
 use plan::model::snapshot::Lookup;
 use plan::predict::placeholder_id;
@@ -270,19 +270,10 @@ impl Overlaid {
     /// Drops the Ingresses that another operator may serve: those whose class refers to a Tunnel, and those of another
     /// class that have a tunnel's address.
     pub(super) fn of_default_tunnel(mut self, config: &IngressConfig) -> Self {
-        let flags =
-            ClassNames { ingress_class: &config.ingress_class, controller_class: &config.controller_class };
-        let json = |object: &Resource| serde_json::to_value(object).unwrap_or_default();
-        let class = |name: &str| match self.objects.get(&(Watched::Class.kind(), Key::new("", name))) {
-            Some(class) => IngressClass::read(&json(class))
-                .map_or_else(|error| Lookup::Unknown(error.to_string()), Lookup::Found),
-            None => Lookup::Missing,
-        };
-        let named = self.objects.values().filter_map(|object| object.spec["ingressClassName"].as_str());
-        let classes: Classes = named.map(|name| (name.to_owned(), class(name))).collect();
+        let classes = self.classes();
         let is_others = |object: &Resource| {
             let class = object.spec["ingressClassName"].as_str().and_then(|name| classes.get(name));
-            match Ingress::read(&json(object)).map(|ingress| select(&ingress, &classes, flags)) {
+            match selection(object, &classes, config) {
                 Ok(Selection::Tunnel(_) | Selection::NoTunnel(_)) => true,
                 // No operator serves an Ingress whose class was deleted.
                 Ok(Selection::Foreign) => {
@@ -295,10 +286,41 @@ impl Overlaid {
         self
     }
 
+    /// The IngressClasses that Ingresses name.
+    fn classes(&self) -> Classes {
+        let class = |name: &str| match self.objects.get(&(Watched::Class.kind(), Key::new("", name))) {
+            Some(class) => IngressClass::read(&json!(class))
+                .map_or_else(|error| Lookup::Unknown(error.to_string()), Lookup::Found),
+            None => Lookup::Missing,
+        };
+        let named = self.objects.values().filter_map(|object| object.spec["ingressClassName"].as_str());
+        named.map(|name| (name.to_owned(), class(name))).collect()
+    }
+
+    /// A note that names the Ingresses of the default tunnel, if the plan was given none and so leaves them out.
+    pub(super) fn omitted(&self, config: &IngressConfig) -> Option<String> {
+        let classes = config.flags.is_none().then(|| self.classes())?;
+        let ingresses = self.objects.iter().filter(|((kind, _), object)| {
+            *kind == Watched::Ingress.kind() && selection(object, &classes, config) == Ok(Selection::Flags)
+        });
+        let names: Vec<String> = ingresses.map(|((_, key), _)| key.to_string()).collect();
+        (!names.is_empty()).then(|| format!(
+            "the plan leaves out the Ingresses of the default tunnel ({}); to include them, pass \
+             --cloudflare-tunnel-name, with --cloudflare-account-id and CLOUDFLARE_API_TOKEN or with --cloudflare-account",
+            names.join(", ")
+        ))
+    }
+
     /// Whether there is any Ingress.
     pub(super) fn has_ingresses(&self) -> bool {
         self.objects.keys().any(|(kind, _)| *kind == Watched::Ingress.kind())
     }
+}
+
+fn selection(ingress: &Resource, classes: &Classes, config: &IngressConfig) -> Result<Selection, ParseError> {
+    let flags =
+        ClassNames { ingress_class: &config.ingress_class, controller_class: &config.controller_class };
+    Ok(select(&Ingress::read(&json!(ingress))?, classes, flags))
 }
 
 /// The ID of the tunnel in an Ingress's status address.
@@ -336,7 +358,8 @@ fn need(
     let is_used = has_tunnels
         || matches!(access, Some(DefaultTunnelAccess::Account(_)))
         || is_served && named.iter().any(is_beneath);
-    (is_used && named.iter().any(speaks) || question.prune.is_some()).then_some(Extent::OwnershipOnly)
+    (is_used && named.iter().any(speaks) || question.prune.is_some() || question.all)
+        .then_some(Extent::OwnershipOnly)
 }
 
 /// The Ingress state that was read for a plan.

@@ -48,7 +48,7 @@ pub use self::arguments::{Output, PlanArguments};
 use self::calls::Calls;
 pub(crate) use self::calls::CloudflareUnreachable;
 use self::finding::Findings;
-use self::ingress_objects::{IngressInputs, Overlaid};
+use self::ingress_objects::{IngressInputs, Live, Overlaid};
 use self::ingresses::IngressPlan;
 use self::inventory::Inventory;
 use self::overlay::{Intent, Layer, OverlayError};
@@ -154,7 +154,7 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
 }
 
 /// Reads the cluster. The CRDs of the core kinds and of the manifests' kinds must be installed, unless the manifests
-/// are only about Ingresses.
+/// have none of kflare's kinds and there are Ingresses to plan.
 async fn inventory(
     manifests: &[Manifest],
     client: kube::Client,
@@ -164,10 +164,18 @@ async fn inventory(
     let is_ours = |manifest: &Manifest| manifest.object["apiVersion"] == kinds::names::API_VERSION;
     let ours = manifests.iter().filter(|manifest| is_ours(manifest));
     let kinds: BTreeSet<&str> = ours.filter_map(|manifest| manifest.object["kind"].as_str()).collect();
-    match ingress_objects::is_asked_for(manifests) && kinds.is_empty() {
-        true => Inventory::read_for_ingresses(client, server, &EVERYWHERE, handle).await,
-        false => Inventory::read(client, server, handle).await?.covering(&kinds),
+    if !(ingress_objects::is_asked_for(manifests) && kinds.is_empty()) {
+        match Inventory::read(client.clone(), server.clone(), handle).await {
+            Err(error @ cluster::ClusterError::MissingCrds(_)) if kinds.is_empty() => {
+                let live = Live::read(&client, &server, &EVERYWHERE, handle).await;
+                if !live.is_ok_and(|live| Overlaid::over(live).has_ingresses()) {
+                    return Err(error);
+                }
+            }
+            read => return read?.covering(&kinds),
+        }
     }
+    Inventory::read_for_ingresses(client, server, &EVERYWHERE, handle).await
 }
 
 /// Runs the `plan` step of a scenario. Returns the text that `kflare plan` would print for one resource and the
@@ -252,6 +260,12 @@ async fn find(
     let mut found = preview(client.clone(), cloudflare.clone(), world, &scope, config).await;
     let routes = found.routes.take();
     let mut findings = Findings { lacks_ingresses: is_lacking, ..Findings::of(found, &overlay) };
+    if let Some(note) =
+        laid.as_ref().filter(|_| question.all).and_then(|laid| laid.omitted(config.ingress.as_ref()?))
+    {
+        findings.omits_ingresses = true;
+        findings.notes.push(note);
+    }
     let others = attribution::others(&findings, &concerned);
     if !question.all && inventory.is_some() && !others.is_empty() {
         let mut before = Layer::new(inventory, now)?.over(Vec::new(), Intent::Apply, None).await?;

@@ -287,3 +287,18 @@ fn every_member_of_a_batch_is_logged_with_its_own_id_and_events_are_limited() {
         "{metrics}"
     );
 }
+
+#[test]
+fn what_is_kept_without_an_ingress_is_named_once() {
+    let unwatched = include_str!("../../../../scenarios/ingress/namespace_not_watched.txt");
+    let orphaned = "apply web.yaml\nsettle\ncrash\ncf delete record _ctic_managed.web\ndelete ingress/web\nstart\n\
+                    advance 5m\nexpect cf record web CNAME count=1";
+    let (lines, _) = run("ingress", &format!("{unwatched}{orphaned}"));
+    let count = |text| lines.iter().filter(|line| line["message"].to_string().contains(text)).count();
+    assert_eq!(
+        count("shop.example.com, which stay public, because namespace shop"),
+        2,
+        "once for each start"
+    );
+    assert_eq!(count("CNAME web.example.com points at the tunnel"), 1);
+}

@@ -66,7 +66,10 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
             objects::check(world.cloudflare(), selector, *count, fields)
         }
         Expectation::Rules { tunnel, rules } => {
-            let found = tunnels::rules(world.cloudflare(), tunnel);
+            let mut found = tunnels::rules(world.cloudflare(), tunnel);
+            if !rules.iter().any(|rule| tunnels::is_path_guard(rule)) {
+                found.retain(|rule| !tunnels::is_path_guard(rule));
+            }
             if found == *rules { Ok(()) } else { Err(format!("the tunnel's rules are: {}", found.join(" "))) }
         }
         Expectation::Order { phase, zone, rules } => {

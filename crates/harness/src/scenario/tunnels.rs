@@ -85,6 +85,11 @@ pub(super) fn rules(api: &Cloudflare, name: &str) -> Vec<String> {
     rules.flatten().map(rule).collect()
 }
 
+/// Whether a rule rejects `..` segments. Most scenarios are not about these rules, and leave them out.
+pub(super) fn is_path_guard(rule: &str) -> bool {
+    rule.contains(plan::ingress::dot_segments::EXPRESSION)
+}
+
 fn rule(rule: &Value) -> String {
     let text = |name| rule.get(name).and_then(Value::as_str).unwrap_or_default();
     let host = if text("hostname").is_empty() { "*" } else { text("hostname") };

@@ -1,7 +1,7 @@
 //! Names and annotation keys used for Ingresses. Most exactly match those of STRRL's ingress controller, which kflare
 //! replaces. Existing manifests and DNS records contain them, so they must never change.
 
-pub use super::{ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH};
+pub use super::{ALLOW_DOT_SEGMENTS, ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH};
 
 /// The value of `controller` in an IngressClass and in an ownership TXT record.
 pub const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";
@@ -68,6 +68,7 @@ pub const ANNOTATIONS: &[&str] = &[
     HTTP2_ORIGIN,
     ALLOWED_NAMESPACES,
     PATH_MATCH,
+    ALLOW_DOT_SEGMENTS,
     CA_POOL,
     DNS_COMMENT,
     DNS_TAGS,

@@ -77,6 +77,8 @@ pub const TEMPLATE_REVISION: &str = "kflare.dev/template-revision";
 pub const ALLOWED_NAMESPACES: &str = "kflare.dev/allowed-namespaces";
 /// Ingress annotation, `start` or `anywhere`, for where in the request path a regular expression may match.
 pub const PATH_MATCH: &str = "kflare.dev/path-match";
+/// Ingress annotation. If `true`, requests with a `..` segment in their path are routed instead of rejected.
+pub const ALLOW_DOT_SEGMENTS: &str = "kflare.dev/allow-dot-segments";
 /// Ingress annotation with the path, in the cloudflared container, of the CA certificates for an https origin.
 pub const CA_POOL: &str = "kflare.dev/ca-pool";
 /// Ingress annotation with the comment on the DNS records of its hosts.

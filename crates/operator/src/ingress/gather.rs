@@ -10,7 +10,7 @@ use kinds::names::ingress::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use kube::Api;
 use kube::api::ListParams;
-use plan::connector::predecessor;
+use plan::connector::{inline_token, predecessor};
 use plan::ingress::index::{Resources, TunnelSource, account_kind};
 use plan::ingress::reconcile::{
     Access, Answer, ClusterQuery, Endpoint, Flow, NO_CONFIGURATION, Observed, Query, ReconcileError, Step,
@@ -131,11 +131,11 @@ impl ReconcileContext<'_> {
             ClusterQuery::StrrlTunnel => {
                 let api: Api<Secret> = Api::namespaced(client, namespace);
                 let doing = "read the connector Secret of STRRL's ingress controller";
-                json!(
-                    with_kubernetes_timeout(self, doing, api.get_opt(connector::SECRET))
-                        .await?
-                        .and_then(tunnel_of_token)
-                )
+                let secret = with_kubernetes_timeout(self, doing, api.get_opt(connector::SECRET)).await?;
+                json!(match secret.and_then(|secret| secret.data?.remove(connector::TOKEN_KEY)) {
+                    Some(token) => tunnel_of_token(&String::from_utf8_lossy(&token.0)),
+                    None => inline_token(&deployments(self).await?).and_then(tunnel_of_token),
+                })
             }
             ClusterQuery::ManagedFields => {
                 let Key { namespace, name } = &self.member.key;
@@ -198,8 +198,7 @@ impl ReconcileContext<'_> {
 }
 
 /// The tunnel ID in a connector's token, which is base64-encoded JSON.
-fn tunnel_of_token(secret: Secret) -> Option<String> {
-    let text = String::from_utf8(secret.data?.remove(connector::TOKEN_KEY)?.0).ok()?;
+fn tunnel_of_token(text: &str) -> Option<String> {
     let decoded: ByteString = serde_json::from_value(json!(text.trim())).ok()?;
     Some(serde_json::from_slice::<Value>(&decoded.0).ok()?["t"].as_str()?.to_owned())
 }

@@ -81,7 +81,11 @@ impl Observer {
             "compared the observed Ingresses; `kflare plan --all` lists the writes"
         );
         let mut current = BTreeMap::new();
-        for (key, events) in observation::events(&result.routes.unwrap_or_default(), &observed) {
+        for (key, events) in observation::events(
+            &result.routes.unwrap_or_default(),
+            &observed,
+            self.config.settings.observes_only,
+        ) {
             let Some(ingress) = observed.get(&key) else { continue };
             let before = told.get(&ingress.metadata.uid).map_or(&[][..], Vec::as_slice);
             for event in events.iter().filter(|event| !before.contains(event)) {

@@ -29,7 +29,7 @@ pub enum Hold {
     TunnelGone,
     /// An object with the connector's name exists but is not managed by kflare.
     #[error(
-        "{target} {name} already exists and is not managed by kflare (no matching label {label}); rename or delete it"
+        "{target} {name} already exists and is not managed by kflare (no matching label {label}); rename it, or delete it if nothing uses it"
     )]
     NotManaged {
         /// The object's kind.
@@ -41,7 +41,7 @@ pub enum Hold {
     },
     /// The Deployment's selector does not match the connector's, and selectors are immutable.
     #[error(
-        "Deployment {name} has an immutable spec.selector that does not match the connector's; delete the Deployment"
+        "Deployment {name} has an immutable spec.selector that does not match the connector's; delete the Deployment, which interrupts its traffic until kflare has recreated it"
     )]
     OtherSelector {
         /// The Deployment's name.

@@ -41,7 +41,7 @@ pub use self::customization::{Customization, CustomizationError};
 pub use self::decide::{Decision, decide};
 pub use self::hold::Hold;
 pub use self::live::{LiveObjects, LiveSecret, TokenHash};
-pub use self::predecessor::predecessor;
+pub use self::predecessor::{inline_token, predecessor};
 pub use self::removal::remove;
 pub use self::settings::{Location, Owner, Replicas, Settings};
 pub use self::step::{Apply, Difference, Migration, Removal, Step, Target};

@@ -87,6 +87,8 @@ pub struct IngressOptions {
     pub manages_dns: bool,
     /// Whether kflare may adopt existing DNS records that it did not create.
     pub adopts: bool,
+    /// Whether requests with a `..` segment may reach its paths.
+    pub allows_dot_segments: bool,
     /// The comment and tags for the DNS records of its hosts.
     pub attributes: RecordAttributes,
 }
@@ -179,7 +181,14 @@ impl IngressOptions {
     pub(super) fn plain() -> Self {
         let origin = OriginSettings::default();
         let attributes = RecordAttributes::default();
-        Self { scheme: "http".to_owned(), origin, manages_dns: true, adopts: false, attributes }
+        Self {
+            scheme: "http".to_owned(),
+            origin,
+            manages_dns: true,
+            adopts: false,
+            allows_dot_segments: false,
+            attributes,
+        }
     }
 
     /// Parses and validates the annotations.
@@ -233,7 +242,8 @@ impl IngressOptions {
         )?;
         matches_anywhere(metadata)?;
         let attributes = RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)? };
-        Ok(Self { scheme, origin, manages_dns, adopts, attributes })
+        let allows_dot_segments = policy(metadata, key::ALLOW_DOT_SEGMENTS, ["true", "false"])? == Some(true);
+        Ok(Self { scheme, origin, manages_dns, adopts, allows_dot_segments, attributes })
     }
 }
 

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use kinds::names::{MANAGEMENT_POLICY, PAUSED};
+
 use super::annotations::{self, AnnotationError, IngressOptions, OriginSettings, path_syntax, retains};
 use super::backend::{Resolved, UNAVAILABLE, resolve};
 use super::exposure::{
@@ -11,7 +13,7 @@ use super::exposure::{
 use super::notice::Notice;
 use super::objects::{Backend, Ingress, PathEntry, Rule};
 use super::observation::is_frozen;
-use super::path::{Path, Syntax, matches_all};
+use super::path::{Path, PathError, Syntax, matches_all};
 use super::{foreign, host};
 
 /// Builds an [`ExposedIngress`] one rule at a time.
@@ -43,6 +45,11 @@ impl<'a> ExposureBuilder<'a> {
             Ok(_) => IngressState::Served,
         };
         let mut notices = Vec::new();
+        if metadata.is_going() && standing == IngressState::Held(HoldReason::Paused) {
+            let is_paused = metadata.annotation(PAUSED) == Some("true");
+            let key = if is_paused { PAUSED } else { MANAGEMENT_POLICY };
+            notices.push(Notice::DeletionFrozen(format!("annotation {key}")));
+        }
         if ingress.has_tls() && standing == IngressState::Served {
             notices.push(Notice::TlsIgnored);
         }
@@ -114,8 +121,10 @@ impl<'a> ExposureBuilder<'a> {
     fn path(&mut self, written_host: &str, host: Option<&str>, entry: &PathEntry) {
         let outcome = match Path::read(&entry.path_type, &entry.path, self.syntax, self.around.compiles) {
             Err(why) => {
+                let closed = (matches!(why, PathError::Expression(_)) && self.is_http())
+                    .then(|| self.close(host, entry));
                 let (host, path) = (written_host.to_owned(), entry.path.clone());
-                self.notice(Notice::PathRefused { host, path, why: why.clone() });
+                self.notice(Notice::PathRefused { host, path, why: why.clone(), closed });
                 PathOutcome::Refused(why)
             }
             Ok((path, note)) => {
@@ -135,9 +144,33 @@ impl<'a> ExposureBuilder<'a> {
         self.exposed.paths.push(PathReport { host, path, outcome });
     }
 
+    fn is_http(&self) -> bool {
+        matches!(self.options.scheme.as_str(), "http" | "https")
+    }
+
+    /// Answers the requests for an invalid expression with 503. They would otherwise reach the backend of a shorter
+    /// path, which may lack this one's authentication. Returns the text that those requests start with.
+    fn close(&mut self, host: Option<&str>, entry: &PathEntry) -> String {
+        let (path, expression) =
+            Path::covering_invalid(&entry.path, self.syntax.matching, self.around.compiles);
+        let start = path.text.clone();
+        let exposure = Exposure {
+            host: host.map(str::to_owned),
+            path,
+            expression: Some(expression),
+            service: UNAVAILABLE.to_owned(),
+            origin: OriginSettings::default(),
+            is_default: false,
+            former: Vec::new(),
+        };
+        if !self.exposed.exposures.contains(&exposure) {
+            self.exposed.exposures.push(exposure);
+        }
+        start
+    }
+
     fn expose(&mut self, host: Option<&str>, entry: &PathEntry, path: Path, service: String) {
-        let is_http = matches!(self.options.scheme.as_str(), "http" | "https");
-        let expression = if is_http { path.expression() } else { None };
+        let expression = if self.is_http() { path.expression() } else { None };
         let origin = self.origin_of(&service);
         if host.is_none() && expression.is_none() {
             // cloudflared accepts a rule that matches every request only as the last one.

@@ -118,6 +118,7 @@ fn desired_host(exposed: &ExposedIngress, tunnel: &TunnelName) -> DesiredHost {
                 adopter: desired_hosts.adopts.then(|| exposed.owner.key.clone()),
                 attributes: desired_hosts.attributes.clone(),
             },
+            Some(_) if exposed.retains => DesiredHost::Retain,
             Some(_) => DesiredHost::LetGo,
             None => DesiredHost::Freeze,
         },

@@ -87,7 +87,7 @@ impl HostPlan {
 }
 
 /// Whether the records prove that this tunnel has served Ingresses before: a host has both a CNAME to the tunnel and an
-/// ownership TXT record that names it.
+/// ownership TXT record that names it, or the comment that early versions of STRRL's ingress controller wrote instead.
 #[must_use]
 pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) -> bool {
     let leads_there = |host: &str| {
@@ -96,10 +96,12 @@ pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) ->
             record.kind == "CNAME" && record.name == host && record.tunnel().as_ref() == Some(&id)
         })
     };
-    live.iter().filter(|record| record.kind == "TXT").any(|record| {
-        let mark = owner_record::read(&record.name, &record.content, zone);
-        mark.is_some_and(|(host, mark)| mark.tunnel == tunnel.name && leads_there(&host))
-    })
+    let comment = names::old_comment(&tunnel.name);
+    live.iter().any(|record| record.comment == comment && leads_there(&record.name))
+        || live.iter().filter(|record| record.kind == "TXT").any(|record| {
+            let mark = owner_record::read(&record.name, &record.content, zone);
+            mark.is_some_and(|(host, mark)| mark.tunnel == tunnel.name && leads_there(&host))
+        })
 }
 
 /// Returns the DNS warnings for each Ingress, given the planned outcome of each host.
@@ -158,6 +160,16 @@ pub fn unknown_tunnels(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> BTreeSet<S
         strange.filter_map(|record| record.tunnel()).collect::<Vec<String>>()
     };
     standing.owned.iter().flat_map(unknown).collect()
+}
+
+/// Returns the names of the CNAMEs that point at one of kflare's tunnels, but that nothing uses or is proven to own.
+#[must_use]
+pub fn orphans(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> BTreeSet<String> {
+    let owned = LiveRecords::new(scope, live).owned;
+    let is_ours = |id: String| scope.tunnels.iter().any(|tunnel| tunnel.id.eq_ignore_ascii_case(&id));
+    let leading = live.iter().filter(|record| !record.is_claimed && record.tunnel().is_some_and(is_ours));
+    let is_unused = |name: &String| !owned.contains(name) && !scope.desired_hosts.hosts.contains_key(name);
+    leading.map(|record| record.name.clone()).filter(is_unused).collect()
 }
 
 impl ZoneScope<'_> {

@@ -5,12 +5,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::sync::Arc;
 
 use jiff::Timestamp;
 use kinds::names;
 use serde_json::Value;
 
 use super::annotations::{IngressOptions, OriginSettings};
+use super::attribution::KnownRules;
 use super::backend::{Services, Unavailable};
 use super::builder::ExposureBuilder;
 use super::foreign;
@@ -70,6 +72,8 @@ pub enum HoldReason {
     LookupFailed,
     /// It does not have kflare's finalizer yet, so its deletion could be missed.
     MissingFinalizer,
+    /// It stands for the Ingresses of a namespace that is not watched.
+    Unwatched,
 }
 
 /// One host and path of an Ingress, with the origin that serves it.
@@ -107,7 +111,7 @@ pub enum PathOutcome {
     Leads(String),
     /// The path returns 503.
     Unavailable(Unavailable),
-    /// The path is invalid and gets no rule.
+    /// The path is invalid and reaches no backend.
     Refused(PathError),
     /// The Service lookup failed, so the existing rule is kept.
     Unknown(String),
@@ -166,6 +170,8 @@ pub struct ExposedIngress {
     pub(super) host_default: Option<String>,
     /// The hostname in its status.
     pub(super) address: Option<String>,
+    /// While it is held, the live rules that are known to be its own or another's.
+    pub(super) known_rules: Option<Arc<KnownRules>>,
 }
 
 impl ExposedIngress {
@@ -188,6 +194,7 @@ impl ExposedIngress {
             catch_all: None,
             host_default: None,
             address: None,
+            known_rules: None,
         }
     }
 

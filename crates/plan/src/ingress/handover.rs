@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::desired::{DesiredHost, DesiredHosts, TunnelName};
 use super::dns::HostPlan;
+use super::dot_segments;
 use super::exposure::{ExposedIngress, Exposure, Owner};
 use super::path::{covers, is_incomparable};
 use super::record::{LiveRecord, tunnel_target};
@@ -137,7 +138,8 @@ pub struct LeavingHost {
     pub host: String,
     /// The ID of the tunnel that the CNAME currently points at.
     pub from: String,
-    to: Option<String>,
+    /// The ID of the tunnel that it is switched to, if any.
+    pub to: Option<String>,
 }
 
 impl LeavingHost {
@@ -181,7 +183,7 @@ pub fn live_routes(live: &[Value], before: &Routes) -> Routes {
         let owner = before.get(&url).and_then(|route| route.owner.clone());
         Some((url, Route { service: rule.service.to_owned(), owner }))
     };
-    live.iter().map(LiveRule::read).filter_map(route).collect()
+    live.iter().map(LiveRule::read).filter(|rule| !dot_segments::is_guard(rule)).filter_map(route).collect()
 }
 
 /// Builds the routes of an assembled rule list.

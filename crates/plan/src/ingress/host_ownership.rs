@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::exposure::IngressState;
 use super::retained::{LiveRule, namespace_of};
 use super::rules::NOT_FOUND;
-use super::{ExposedIngress, Notice};
+use super::{ExposedIngress, Notice, dot_segments};
 use crate::OwnerKey;
 
 /// The hosts that a tunnel serves, each with an Ingress that it serves there.
@@ -94,7 +94,11 @@ pub(super) fn served_by_rules<'e>(
     let mut naming: BTreeMap<&str, Vec<&ExposedIngress>> = BTreeMap::new();
     all.for_each(|one| one.named_hosts().for_each(|host| naming.entry(host).or_default().push(one)));
     let mut served = Served::new();
-    for rule in live.iter().map(LiveRule::read).filter(|rule| rule.service != NOT_FOUND) {
+    for rule in live
+        .iter()
+        .map(LiveRule::read)
+        .filter(|rule| rule.service != NOT_FOUND && !dot_segments::is_guard(rule))
+    {
         let Some((host, naming)) = rule.host.and_then(|host| naming.get_key_value(host)) else { continue };
         let oldest = || naming.iter().map(|one| &one.owner).min().map(|owner| &*owner.key.namespace);
         let namespace = namespace_of(rule.service, cluster_domain).or_else(oldest);

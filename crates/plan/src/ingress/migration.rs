@@ -56,6 +56,16 @@ pub enum RoutingChange {
         /// The prefix without the `/*`.
         path: String,
     },
+    /// The percent escapes of a path are now decoded.
+    #[error(
+        "path {path:?} of host {host:?} now gets its requests, because its percent escapes are decoded; to match a literal \"%\", write \"%25\""
+    )]
+    Decoded {
+        /// The host of the rule.
+        host: String,
+        /// The decoded path.
+        path: String,
+    },
     /// A default backend is no longer the tunnel's last rule.
     #[error(
         "the default backend now serves only the hosts of this Ingress; to serve other hosts as before, add spec.defaultBackend to their Ingresses, or to an Ingress without hosts for requests to unknown hosts"
@@ -105,6 +115,7 @@ fn of_path(exposure: &Exposure, former: &str) -> Option<RoutingChange> {
     let (host, path) = (exposure.host.clone().unwrap_or_default(), exposure.path.text.clone());
     let was_verbatim = !former.starts_with('^');
     Some(match (exposure.path.kind == PathKind::ImplementationSpecific, was_verbatim) {
+        _ if former.contains('%') && !path.contains('%') => RoutingChange::Decoded { host, path },
         (true, true) => RoutingChange::Anchored { host, path },
         (true, false) => RoutingChange::Expression { host, path },
         (false, true) => RoutingChange::Literal { host, path: former.to_owned() },

@@ -15,6 +15,7 @@
 
 pub mod acts;
 pub mod annotations;
+pub mod attribution;
 pub mod backend;
 mod builder;
 pub mod class;
@@ -23,6 +24,7 @@ mod config;
 pub mod desired;
 pub mod dns;
 pub mod domain_filter;
+pub mod dot_segments;
 pub mod exposure;
 mod fallback;
 pub mod foreign;

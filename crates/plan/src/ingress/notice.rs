@@ -67,8 +67,8 @@ pub enum Notice {
     /// The default backend returns 503.
     #[error("the default backend returns 503: {0}")]
     DefaultUnavailable(Unavailable),
-    /// A path is invalid and gets no rule.
-    #[error("path {path:?} of host {host:?} is skipped: {why}")]
+    /// A path is invalid and reaches no backend.
+    #[error("path {path:?} of host {host:?} is skipped: {why}{}", closed_text(closed.as_deref()))]
     PathRefused {
         /// The host of the rule.
         host: String,
@@ -76,6 +76,8 @@ pub enum Notice {
         path: String,
         /// The validation error.
         why: PathError,
+        /// The start of the request paths that return 503 instead.
+        closed: Option<String>,
     },
     /// A path is not interpreted literally, or may not match what its author intended.
     #[error("path {path:?} of host {host:?} {}", note_text(*note))]
@@ -150,7 +152,7 @@ pub enum Notice {
     },
     /// The host has a DNS record that kflare does not manage.
     #[error(
-        "cannot create the DNS record for host {host:?}: {why}; delete the conflicting record or set annotation {} to \"adopt\"",
+        "cannot create the DNS record for host {host:?}: {why}; use another host, or, if the record is no longer needed, set annotation {} to \"adopt\", which replaces it for good",
         kinds::names::ADOPTION_POLICY
     )]
     DnsConflict {
@@ -171,7 +173,7 @@ pub enum Notice {
     },
     /// A DNSRecord resource manages the host and takes precedence.
     #[error(
-        "a DNSRecord points host {host:?} elsewhere; traffic will not reach this Ingress until that DNSRecord is deleted"
+        "a DNSRecord points host {host:?} elsewhere; traffic will not reach this Ingress until that DNSRecord points at the tunnel"
     )]
     HostClaimed {
         /// The host of the rule.
@@ -200,12 +202,12 @@ pub enum Notice {
     },
     /// The tunnel already has rules, and kflare has not taken ownership of it.
     #[error(
-        "cannot configure the tunnel: it has rules that kflare did not create ({0}); remove them, or set --adopt-tunnel-configuration to replace them"
+        "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no Ingress declares, in every tunnel for Ingresses"
     )]
     ForeignRules(String),
     /// The tunnel has rules for hosts that no Ingress here names, and a connector is serving them.
     #[error(
-        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no Ingress here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration to replace the rules"
+        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no Ingress here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
     )]
     TunnelInUse(String),
     /// Another writer keeps replacing the rules of a tunnel that kflare owns.
@@ -254,7 +256,7 @@ pub enum Notice {
     },
     /// Another resource, such as a TunnelConfiguration, manages all rules of the tunnel.
     #[error(
-        "cannot configure the tunnel: it is managed by {0}; delete that resource, or use another tunnel for Ingresses"
+        "cannot configure the tunnel: it is managed by {0}; use another tunnel for Ingresses, or delete that resource, which takes its hosts offline"
     )]
     TunnelHeld(MemberId),
     /// A read or write in Cloudflare failed.
@@ -270,6 +272,20 @@ pub enum Notice {
         /// Cloudflare's error message.
         why: String,
     },
+    /// The Ingress is being deleted, but this annotation or flag forbids writes.
+    #[error("the deletion waits, and the hosts stay public, because {0} forbids writes; remove it to delete the tunnel rules and DNS records, after setting annotation {key} to \"retain\" if the CNAMEs should stay", key = kinds::names::DELETION_POLICY)]
+    DeletionFrozen(String),
+    /// The Ingress is being deleted or released, but kflare cannot remove what still serves it.
+    #[error("the finalizer stays because {0}; to leave everything in Cloudflare instead, set annotation {key} to \"retain\"", key = kinds::names::DELETION_POLICY)]
+    StillPublic(String),
+    /// Cloudflare does not proxy the zone of a host.
+    #[error("{0}")]
+    ZoneInactive(String),
+    /// This host moves to a tunnel that cannot serve it yet.
+    #[error(
+        "host {0:?} stays on its previous tunnel until a cloudflared connects to the new one; start cloudflared, or change the class back"
+    )]
+    MoveWaits(String),
     /// The Ingress was served, but its class is no longer one that kflare serves.
     #[error(
         "kflare no longer serves this Ingress's class and has removed its tunnel rules and DNS records; if this is unintended, check spec.ingressClassName and the IngressClass"
@@ -322,7 +338,9 @@ impl Notice {
             Self::HostFiltered { .. } => Reason::HostFiltered,
             Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
             Self::Released => Reason::Released,
-            Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
+            Self::DeletionFrozen(_) | Self::StillPublic(_) => Reason::DeletionBlocked,
+            Self::ZoneInactive(_) => Reason::ZoneNotActive,
+            Self::MoveWaits(_) | Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
             Self::NotWritten(_)
             | Self::NotRemoved { .. }
             | Self::Rival(_)
@@ -342,6 +360,7 @@ impl Notice {
                 Self::TlsIgnored
                     | Self::TagsIgnored(_)
                     | Self::RulesOverwritten
+                    | Self::ZoneInactive(_)
                     | Self::DuplicatePath { differs: false, .. }
                     | Self::PlainHttp { .. }
                     | Self::CertificateDepth { .. }
@@ -353,6 +372,13 @@ impl Notice {
     pub const fn is_normal(&self) -> bool {
         matches!(self, Self::Synced | Self::Released | Self::PathNote { note: PathNote::StarDropped, .. })
     }
+}
+
+fn closed_text(start: Option<&str>) -> String {
+    let text = |start| {
+        format!("; until it is corrected, requests below {start:?} return 503 unless a longer path matches")
+    };
+    start.map(text).unwrap_or_default()
 }
 
 const fn note_text(note: PathNote) -> &'static str {

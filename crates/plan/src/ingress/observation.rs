@@ -9,6 +9,7 @@ use cf_api::sanitize::one_line;
 use kinds::{Key, Reason, Resource, names};
 use serde_json::{Value, json};
 
+use super::index::store::is_prepared;
 use super::index::{Index, Watched};
 use super::preview::{LiveState, Routes, TunnelRoutes};
 use super::rules::Source;
@@ -16,7 +17,7 @@ use super::{Change, ExposedIngress, Notice, Rule, change};
 use crate::decide::deletion::listed;
 use crate::limits::NOTE_BYTES_MAX;
 use crate::model::policy;
-use crate::{Event, Lookup};
+use crate::{Event, Lookup, OwnerKey};
 
 /// Whether the annotations of an Ingress keep its rules and records as they are.
 pub(crate) fn is_frozen<'a>(annotation: impl Fn(&'static str) -> Option<&'a str>) -> bool {
@@ -62,7 +63,11 @@ impl Index {
 /// Returns the Events for each observed Ingress that kflare would serve: the Warnings that it would get, and whether
 /// Cloudflare matches it.
 #[must_use]
-pub fn events(routes: &Routes, observed: &BTreeMap<Key, Resource>) -> BTreeMap<Key, Vec<Event>> {
+pub fn events(
+    routes: &Routes,
+    observed: &BTreeMap<Key, Resource>,
+    observes_only: bool,
+) -> BTreeMap<Key, Vec<Event>> {
     let mut events: BTreeMap<Key, Vec<Event>> = BTreeMap::new();
     let mut add = |key: Key, normal, reason, note: &str| {
         if observed.contains_key(&key) {
@@ -105,6 +110,13 @@ pub fn events(routes: &Routes, observed: &BTreeMap<Key, Resource>) -> BTreeMap<K
             ingress.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != policy::OBSERVE)
         {
             add(key.clone(), false, Reason::InvalidManagementPolicy, &policy::invalid_management(value));
+        }
+    }
+    // Without the flag, the reconcile of the Ingress reports this.
+    for (key, ingress) in observed.iter().filter(|(_, ingress)| observes_only && ingress.is_deleting()) {
+        if is_prepared(ingress) && !routes.foreign.contains(&OwnerKey::ingress(key.clone())) {
+            let notice = Notice::DeletionFrozen("--observe-only".to_owned());
+            add(key.clone(), false, notice.reason(), &notice.to_string());
         }
     }
     events

@@ -32,6 +32,11 @@ enum Group {
 }
 
 impl SortKey {
+    /// The position before all paths of a host.
+    pub(super) fn first(host: Option<&str>) -> Self {
+        Self { length: Reverse(usize::MAX), ..Self::new(host, &Path::of_expression(None)) }
+    }
+
     pub(super) fn new(host: Option<&str>, path: &Path) -> Self {
         let name = host.unwrap_or_default();
         let (group, dots) = match host {

@@ -72,7 +72,7 @@ pub enum PathNote {
     LooksLikeExpression,
 }
 
-/// The reason why a path is invalid and gets no rule.
+/// The reason why a path is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum PathError {
     /// The `pathType` is missing or unknown.
@@ -111,7 +111,13 @@ impl Path {
             other => return Err(PathError::Type(other.to_owned())),
         };
         let (path, note) = match kind {
-            PathKind::ImplementationSpecific => (Self::regex(text, syntax.matching), None),
+            // Decoding after a backslash would change what the backslash escapes.
+            PathKind::ImplementationSpecific
+                if syntax.matching == Matching::Anywhere || text.contains(r"\%") =>
+            {
+                (Self::regex(text, syntax.matching), None)
+            }
+            PathKind::ImplementationSpecific => (Self::regex(&decoded(text, SPECIAL), syntax.matching), None),
             PathKind::Exact | PathKind::Prefix => Self::literal(kind, text)?,
         };
         if let Some(expression) = path.expression() {
@@ -133,7 +139,25 @@ impl Path {
         let is_pattern =
             text.contains(|c| PATTERN_CHARACTERS.contains(c)) || text.contains(".+") || text.ends_with('$');
         let note = is_pattern.then_some(PathNote::LooksLikeExpression);
-        Ok((Self::new(kind, text), note.or(starless.map(|_| PathNote::StarDropped))))
+        Ok((Self::new(kind, &decoded(text, "")), note.or(starless.map(|_| PathNote::StarDropped))))
+    }
+
+    /// Returns the position and expression of a rule that covers all that an invalid expression may have meant:
+    /// everything that starts with its leading literal text. It follows longer paths and precedes the others.
+    pub(super) fn covering_invalid(text: &str, matching: Matching, compiles: Compiles<'_>) -> (Self, String) {
+        let (literal, rest) = text.split_at(text.find(|c| SPECIAL.contains(c)).unwrap_or(text.len()));
+        let mut literal = decoded(literal, "");
+        if rest.starts_with(['*', '?', '{']) {
+            // The quantifier makes the last character optional.
+            literal.pop();
+        }
+        let expression = Self::regex(&format!("{}.*", escaped(&literal)), matching).expression();
+        match expression
+            .filter(|one| literal.len() > 1 && !may_have_alternatives(text) && compiles(one).is_ok())
+        {
+            Some(expression) => (Self::new(PathKind::Exact, &literal), expression),
+            None => (Self::new(PathKind::Exact, "/"), "^/.+".to_owned()),
+        }
     }
 
     fn regex(text: &str, matching: Matching) -> Self {
@@ -141,11 +165,15 @@ impl Path {
     }
 
     /// The expressions that earlier controllers wrote for a path of a manifest, newest first. kflare used to escape
-    /// every prefix in full, and STRRL's ingress controller sent every path unchanged.
+    /// every prefix in full and decode no path, and STRRL's ingress controller sent every path unchanged.
     pub(super) fn former_expressions(kind: &str, text: &str) -> Vec<String> {
-        let prefix = (kind == "Prefix" && text != "/*").then(|| Self::new(PathKind::Prefix, text));
+        let earlier = match kind {
+            "Prefix" => (text != "/*").then_some(PathKind::Prefix),
+            "Exact" => Some(PathKind::Exact),
+            _ => text.contains('%').then_some(PathKind::ImplementationSpecific),
+        };
         let verbatim = (!text.is_empty()).then(|| text.to_owned());
-        prefix.and_then(|prefix| prefix.expression()).into_iter().chain(verbatim).collect()
+        earlier.and_then(|kind| Self::new(kind, text).expression()).into_iter().chain(verbatim).collect()
     }
 
     /// Creates a path, dropping the trailing slash of a prefix.
@@ -260,6 +288,22 @@ fn may_have_alternatives(expression: &str) -> bool {
         depth += i32::from(c == '(') - i32::from(c == ')');
         c == '|' && depth == 0
     })
+}
+
+/// Decodes percent escapes, because cloudflared matches the decoded path. Decoded `special` characters get a backslash.
+/// Text that does not decode to UTF-8 is returned unchanged.
+fn decoded(text: &str, special: &str) -> String {
+    let mut parts = text.split('%');
+    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
+    for part in parts {
+        let escape = part.split_at_checked(2).filter(|(digits, _)| !digits.starts_with('+'));
+        let escape = escape.and_then(|(digits, rest)| Some((u8::from_str_radix(digits, 16).ok()?, rest)));
+        let (byte, rest) = escape.unwrap_or((b'%', part));
+        bytes.extend(special.as_bytes().contains(&byte).then_some(b'\\'));
+        bytes.push(byte);
+        bytes.extend(rest.bytes());
+    }
+    String::from_utf8(bytes).unwrap_or_else(|_| text.to_owned())
 }
 
 fn escaped(text: &str) -> String {

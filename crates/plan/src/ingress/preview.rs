@@ -9,7 +9,7 @@ use crate::OwnerKey;
 use crate::ingress::desired::{DesiredHost, TunnelName, desired_hosts};
 use crate::ingress::dns::{HostOutcome, HostPlan};
 use crate::ingress::handover::RetainedRules;
-use crate::ingress::rules::live_rules;
+use crate::ingress::rules::{NOT_FOUND, live_rules};
 use crate::ingress::zone::zone_of;
 use crate::ingress::{Change, ExposedIngress, Notice, Rule, assemble, change};
 use crate::model::snapshot::Lookup;
@@ -198,7 +198,7 @@ impl Routes {
     /// Returns a message if the URL is invalid or no rule managed by kflare would serve it.
     pub fn reached(&self, url: &str) -> Result<UrlMatch<'_>, String> {
         let host = Configuration::host_of_url(url).map_err(|error| error.to_string())?;
-        let tunnel = self.tunnel_of(&host).ok_or("no Ingress routes this host to a tunnel")?;
+        let tunnel = self.tunnel_of(&host).ok_or("no Ingress serves this host")?;
         if tunnel.is_others {
             return Err(format!(
                 "the rules of tunnel {} are not managed by the Ingress controller and will not change",
@@ -232,7 +232,8 @@ impl Routes {
         }
     }
 
-    /// The tunnel for a host: the one its record points to, else one with a rule for it, else the only tunnel.
+    /// The tunnel for a host: the one its record points to, else one with a rule for it, else the only tunnel if it
+    /// serves unknown hosts.
     fn tunnel_of(&self, host: &str) -> Option<&TunnelRoutes> {
         let names: Vec<String> = host_ownership::covering(host).collect();
         let led = names.iter().find_map(|name| self.leads.get(name));
@@ -240,7 +241,9 @@ impl Routes {
         let names_it = |one: &&TunnelRoutes| {
             one.rules.iter().filter_map(|rule| rule.host.as_ref()).any(|host| names.contains(host))
         };
-        let only = || self.tunnels.first().filter(|_| self.tunnels.len() == 1);
+        let serves_any = |rule: &Rule| rule.host.is_none() && rule.service != NOT_FOUND;
+        let only =
+            || self.tunnels.first().filter(|one| self.tunnels.len() == 1 && one.rules.iter().any(serves_any));
         let tunnels = || self.tunnels.iter();
         tunnels().find(is_led).or_else(|| tunnels().find(names_it)).or_else(only)
     }

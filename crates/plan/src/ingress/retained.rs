@@ -13,6 +13,7 @@ use super::handover::{RetainedRules, Routes, Url};
 use super::order::{Candidate, SortKey};
 use super::path::{Path, matches_all};
 use super::rules::NOT_FOUND;
+use super::{attribution, dot_segments};
 
 /// A rule of the live configuration.
 #[derive(Clone, Copy, Debug)]
@@ -47,7 +48,7 @@ impl<'a> LiveRule<'a> {
 
     /// Whether the rule matches the exposure's host and path, either as kflare writes them or as an earlier controller
     /// did. STRRL's ingress controller omitted the path for schemes that it did not know.
-    fn is_of(&self, exposure: &Exposure) -> bool {
+    pub(super) fn is_of(&self, exposure: &Exposure) -> bool {
         let own = exposure.expression.as_deref();
         let is_same_path = || match self.path {
             Some(path) => Some(path) == own || exposure.former.iter().any(|former| former == path),
@@ -86,6 +87,9 @@ fn target<'a>(service: &'a str, cluster_domain: &str) -> Target<'a> {
 /// Whether the rule may belong to this Ingress. If the origins of a held Ingress are unknown, a rule to any hostname
 /// outside the cluster may belong to it, provided that the Ingress may list the rule's host.
 fn may_be_of(rule: &LiveRule<'_>, exposed: &ExposedIngress, cluster_domain: &str) -> bool {
+    if let Some(is_its) = attribution::is_of(rule, exposed) {
+        return is_its;
+    }
     match target(rule.service, cluster_domain) {
         Target::Namespace(namespace) => namespace == exposed.owner.key.namespace,
         Target::Name(name) => match &exposed.outside {
@@ -287,9 +291,9 @@ fn is_taken(rule: &LiveRule<'_>) -> bool {
     Configuration::read(&json!({ "ingress": rules })).is_ok()
 }
 
-/// Whether the rule is a guard: it has a host and no path, and answers 404 or has the same origin as the last rule.
-/// Guards are never kept, because they are regenerated where needed. A rule that one of its possible `owners` declares,
-/// such as a default backend, is not a guard.
+/// Whether the rule is a guard: it rejects `..` segments, or has a host and no path and answers 404 or has the same
+/// origin as the last rule. Guards are never kept, because they are regenerated where needed. A rule that one of its
+/// possible `owners` declares, such as a default backend, is not a guard.
 fn is_guard<'e>(
     rule: &LiveRule<'_>,
     rules: &[LiveRule<'_>],
@@ -300,9 +304,10 @@ fn is_guard<'e>(
         .is_some_and(|last| last.is_last() && (rule.service, rule.origin) == (last.service, last.origin));
     let is_declared =
         || owners.into_iter().flat_map(ExposedIngress::named).any(|exposure| rule.is_by(exposure));
-    rule.host.is_some()
-        && rule.path.is_none()
-        && (rule.service == NOT_FOUND || leads_as_last && !is_declared())
+    dot_segments::is_guard(rule)
+        || rule.host.is_some()
+            && rule.path.is_none()
+            && (rule.service == NOT_FOUND || leads_as_last && !is_declared())
 }
 
 fn candidate(rule: &LiveRule<'_>, named: &[Exposure], owner: &Owner) -> Candidate {

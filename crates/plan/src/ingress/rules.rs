@@ -8,12 +8,13 @@ use std::fmt;
 use serde_json::{Map, Value, json};
 
 use super::annotations::OriginSettings;
+use super::dot_segments;
 use super::exposure::{ExposedIngress, Exposure, Owner};
 use super::fallback::{Guard, guards, whole_hosts};
 use super::handover::{RetainReason, RetainedRules, Routes};
 use super::notice::Notice;
 use super::order::{Candidate, Shadowed, SortKey, settle};
-use super::path::Path;
+use super::path::{Path, matches_all};
 use super::retained::{LastRule, LiveRule, Retained, kept, kept_for_rejected};
 use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
@@ -45,7 +46,8 @@ pub enum Source {
     Ingress(OwnerKey),
     /// It is a live rule that is kept because this Ingress is held or its replacement is not reachable yet.
     Kept(OwnerKey),
-    /// It stops unmatched paths of a host from falling through to a wildcard, a hostless rule or the last rule.
+    /// It stops unmatched paths of a host from falling through to a wildcard, a hostless rule or the last rule. With
+    /// a path, it rejects `..` segments.
     Guard,
     /// It is the catch-all rule, with the Ingress whose default backend it serves, if any.
     Last(Option<OwnerKey>),
@@ -124,7 +126,7 @@ fn assemble_with(
     let guards = guards(&winners, last_owner.as_ref(), (all, rejected), live);
     let kept_hosts = winners.iter().filter(|rule| rule.kept.is_some()).filter_map(|rule| rule.host.clone());
     Assembled {
-        rules: list(&winners, &guards, &last, last_owner),
+        rules: list(&winners, &guards, &dot_segments::guarded(&winners, all, live), &last, last_owner),
         kept_hosts: kept_hosts.collect(),
         empty: all.iter().filter(|one| one.is_empty()).map(|one| one.owner.key.clone()).collect(),
         notices,
@@ -180,7 +182,12 @@ pub fn assemble_without_suspects(
         let is_suspect = |one: &ExposedIngress| {
             let mut paths = one.served().iter();
             paths.any(|path| {
-                differs((path.host.clone(), path.expression.clone()), &path.service, &path.origin)
+                let adds_guard = !matches_all(path.expression.as_deref())
+                    && !dot_segments::are_allowed(one)
+                    && !standing
+                        .contains_key(&(path.host.clone(), Some(dot_segments::EXPRESSION.to_owned())));
+                adds_guard
+                    || differs((path.host.clone(), path.expression.clone()), &path.service, &path.origin)
             }) || one
                 .served_catch_all()
                 .is_some_and(|last| differs((None, None), &last.service, &last.origin))
@@ -266,10 +273,11 @@ fn last_rule(
     (last, Some(winner.key))
 }
 
-/// Builds the final list with guards and the catch-all rule. A host's rules are adjacent, and its guard follows them.
+/// Builds the final list with guards and the catch-all rule. A host's rules are adjacent, between its guards.
 fn list(
     winners: &[Candidate],
     guards: &BTreeMap<&str, Guard>,
+    routed_by_path: &BTreeSet<Option<&str>>,
     last: &LastRule,
     last_owner: Option<OwnerKey>,
 ) -> Vec<Rule> {
@@ -287,7 +295,12 @@ fn list(
         let to = if *guard == Guard::Last { last } else { &not_found };
         (SortKey::new(Some(host), &Path::of_expression(None)), end(Some(host), to, Source::Guard))
     });
-    let mut rules: Vec<(SortKey, Rule)> = declared.chain(guards).collect();
+    let bad_request = LastRule { service: dot_segments::BAD_REQUEST.to_owned(), origin: None };
+    let first = routed_by_path.iter().map(|host| {
+        let path = Some(dot_segments::EXPRESSION.to_owned());
+        (SortKey::first(*host), Rule { path, ..end(*host, &bad_request, Source::Guard) })
+    });
+    let mut rules: Vec<(SortKey, Rule)> = declared.chain(guards).chain(first).collect();
     rules.sort_by(|one, other| one.0.cmp(&other.0));
     rules.into_iter().map(|(_, rule)| rule).chain([end(None, last, Source::Last(last_owner))]).collect()
 }

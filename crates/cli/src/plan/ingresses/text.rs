@@ -85,6 +85,7 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
         let from = match &rule.source {
             Source::Ingress(key) => key.to_string(),
             Source::Kept(key) => format!("kept for {key}"),
+            Source::Guard if rule.path.is_some() => "(path guard)".to_owned(),
             Source::Guard => "(host catch-all)".to_owned(),
             Source::Last(Some(key)) => format!("default backend of {key}"),
             Source::Last(None) => "(catch-all)".to_owned(),

@@ -66,10 +66,11 @@ fn without_an_account_the_rules_are_shown_and_nothing_is_compared() {
             &findings,
             &expect![[r#"
                 Rules of the default tunnel, in match order (not compared with Cloudflare)
-                    #  HOST             PATH        INGRESS      SERVICE
-                    1  app.example.com  ^/api(/|$)  default/app  http://api.default.svc.cluster.local:8080
-                    2  app.example.com  /           default/app  http://web.default.svc.cluster.local:80
-                    3  *                            (catch-all)  http_status:404
+                    #  HOST             PATH                INGRESS       SERVICE
+                    1  app.example.com  [/\\]\.\.([/\\]|$)  (path guard)  http_status:400
+                    2  app.example.com  ^/api(/|$)          default/app   http://api.default.svc.cluster.local:8080
+                    3  app.example.com  /                   default/app   http://web.default.svc.cluster.local:80
+                    4  *                                    (catch-all)   http_status:404
 
                 DNS records
                     NAME             TYPE   ZONE  DETAILS
@@ -77,8 +78,8 @@ fn without_an_account_the_rules_are_shown_and_nothing_is_compared() {
 
                 Request routing
                   URL                          TUNNEL  RULE  BACKEND
-                  https://app.example.com/             2     Service default/web port 80
-                  https://app.example.com/api          1     Service default/api port 8080
+                  https://app.example.com/             3     Service default/web port 80
+                  https://app.example.com/api          2     Service default/api port 8080
 
                 Note: IngressClass cloudflare-tunnel is not among the manifests; assuming that kflare serves it.
                 Plan: 0 to create, 0 to change; Ingresses are not compared without --cloudflare-tunnel-name; deletions are unknown without a cluster.
@@ -123,10 +124,11 @@ fn a_new_ingress_and_then_what_a_run_makes_of_it() {
             &findings,
             &expect![[r#"
                 Rules of tunnel edge, in match order (new tunnel)
-                     #  HOST             PATH        INGRESS      SERVICE
-                  +  1  app.example.com  ^/api(/|$)  default/app  http://api.default.svc.cluster.local:8080
-                  +  2  app.example.com  /           default/app  http://web.default.svc.cluster.local:80
-                  +  3  *                            (catch-all)  http_status:404
+                     #  HOST             PATH                INGRESS       SERVICE
+                  +  1  app.example.com  [/\\]\.\.([/\\]|$)  (path guard)  http_status:400
+                  +  2  app.example.com  ^/api(/|$)          default/app   http://api.default.svc.cluster.local:8080
+                  +  3  app.example.com  /                   default/app   http://web.default.svc.cluster.local:80
+                  +  4  *                                    (catch-all)   http_status:404
 
                 DNS records
                      NAME                           TYPE   ZONE         DETAILS
@@ -135,8 +137,8 @@ fn a_new_ingress_and_then_what_a_run_makes_of_it() {
 
                 Request routing
                   URL                          TUNNEL  RULE  BACKEND
-                  https://app.example.com/     edge    2     Service default/web port 80
-                  https://app.example.com/api  edge    1     Service default/api port 8080
+                  https://app.example.com/     edge    3     Service default/web port 80
+                  https://app.example.com/api  edge    2     Service default/api port 8080
 
                 Plan: 3 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only.
                 kflare would send 3 writes to Cloudflare and 1 patch to Kubernetes. Planning took 3 reads.
@@ -171,12 +173,14 @@ fn an_edit_moves_rules_and_records_of_hosts() {
             &findings,
             &expect![[r#"
                 Rules of tunnel edge, in match order
-                     #  HOST              PATH        INGRESS      SERVICE
-                  +  1  shop.example.com  ^/v2(/|$)   default/app  http://api.default.svc.cluster.local:8080
-                  +  2  shop.example.com  /           default/app  http://web.default.svc.cluster.local:80
-                     3  *                             (catch-all)  http_status:404
-                  -     app.example.com   ^/api(/|$)               http://api.default.svc.cluster.local:8080
-                  -     app.example.com   /                        http://web.default.svc.cluster.local:80
+                     #  HOST              PATH                INGRESS       SERVICE
+                  +  1  shop.example.com  [/\\]\.\.([/\\]|$)  (path guard)  http_status:400
+                  +  2  shop.example.com  ^/v2(/|$)           default/app   http://api.default.svc.cluster.local:8080
+                  +  3  shop.example.com  /                   default/app   http://web.default.svc.cluster.local:80
+                     4  *                                     (catch-all)   http_status:404
+                  -     app.example.com   [/\\]\.\.([/\\]|$)                http_status:400
+                  -     app.example.com   ^/api(/|$)                        http://api.default.svc.cluster.local:8080
+                  -     app.example.com   /                                 http://web.default.svc.cluster.local:80
 
                 DNS records
                      NAME                            TYPE   ZONE         DETAILS
@@ -187,8 +191,8 @@ fn an_edit_moves_rules_and_records_of_hosts() {
 
                 Request routing
                   URL                          TUNNEL  RULE  BACKEND
-                  https://shop.example.com/    edge    2     Service default/web port 80
-                  https://shop.example.com/v2  edge    1     Service default/api port 8080
+                  https://shop.example.com/    edge    3     Service default/web port 80
+                  https://shop.example.com/v2  edge    2     Service default/api port 8080
 
                 Plan: 2 to create, 1 to change, 2 to delete.
                 kflare would send 2 writes to Cloudflare and 0 patches to Kubernetes. Planning took 4 reads.
@@ -230,10 +234,11 @@ fn a_deletion_takes_rules_and_records_along() {
             &findings,
             &expect![[r#"
                 Rules of tunnel edge, in match order
-                     #  HOST             PATH        INGRESS      SERVICE
-                     1  *                            (catch-all)  http_status:404
-                  -     app.example.com  ^/api(/|$)               http://api.default.svc.cluster.local:8080
-                  -     app.example.com  /                        http://web.default.svc.cluster.local:80
+                     #  HOST             PATH                INGRESS      SERVICE
+                     1  *                                    (catch-all)  http_status:404
+                  -     app.example.com  [/\\]\.\.([/\\]|$)               http_status:400
+                  -     app.example.com  ^/api(/|$)                       http://api.default.svc.cluster.local:8080
+                  -     app.example.com  /                                http://web.default.svc.cluster.local:80
 
                 DNS records
                      NAME                           TYPE   ZONE         DETAILS
@@ -264,10 +269,12 @@ fn what_is_left_out_is_told_path_by_path() {
             &findings,
             &expect![[r#"
                 Rules of tunnel edge, in match order (new tunnel)
-                     #  HOST             PATH        INGRESS      SERVICE
-                  +  1  app.example.com  ^/api(/|$)  default/app  http_status:503
-                  +  2  app.example.com  /           default/app  http://web.default.svc.cluster.local:80
-                  +  3  *                            (catch-all)  http_status:404
+                     #  HOST             PATH                INGRESS       SERVICE
+                  +  1  app.example.com  [/\\]\.\.([/\\]|$)  (path guard)  http_status:400
+                  +  2  app.example.com  ^/api(/|$)          default/app   http_status:503
+                  +  3  app.example.com  ^/.+                default/app   http_status:503
+                  +  4  app.example.com  /                   default/app   http://web.default.svc.cluster.local:80
+                  +  5  *                                    (catch-all)   http_status:404
 
                 DNS records
                      NAME             TYPE  ZONE         DETAILS
@@ -279,9 +286,9 @@ fn what_is_left_out_is_told_path_by_path() {
                   https://app.example.com/api                the host has a conflicting DNS record
 
                 Ingress default/app  a.yaml:12
-                  ! PathRefused: path "/(" of host "app.example.com" is skipped: it is not a valid regular expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`
+                  ! PathRefused: path "/(" of host "app.example.com" is skipped: it is not a valid regular expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`; until it is corrected, requests below "/" return 503 unless a longer path matches
                   ! BackendUnavailable: path "/api" of host "app.example.com" returns 503: Service default/api does not exist
-                  ! DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a record of type A that kflare did not create; delete the conflicting record or set annotation kflare.dev/adoption-policy to "adopt"
+                  ! DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a record of type A that kflare did not create; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
 
                 Plan: 1 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked.
                 kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 3 reads.

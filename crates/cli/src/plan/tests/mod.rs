@@ -9,6 +9,7 @@ mod output;
 mod pull_request;
 mod rejected;
 mod requests;
+mod routing;
 mod rules;
 mod same;
 mod tunnels;

@@ -343,3 +343,28 @@ fn a_new_tunnel_without_a_configuration_is_counted_as_no_error() {
     })
     .unwrap();
 }
+
+#[test]
+fn a_token_on_the_command_line_of_the_connector_proves_that_the_tunnel_is_ours() {
+    simulate(async {
+        let mut world = prepared();
+        let api = &world.cloudflare;
+        let rules = json!([{ "hostname": "old.zone0.example", "service": "http://old:80" }, { "service": "http_status:404" }]);
+        let tunnel = api.put_tunnel(ACCOUNT_ID, &json!({ "name": harness::world::TUNNEL, "config_src": "cloudflare" })).unwrap();
+        api.configure_tunnel(&tunnel, &json!({ "ingress": rules })).unwrap();
+        let (name, token) = (kinds::names::connector::DEPLOYMENT, api.tunnel_token(&tunnel));
+        let container = json!({ "name": name, "image": "cloudflared", "command": ["cloudflared", "run", "--token", token] });
+        let pod = json!({ "metadata": { "labels": { "app": name } }, "spec": { "containers": [container] } });
+        let namespace = harness::world::SECRET_NAMESPACE;
+        let connector = json!({
+            "apiVersion": "apps/v1", "kind": "Deployment", "metadata": { "name": name, "namespace": namespace },
+            "spec": { "selector": { "matchLabels": { "app": name } }, "template": pod },
+        });
+        world.kubernetes.apply(connector).unwrap();
+        world.kubernetes.apply(ingress(0, 80)).unwrap();
+        world.start();
+        world.settle().await;
+        assert_eq!(calls(&world, "PUT", RULES), 1);
+    })
+    .unwrap();
+}

@@ -165,7 +165,7 @@ impl Traffic {
                         kind,
                         owner,
                     };
-                    self.paths.extend(path.is_usable().then_some(path));
+                    self.paths.push(path);
                 }
             }
             let (namespace, named, default) =
@@ -196,7 +196,18 @@ impl Traffic {
     pub(super) fn expected(&self, host: &str, path: &str) -> BTreeSet<String> {
         let named = self.namespaces.keys().filter(|name| *name == host || covers(name, host));
         let closest = named.max_by_key(|name| (*name == host, name.len())).map_or("", String::as_str);
-        let fits = |one: &&Path| one.host == closest && one.fits(path);
+        let of_host = || self.paths.iter().filter(|one| one.host == closest);
+        if path.contains("/../") && of_host().any(|one| one.path != "/" || one.kind == "Exact") {
+            return BTreeSet::from(["http_status:400".to_owned()]);
+        }
+        let fits = |one: &&Path| one.host == closest && one.is_usable() && one.fits(path);
+        // The invalid expression may have meant anything below `/`, so only longer paths are still served.
+        if path != "/"
+            && of_host().any(|one| !one.is_usable())
+            && of_host().filter(fits).all(|one| one.path == "/")
+        {
+            return BTreeSet::from(["http_status:503".to_owned()]);
+        }
         let order = |one: &Path| (usize::MAX - one.path.len(), one.path.clone(), one.rank(), one.owner);
         let Some(first) = self.paths.iter().filter(fits).min_by_key(|one| order(one)) else {
             return BTreeSet::from([self.unmatched(closest)]);
@@ -220,6 +231,7 @@ impl Traffic {
             let below = format!("{}/x", path.trim_end_matches('/'));
             for path in [
                 path.clone(),
+                format!("{below}/../../elsewhere"),
                 below,
                 format!("{path}z"),
                 format!("/elsewhere{path}"),

@@ -330,11 +330,11 @@ fn what_is_not_known_is_not_written() {
         cannot read the connector's Secret: 403
         the connector's Deployment has not been read yet
         cannot read the connector's Deployment: timeout
-        Secret controlled-cloudflared-token already exists and is not managed by kflare (no matching label strrl.dev/cloudflare-tunnel-ingress-controller); rename or delete it (needs somebody)
-        Deployment controlled-cloudflared-connector already exists and is not managed by kflare (no matching label strrl.dev/cloudflare-tunnel-ingress-controller); rename or delete it (needs somebody)
+        Secret controlled-cloudflared-token already exists and is not managed by kflare (no matching label strrl.dev/cloudflare-tunnel-ingress-controller); rename it, or delete it if nothing uses it (needs somebody)
+        Deployment controlled-cloudflared-connector already exists and is not managed by kflare (no matching label strrl.dev/cloudflare-tunnel-ingress-controller); rename it, or delete it if nothing uses it (needs somebody)
         Deployment controlled-cloudflared-connector is being deleted
         Secret controlled-cloudflared-token is being deleted
-        Deployment controlled-cloudflared-connector has an immutable spec.selector that does not match the connector's; delete the Deployment (needs somebody)
+        Deployment controlled-cloudflared-connector has an immutable spec.selector that does not match the connector's; delete the Deployment, which interrupts its traffic until kflare has recreated it (needs somebody)
         --controller-deployment-name does not match a Deployment in this namespace; correct or remove the flag (needs somebody)
         the controller's own Deployment has not been read yet
         cannot read the controller's own Deployment: 403

@@ -54,9 +54,9 @@ fn an_object_of_the_name_without_our_label_is_never_touched() {
         assert_eq!(cluster.object(target), &before, "{target}");
     }
     expect![[r#"
-        hold: Secret web-cloudflared already exists and is not managed by kflare (no matching label kflare.dev/tunnel); rename or delete it
-        hold: Deployment web-cloudflared already exists and is not managed by kflare (no matching label kflare.dev/tunnel); rename or delete it
-        hold: PodDisruptionBudget web-cloudflared already exists and is not managed by kflare (no matching label kflare.dev/tunnel); rename or delete it
+        hold: Secret web-cloudflared already exists and is not managed by kflare (no matching label kflare.dev/tunnel); rename it, or delete it if nothing uses it
+        hold: Deployment web-cloudflared already exists and is not managed by kflare (no matching label kflare.dev/tunnel); rename it, or delete it if nothing uses it
+        hold: PodDisruptionBudget web-cloudflared already exists and is not managed by kflare (no matching label kflare.dev/tunnel); rename it, or delete it if nothing uses it
     "#]]
     .assert_eq(&told);
 }

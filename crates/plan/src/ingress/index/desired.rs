@@ -7,7 +7,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::OwnerKey;
 use crate::ingress::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
-use crate::ingress::zone::{Zone, zone_of};
+use crate::ingress::zone::{Zone, is_below, zone_of};
 use crate::ingress::{ExposedIngress, Notice};
 use crate::model::unit::Projection;
 use kinds::Key;
@@ -120,6 +120,12 @@ impl Index {
         self.zones.get(account).map_or(&[], |index| &index.zones)
     }
 
+    /// The reason why Cloudflare does not proxy the zone of a host, if it does not.
+    pub(crate) fn inactive_zone(&self, account: &str, host: &str) -> Option<&String> {
+        let zones = self.zones_of(account).iter().filter(|facts| is_below(host, &facts.zone.name));
+        zones.max_by_key(|facts| facts.zone.name.len())?.inactive.as_ref()
+    }
+
     /// Finds a zone by ID, and returns it with its account ID.
     pub(crate) fn zone(&self, id: &str) -> Option<(&String, &ZoneInfo)> {
         self.zones.iter().find_map(|(account, index)| {
@@ -174,7 +180,8 @@ impl Index {
             }
         }
         // Until all rules are read, the hosts retained for held Ingresses are unknown, so the set is incomplete.
-        desired_hosts.is_complete &= is_seen || !all.iter().any(|(exposed, _)| exposed.is_held());
+        desired_hosts.is_complete &=
+            is_seen || !(self.keeps_unwatched() || all.iter().any(|(exposed, _)| exposed.is_held()));
         desired_hosts.is_complete &= !self.is_partial;
         Some(desired_hosts)
     }
@@ -218,7 +225,10 @@ impl Index {
         let Some(desired_hosts) = self.desired_hosts(view, account) else { return };
         let zones = self.zone_names(account);
         let is_outside = desired_hosts.hosts.keys().any(|host| zone_of(host, &zones).is_none());
-        if is_outside && self.zones.get(account).is_some_and(|index| index.at < view.at) {
+        // A zone may have become active since it was listed.
+        let is_inactive = !self.is_preview()
+            && desired_hosts.hosts.keys().any(|host| self.inactive_zone(account, host).is_some());
+        if (is_outside || is_inactive) && self.zones.get(account).is_some_and(|index| index.at < view.at) {
             self.wake_zones(account, wakes);
         }
         for facts in self.zones_of(account).to_vec() {

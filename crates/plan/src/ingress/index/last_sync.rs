@@ -24,6 +24,8 @@ pub(crate) struct ZoneInfo {
     pub(crate) zone: Zone,
     /// The zone's Cloudflare plan, which limits batch size and comment length.
     pub(crate) plan: String,
+    /// The warning for its hosts if Cloudflare does not proxy it.
+    pub(crate) inactive: Option<String>,
 }
 
 impl ZoneInfo {
@@ -100,6 +102,8 @@ pub(crate) struct LastRulesSync {
     pub(crate) version: i64,
     /// The rules that were last in sync, used to tell drift from an edit.
     pub(crate) synced: Option<Arc<[Rule]>>,
+    /// The Ingresses that were held then.
+    pub(crate) held: BTreeSet<OwnerKey>,
 }
 
 /// The result of the last reconcile of a zone's DNS records.
@@ -127,13 +131,15 @@ pub(crate) struct LastRecordsSync {
     pub(crate) conflicts: BTreeMap<String, HostOutcome>,
     /// The IDs of the records at the hosts of Ingresses.
     pub(crate) addresses: BTreeSet<String>,
+    /// The names of the CNAMEs that have been reported as left behind.
+    pub(crate) orphans: BTreeSet<String>,
     /// Hosts whose records Cloudflare refused to delete, with the error.
     pub(crate) not_removed: BTreeMap<String, String>,
     /// Hosts whose records were left unchanged, for any reason, by the last complete reconcile.
     pub(crate) untouched: BTreeSet<String>,
     /// The time and content of the last write for each host, kept for as long as a list may not show it.
     pub(crate) written: BTreeMap<String, (Moment, Vec<RecordWrite>)>,
-    /// Warnings for Ingresses that lost a hostname to an older Ingress on another tunnel.
+    /// Warnings for Ingresses that have a host on another tunnel than their own.
     pub(crate) beaten: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The hosts that have been in sync, used to tell drift from an edit.
     pub(crate) synced: SyncedHosts,

@@ -28,6 +28,7 @@ pub use self::store::Watched;
 use self::store::{Store, StoreChange};
 use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
+use super::attribution::WatchScope;
 use super::mass_removal::PendingRemovals;
 use super::preview::Predicted;
 use super::{IngressConfig, Notice};
@@ -50,6 +51,10 @@ pub struct Index {
     /// Other Ingresses may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
     /// removed merely because no cached Ingress declares it.
     pub is_partial: bool,
+    /// The part of the cluster that the cached objects come from.
+    pub scope: WatchScope,
+    /// The value of `--deletion-guards`.
+    pub deletion_guards: bool,
     /// The details that `kflare plan` shows. Set only in a preview.
     pub(crate) predicted: Option<Predicted>,
     pub(crate) ingresses: Store,
@@ -92,6 +97,8 @@ impl Index {
         Self {
             config: Arc::new(config),
             is_partial: false,
+            scope: WatchScope::default(),
+            deletion_guards: true,
             predicted: None,
             ingresses: Store::new(Watched::Ingress),
             classes: Store::new(Watched::Class),

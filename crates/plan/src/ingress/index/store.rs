@@ -164,7 +164,7 @@ impl Store {
     }
 }
 
-fn is_prepared(object: &Resource) -> bool {
+pub(crate) fn is_prepared(object: &Resource) -> bool {
     object.metadata.finalizers.iter().any(|name| name == FINALIZER)
 }
 

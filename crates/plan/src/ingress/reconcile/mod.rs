@@ -11,7 +11,7 @@
 //! | `HostZones` | account | `zones` | Lists the account's zones |
 //! | `TunnelRules` | tunnel | `rules`, `takeover` | Replaces the tunnel's list of rules |
 //! | `HostRecords` | zone | `records`, `batches` | Writes the CNAME and ownership TXT record of each host |
-//! | `IngressObject` | Ingress | `status`, `progress` | Writes the finalizer, the address and Events |
+//! | `IngressObject` | Ingress | `status`, `progress`, `remains` | Writes the finalizer, the address and Events |
 //!
 //! A unit asks [`Observed`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
 //! the unit runs again with the answer.
@@ -21,6 +21,7 @@ mod error;
 mod observed;
 mod progress;
 mod records;
+mod remains;
 mod rules;
 mod status;
 mod takeover;

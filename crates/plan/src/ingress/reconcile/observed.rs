@@ -65,7 +65,7 @@ pub enum ClusterQuery {
     Predecessor,
     /// The annotations of kflare's Lease.
     Lease,
-    /// The ID of the tunnel whose token is in the connector Secret of STRRL's ingress controller.
+    /// The ID of the tunnel whose token is in the connector Secret or Deployment of STRRL's ingress controller.
     StrrlTunnel,
     /// Whether uncached lists of Ingresses and IngressClasses match the cache as it was at this change counter.
     IsCacheCurrent(u64),

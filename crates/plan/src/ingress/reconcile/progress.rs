@@ -125,6 +125,11 @@ impl Index {
         let Some(account) = &served.account else { return notices };
         notices.extend(self.unlisted.get(account).cloned());
         let hosts = one.hosts.clone().unwrap_or_default();
+        if self.is_preview() || self.zones.get(account).is_some_and(|listed| listed.at >= since) {
+            let inactive: BTreeSet<_> =
+                hosts.iter().filter_map(|host| self.inactive_zone(account, host)).collect();
+            notices.extend(inactive.into_iter().cloned().map(Notice::ZoneInactive));
+        }
         let zones = self.zones_of(account).iter();
         let ours = zones.filter(|facts| hosts.iter().any(|host| is_below(host, &facts.zone.name)));
         for seen in ours.filter_map(|facts| self.records.get(&facts.zone.id)) {

@@ -14,12 +14,15 @@ use kinds::names::ingress::RECORD_KIND;
 
 use super::batches::{Batches, deletes};
 use super::progress::changed;
+use super::takeover::is_connected;
 use super::{Context, Endpoint, Flow, Observed, ReconcileError, Step, Unit, end, send};
 use crate::OwnerKey;
 use crate::audit::hosts::{self, ZoneState};
 use crate::ingress::Notice;
 use crate::ingress::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::ingress::dns::{HostOutcome, HostPlan, ZoneScope, plan_zone, proves_ownership, unknown_tunnels};
+use crate::ingress::dns::{
+    HostOutcome, HostPlan, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
+};
 use crate::ingress::handover::{LeavingHost, departures};
 use crate::ingress::index::last_sync::{LastRecordsSync, TunnelOwnership, ZoneInfo};
 use crate::ingress::index::tunnels::ManagedTunnel;
@@ -29,8 +32,8 @@ use crate::ingress::mass_removal::Removal;
 use crate::ingress::record::{LiveRecord, reflected_in};
 use crate::ingress::zone::{Zone, is_below, zone_of};
 use crate::limits::{
-    CATCH_UP_DELAY, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
-    UNKNOWN_TUNNELS_MAX,
+    CATCH_UP_DELAY, MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX, READS_MAY_LAG,
+    REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX,
 };
 use crate::{NextCheck, Outcome};
 
@@ -54,6 +57,8 @@ pub(super) struct Records {
     is_sending: bool,
     /// When to retry the removals that are not confirmed yet.
     removal_waits: Option<NextCheck>,
+    /// The hosts that stay on their tunnel until a cloudflared connects to the new one.
+    unconnected: BTreeSet<String>,
     batches: Batches,
 }
 
@@ -75,6 +80,7 @@ impl Unit for Records {
             self.planned = Some(self.plan(seen, cx)?);
         }
         if !self.is_sending {
+            self.hold_moves(seen, cx)?;
             self.select(seen, cx)?;
         }
         let batch = self.batches.next(dns_batch(&self.facts.plan));
@@ -175,6 +181,7 @@ impl Records {
             planned: None,
             is_sending: false,
             removal_waits: None,
+            unconnected: BTreeSet::new(),
             batches: Batches::default(),
         };
         for desired in records.desired.hosts.values_mut().filter(|_| !facts.allows_tags()) {
@@ -286,6 +293,12 @@ impl Records {
         let unknown: BTreeSet<String> = unknown.collect();
         let mut plans = plan_zone(&ZoneScope { deleted_tunnels: &deleted, ..scope }, live);
         plans.retain(|plan| index.config.domains.includes(&plan.host));
+        let mut orphans = orphans(&scope, live);
+        orphans.retain(|name| self.desired.is_complete && index.config.domains.includes(name));
+        let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
+        cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
+            format!("CNAME {name} points at the tunnel, but no Ingress names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
+        }));
         self.last(cx.index).synced.planned(&plans, &self.desired);
         // Keep the ownership TXT record while the tunnel is unchecked. Without it, a CNAME to a deleted tunnel could
         // never be proven to be kflare's again.
@@ -314,6 +327,27 @@ impl Records {
             plans.retain(|plan| !postponed.iter().any(|leaving| leaving.host == plan.host));
         }
         Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty() })
+    }
+
+    /// Drops the plans that would move a host from a connected tunnel to one without a cloudflared.
+    fn hold_moves(&mut self, seen: &Observed, cx: &Context<'_>) -> Flow<()> {
+        let Some(Planned { plans, .. }) = self.planned.as_mut().filter(|_| !cx.index.is_preview()) else {
+            return Ok(());
+        };
+        for LeavingHost { host, from, to } in
+            departures(plans, self.live.as_deref().unwrap_or_default(), &self.desired)
+        {
+            if let Some(to) = to
+                && self.tunnels.iter().any(|tunnel| tunnel.id == from)
+                && !is_connected(&self.source, &to, seen)?
+                && is_connected(&self.source, &from, seen)?
+                && !seen.is_deleted(&self.source, &from)?
+            {
+                self.unconnected.insert(host);
+            }
+        }
+        plans.retain(|plan| !self.unconnected.contains(&plan.host));
+        Ok(())
     }
 
     /// Hands the plans that may be written now to `batches`. Unconfirmed removals wait, but block nothing else.
@@ -354,7 +388,8 @@ impl Records {
                 &self.desired,
                 &self.tunnels,
             );
-            let frozen = self.desired.handed_over.iter().filter(|host| is_below(host, &zone.name));
+            let frozen =
+                self.desired.handed_over.union(&self.unconnected).filter(|host| is_below(host, &zone.name));
             last.frozen = frozen.chain(postponed.iter().map(|leaving| &leaving.host)).cloned().collect();
             last.postponed = postponed;
         }
@@ -388,6 +423,7 @@ impl Records {
             // A rules reconcile that ran in the meantime could not queue this zone, because it was already running.
             _ if cx.index.may_depart(&self.account, &zone.id) => Ok(NextCheck::Now(seen.class)),
             (_, Some(next)) => Ok(next),
+            _ if !self.unconnected.is_empty() => Ok(NextCheck::After(MOVE_RECHECK, Class::Drift)),
             // A host that moves here from another installation is in conflict until that one has deleted its records.
             _ if polls && has_news => Ok(NextCheck::After(NEW_CONFLICT_RECHECK, Class::Drift)),
             _ if polls => Ok(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
@@ -415,6 +451,11 @@ impl Records {
                 beaten.entry(key.clone()).or_default().push(notice.clone());
             }
         }
+        for host in &self.unconnected {
+            for key in self.desired.named_by.get(host).into_iter().flatten() {
+                beaten.entry(key.clone()).or_default().push(Notice::MoveWaits(host.clone()));
+            }
+        }
         let conflicts = conflicts.collect();
         let hosts = changed(&last.conflicts, &conflicts);
         let named_by = hosts.iter().filter_map(|host| self.desired.named_by.get(host)).flatten().cloned();
@@ -429,7 +470,7 @@ fn hosts_of<'r>(all: &[&'r Routed]) -> BTreeSet<&'r String> {
 }
 
 /// Parses the listed records, and flags those that a DNSRecord manages.
-fn parse(listed: &Items, cx: &Context<'_>) -> Vec<LiveRecord> {
+pub(super) fn parse(listed: &Items, cx: &Context<'_>) -> Vec<LiveRecord> {
     let mut live: Vec<LiveRecord> = listed.iter().filter_map(|item| LiveRecord::read(&item, false)).collect();
     let claims = cx.resources.claims(RECORD_KIND, &live.iter().map(|record| &*record.id).collect::<Vec<_>>());
     for record in &mut live {

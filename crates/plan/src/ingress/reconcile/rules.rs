@@ -4,6 +4,7 @@
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
@@ -17,7 +18,7 @@ use crate::audit::tunnel::{TunnelState, rule_changes};
 use crate::ingress::acts::OwnedTunnel;
 use crate::ingress::backend::UNAVAILABLE;
 use crate::ingress::desired::TunnelName;
-use crate::ingress::exposure::IngressState;
+use crate::ingress::exposure::{HoldReason, IngressState};
 use crate::ingress::handover::{RetainedRules, Routes, live_routes, routes};
 use crate::ingress::host_ownership::HostOwnership;
 use crate::ingress::index::last_sync::{LastRulesSync, TunnelOwnership};
@@ -26,7 +27,7 @@ use crate::ingress::index::view::{Routed, RoutingView};
 use crate::ingress::index::{Index, TunnelSource};
 use crate::ingress::mass_removal::Removal;
 use crate::ingress::rules::{Assembled, NOT_FOUND, assemble_without_suspects, derived, live_rules};
-use crate::ingress::{Change, ExposedIngress, Notice, assemble, change, host_ownership};
+use crate::ingress::{Change, ExposedIngress, Notice, assemble, attribution, change, host_ownership};
 use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
 use crate::{Lookup, NextCheck, Outcome, Reply};
 
@@ -296,14 +297,39 @@ impl Rules {
             (self.staying, self.next) =
                 (staying, left.map_or(self.next, |left| NextCheck::After(left, Class::Drift)));
         }
+        self.attribute(cx);
         let whole = assemble(
             &self.exposed,
             &self.keepable_rules(cx.index),
             &self.staying,
             &cx.index.config.cluster_domain,
         );
+        let is_new = |one: &ExposedIngress| one.standing == IngressState::Held(HoldReason::MissingFinalizer);
+        let is_unused = self.live_rules().is_empty() && self.view.released.is_empty();
+        if is_unused && !self.exposed.is_empty() && self.exposed.iter().all(is_new) && !cx.index.is_preview()
+        {
+            // The first finalizer queues the rules again, so cloudflared does not start with only the 404.
+            cx.index.wake_ingresses([], cx.wakes);
+            return end(NextCheck::Wait);
+        }
         self.forget_dropped_routes(&whole, cx);
         self.propose(whole, seen, cx)
+    }
+
+    /// Tells the held Ingresses which rules are not theirs, and adds placeholders for those that are not watched.
+    fn attribute(&mut self, cx: &mut Context<'_>) {
+        let may_keep = cx.index.keeps_unwatched() || self.exposed.iter().any(ExposedIngress::is_held);
+        let Some(ManagedTunnel { rules: last, .. }) = cx.index.of(&self.source).filter(|_| may_keep) else {
+            return;
+        };
+        let served = Arc::new(attribution::of_served(last, &self.view));
+        for held in self.exposed.iter_mut().filter(|one| one.is_held()) {
+            held.known_rules = Some(Arc::clone(&served));
+        }
+        let unwatched = attribution::unwatched(self.live_rules(), &served, &self.view, cx.index);
+        let new = unwatched.iter().filter(|one| !last.held.contains(&one.owner.key));
+        cx.effects.warnings.extend(new.map(attribution::warning));
+        self.exposed.extend(unwatched);
     }
 
     /// Makes `assembled` the next write. Ends the reconcile if the tunnel has these rules already.
@@ -416,6 +442,7 @@ impl Rules {
             is_locked_out: false,
             served_hosts: is_by_namespace.then(|| host_ownership::served_by(&self.exposed)),
             version: self.live.1,
+            held: self.exposed.iter().filter(|one| one.is_held()).map(|one| one.owner.key.clone()).collect(),
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)
         };

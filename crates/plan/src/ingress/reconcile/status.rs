@@ -10,7 +10,7 @@ use cf_api::sanitize::one_line;
 use kinds::Resource;
 use serde_json::Value;
 
-use super::{ClusterQuery, Context, Flow, Observed, Unit, end, send};
+use super::{ClusterQuery, Context, Flow, Observed, Step, Unit, end, remains, send};
 use crate::OwnerKey;
 use crate::ingress::acts::{address, finalizer};
 use crate::ingress::exposure::IngressState;
@@ -51,6 +51,7 @@ impl Unit for Status {
         }
         let Some(view) = cx.index.view_of_one(&member.key) else { return Ok(NextCheck::Wait) };
         *self = Self::of(cx.index, &view, key, &object);
+        let mut next = self.wait_for_remains(&object, &view, seen, cx)?;
         let told = cx.index.told.entry(key.clone()).or_default();
         told.is_ours = if view.exposed.is_empty() { told.is_ours } else { Some(true) };
         if let Some(act) = self.finalizer.and_then(|wanted| finalizer(member, &object, wanted)) {
@@ -59,7 +60,6 @@ impl Unit for Status {
         }
         // Once a write has lasted this long, the other writer has stopped.
         told.address.take_if(|writes| writes.last + 2 * POLL_INTERVAL_MAX < cx.now);
-        let mut next = NextCheck::Resync;
         if let Some((tunnel, leads)) = &self.address
             && let Some(act) = address(member, &object, tunnel, *leads)
         {
@@ -158,6 +158,30 @@ impl Status {
             }
         }
         status
+    }
+
+    /// Keeps the finalizer while something that kflare cannot remove may serve the Ingress. Returns when to look again.
+    fn wait_for_remains(
+        &mut self,
+        object: &Resource,
+        view: &RoutingView,
+        seen: &Observed,
+        cx: &Context<'_>,
+    ) -> Flow<NextCheck> {
+        if self.finalizer != Some(false) {
+            return Ok(NextCheck::Resync);
+        }
+        let (why, next) = match remains::find(object, view, seen, cx) {
+            Ok(None) => return Ok(NextCheck::Resync),
+            Ok(Some(why)) => (why, NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
+            Err(Step::Done(Err(error))) => {
+                (format!("the Ingress may still be served: {}", error.message), error.again)
+            }
+            Err(step) => return Err(step),
+        };
+        self.finalizer = None;
+        self.notices.push(Notice::StillPublic(why));
+        Ok(next)
     }
 
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.

@@ -109,7 +109,7 @@ fn text<'r>(rule: &'r Value, field: &str) -> Option<&'r str> {
 }
 
 /// Whether any cloudflared process is connected to the tunnel. An answer that is not a list counts as connected.
-fn is_connected(source: &TunnelSource, id: &str, seen: &Observed) -> Flow<bool> {
+pub(super) fn is_connected(source: &TunnelSource, id: &str, seen: &Observed) -> Flow<bool> {
     let connectors =
         seen.get(source, Endpoint::Connections(id.to_owned()), "list the tunnel's connectors")?;
     let is_up = |connector: &Value| connector["conns"].as_array().is_none_or(|conns| !conns.is_empty());

@@ -10,6 +10,7 @@ use crate::ingress::index::TunnelSource;
 use crate::ingress::index::last_sync::{AccountZones, ZoneInfo};
 use crate::ingress::zone::{Zone, zone_of};
 use crate::limits::POLL_INTERVAL_MAX;
+use crate::model::unit::Projection;
 
 pub(super) struct Zones {
     account: String,
@@ -60,6 +61,10 @@ impl Unit for Zones {
             }
             index.wake_ingresses(view.exposed.iter().map(|one| one.exposed.owner.key.clone()), wakes);
         }
+        let inactive = view.exposed.iter().map(|one| &one.exposed);
+        let inactive =
+            inactive.filter(|one| one.named_hosts().any(|host| index.inactive_zone(account, host).is_some()));
+        wakes.extend(inactive.map(|one| Projection::IngressObject.member(one.owner.key.key())));
         let names = index.zone_names(account);
         let is_its = |source: &TunnelSource| index.within(account).any(|(one, _)| one == source);
         let its = view.exposed.iter().filter(|one| one.source.as_ref().is_none_or(is_its));
@@ -88,5 +93,23 @@ impl Unit for Zones {
 fn zone_info(item: &Value) -> Option<ZoneInfo> {
     // Cloudflare lists an international zone in Unicode, while hosts are in punycode.
     let zone = Zone { id: item["id"].as_str()?.to_owned(), name: canonical(item["name"].as_str()?) };
-    Some(ZoneInfo { zone, plan: item["plan"]["legacy_id"].as_str().unwrap_or_default().to_owned() })
+    Some(ZoneInfo {
+        inactive: inactive(&zone.name, item),
+        zone,
+        plan: item["plan"]["legacy_id"].as_str().unwrap_or_default().to_owned(),
+    })
+}
+
+fn inactive(name: &str, item: &Value) -> Option<String> {
+    let servers: Vec<&str> =
+        item["name_servers"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+    let (state, fix) = match item["status"].as_str()? {
+        "active" if item["paused"] == true => ("paused", "resume it in Cloudflare".to_owned()),
+        "active" => return None,
+        status if servers.is_empty() || item["type"] == "partial" => {
+            (status, "finish its setup in Cloudflare".to_owned())
+        }
+        status => (status, format!("set its name servers at the registrar to {}", servers.join(", "))),
+    };
+    Some(format!("zone {name:?} is {state}, so visitors do not reach the tunnel; {fix}"))
 }

@@ -15,10 +15,13 @@ ingresses:
 - {name: team/b, age: 1, default: 'web:80', rules: [{host: b.example.com, paths: [Prefix /b web:80]}]}
 - {name: shop/c, age: 2, rules: [{host: c.example.com, paths: [Prefix /c web:80]}]}",
         &expect![[r#"
+            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             a.example.com ^/a(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/a)
             a.example.com  -> http://web-b.apps.svc.cluster.local:80 (apps/a)
+            b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             b.example.com ^/b(/|$) -> http://web.team.svc.cluster.local:80 (team/b)
             b.example.com  -> http://web.team.svc.cluster.local:80 (team/b)
+            c.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             c.example.com ^/c(/|$) -> http://web.shop.svc.cluster.local:80 (shop/c)
             *  -> http_status:404 (last)
         "#]],
@@ -65,16 +68,21 @@ ingresses:
 - {name: team/web, rules: [{host: a.example.com, paths: [Prefix /a web:80]}, {host: bare.example.com},
     {host: refused.example.com, paths: ['ImplementationSpecific /( web:80']}, {host: '*.example.org', paths: [Prefix /a web:80]}]}",
         &expect![[r#"
+            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             a.example.com ^/a(/|$) -> http://web.team.svc.cluster.local:80 (team/web)
             a.example.com  -> http_status:404 (guard)
             bare.example.com  -> http_status:404 (guard)
+            own.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             own.example.com ^/a(/|$) -> http://web-b.apps.svc.cluster.local:80 (apps/own)
+            refused.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            refused.example.com ^/.+ -> http_status:503 (team/web)
             refused.example.com  -> http_status:404 (guard)
+            *.example.org [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             *.example.org ^/a(/|$) -> http://web.team.svc.cluster.local:80 (team/web)
             *.example.org  -> http_status:404 (guard)
             *  -> http://web-a.apps.svc.cluster.local:80 (apps/last)
             team/web Warning RuleSkipped: the rule for host "bare.example.com" has no paths and is skipped; add http.paths or spec.defaultBackend
-            team/web Warning PathRefused: path "/(" of host "refused.example.com" is skipped: it is not a valid regular expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`
+            team/web Warning PathRefused: path "/(" of host "refused.example.com" is skipped: it is not a valid regular expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`; until it is corrected, requests below "/" return 503 unless a longer path matches
         "#]],
     );
 }
@@ -88,12 +96,15 @@ ingresses:
 - {name: team/web, rules: [{host: a.b.example.com, paths: [Prefix /a web:80]},
     {host: refused.example.com, paths: ['ImplementationSpecific /( web:80']}]}",
         &expect![[r#"
+            a.b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             a.b.example.com ^/a(/|$) -> http://web.team.svc.cluster.local:80 (team/web)
             a.b.example.com  -> http_status:404 (guard)
+            refused.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            refused.example.com ^/.+ -> http_status:503 (team/web)
             refused.example.com  -> http_status:404 (guard)
             *.example.com  -> http://web-a.apps.svc.cluster.local:80 (apps/wild)
             *  -> http_status:404 (last)
-            team/web Warning PathRefused: path "/(" of host "refused.example.com" is skipped: it is not a valid regular expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`
+            team/web Warning PathRefused: path "/(" of host "refused.example.com" is skipped: it is not a valid regular expression for cloudflared: a `(` is not closed; add the `)`, or write `\(`; until it is corrected, requests below "/" return 503 unless a longer path matches
         "#]],
     );
 }
@@ -133,6 +144,7 @@ ingresses:
 - {name: team/b, rules: [{host: b.example.com, paths: [Prefix /b web:80]}]}",
         &expect![[r#"
             a.example.com ^/a(/|$) -> http://web-b.apps.svc.cluster.local:80 (kept for apps/a)
+            b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             b.example.com ^/b(/|$) -> http://web.team.svc.cluster.local:80 (team/b)
             b.example.com  -> http_status:404 (guard)
             *  -> http://web-a.apps.svc.cluster.local:80 (apps/a)

@@ -84,35 +84,35 @@ fn foreign_records_are_left_alone_and_told() {
             "{type: A, name: app.example.com, content: 192.0.2.1}",
             expect![[r#"
                 app.example.com conflict: it has a record of type A that kflare did not create
-                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a record of type A that kflare did not create; delete the conflicting record or set annotation kflare.dev/adoption-policy to "adopt"
+                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a record of type A that kflare did not create; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
             "#]],
         ),
         (
             "{type: CNAME, name: app.example.com, content: lb.example.org}",
             expect![[r#"
                 app.example.com conflict: it has a CNAME that kflare did not create
-                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a CNAME that kflare did not create; delete the conflicting record or set annotation kflare.dev/adoption-policy to "adopt"
+                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a CNAME that kflare did not create; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
             "#]],
         ),
         (
             "{type: CNAME, name: app.example.com, content: '@foreign'}",
             expect![[r#"
                 app.example.com conflict: its CNAME points at a tunnel that kflare does not manage
-                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": its CNAME points at a tunnel that kflare does not manage; delete the conflicting record or set annotation kflare.dev/adoption-policy to "adopt"
+                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": its CNAME points at a tunnel that kflare does not manage; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
             "#]],
         ),
         (
             "{type: CNAME, name: app.example.com, content: '@gone'}",
             expect![[r#"
                 app.example.com conflict: it has a CNAME that kflare did not create
-                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a CNAME that kflare did not create; delete the conflicting record or set annotation kflare.dev/adoption-policy to "adopt"
+                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a CNAME that kflare did not create; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
             "#]],
         ),
         (
             "{type: TXT, name: _ctic_managed.app.example.com, content: '@foreign'}",
             expect![[r#"
                 app.example.com conflict: its ownership TXT record names tunnel "foreign", which kflare does not manage
-                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": its ownership TXT record names tunnel "foreign", which kflare does not manage; delete the conflicting record or set annotation kflare.dev/adoption-policy to "adopt"
+                apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": its ownership TXT record names tunnel "foreign", which kflare does not manage; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
             "#]],
         ),
     ] {
@@ -127,7 +127,7 @@ fn a_marked_cname_that_leads_to_a_strangers_tunnel_is_left_alone() {
         &OWNED.replacen("@edge", "@foreign", 1),
         &expect![[r#"
             app.example.com conflict: its CNAME points at a tunnel that kflare does not manage
-            apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": its CNAME points at a tunnel that kflare does not manage; delete the conflicting record or set annotation kflare.dev/adoption-policy to "adopt"
+            apps/web DNSRecordConflict: cannot create the DNS record for host "app.example.com": its CNAME points at a tunnel that kflare does not manage; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
         "#]],
     );
 }
@@ -202,8 +202,8 @@ fn records_of_dns_record_objects_are_theirs() {
             &expect![[r#"
                 app.example.com claimed by a DNSRecord that points elsewhere
                   delete r1 TXT _ctic_managed.app.example.com (names a managed tunnel)
-                apps/web DNSRecordConflict: a DNSRecord points host "app.example.com" elsewhere; traffic will not reach this Ingress until that DNSRecord is deleted
-            "#]],
+                apps/web DNSRecordConflict: a DNSRecord points host "app.example.com" elsewhere; traffic will not reach this Ingress until that DNSRecord points at the tunnel
+            "#]       "#]],
         );
     }
     check_dns(

@@ -42,6 +42,7 @@ fn who_wants_more_keeps_its_rules_and_none_that_a_neighbour_of_its_host_withdraw
         &BIG.replace("Prefix / web-a:80", "Prefix / web-b:80, Prefix /more web-a:80"),
         &NEIGHBOUR.replace("Prefix /admin web-a:80, ", ""),
         &expect![[r#"
+            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
             *  -> http_status:404 (last)
@@ -69,12 +70,14 @@ fn who_wants_more_is_suspected_before_who_wants_another_backend() {
         &BIG.replace("Prefix / web-a:80", "Prefix / web-a:80, Prefix /more web-a:80"),
         &NEIGHBOUR.replace("/shop web-a", "/shop web-b"),
         &expect![[r#"
+            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             a.example.com ^/admin(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
             a.example.com ^/shop(/|$) -> http://web-b.apps.svc.cluster.local:80 (apps/near)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
             *  -> http_status:404 (last)
             apps/big Warning CloudflareSyncFailed: refused
             or
+            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             a.example.com ^/admin(/|$) -> http://web-a.apps.svc.cluster.local:80 (kept for apps/near)
             a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (kept for apps/near)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
@@ -98,21 +101,23 @@ fn a_rejected_default_backend_fails_alone() {
         &for_a_host,
         &neighbour,
         &expect![[r#"
-        a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
-        a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
-        *  -> http_status:404 (last)
-        apps/big Warning CloudflareSyncFailed: refused
-    "#]],
+            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
+            a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
+            *  -> http_status:404 (last)
+            apps/big Warning CloudflareSyncFailed: refused
+        "#]],
     );
     let hostless = format!("{BIG}, {{name: apps/last, default: 'web-b:80'}}");
     check(
         &hostless,
         &neighbour,
         &expect![[r#"
-        a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
-        a.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/big)
-        *  -> http_status:404 (last)
-        apps/last Warning CloudflareSyncFailed: refused
-    "#]],
+            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
+            a.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/big)
+            *  -> http_status:404 (last)
+            apps/last Warning CloudflareSyncFailed: refused
+        "#]],
     );
 }
