@@ -271,6 +271,7 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     let queue = Queue::new(config.timings.clone(), config.seed, config.drift_check_interval);
     let mut index = config.ingress.clone().map(Index::new);
     if let Some(index) = &mut index {
+        index.deletion_guards = !config.settings.skips_deletion_guards;
         index.scope.namespaces.clone_from(&config.scope.namespaces);
         index.scope.has_selector = !config.scope.selector.is_null();
     }

@@ -14,7 +14,7 @@ const LETTERS_PER_TYPO: usize = 4;
 const ANNOTATION: &str = "annotation ";
 
 /// Values that turn a switch on.
-const YES: [&str; 6] = ["true", "yes", "y", "on", "1", "enabled"];
+pub(crate) const YES: [&str; 6] = ["true", "yes", "y", "on", "1", "enabled"];
 
 /// Values that ask for no protection, under any key.
 const NO: [&str; 9] = ["", "false", "no", "off", "0", "delete", "manage", "adopt", "adoptorcreate"];
@@ -128,6 +128,11 @@ pub fn on_account(account: &Meta) -> impl Iterator<Item = Attempt> {
     all.filter(|attempt| attempt.protection != Protection::Pause)
 }
 
+/// Returns the attempts on an IngressClass.
+pub fn on_class(class: &Meta) -> impl Iterator<Item = Attempt> {
+    entries(class).flat_map(|entry| recognized(entry, Some(("IngressClass", &class.name))))
+}
+
 /// Returns the attempts on a Namespace, given its [`namespace_labels`].
 pub fn on_namespace(name: &str, labels: &BTreeMap<String, String>) -> impl Iterator<Item = Attempt> {
     labels.iter().flat_map(move |(key, value)| {
@@ -145,7 +150,7 @@ pub fn namespace_labels(namespace: Meta) -> BTreeMap<String, String> {
     kept.map(|(key, value)| (format!("{ANNOTATION}{key}"), value)).chain(namespace.labels).collect()
 }
 
-fn entries(metadata: &Meta) -> impl Iterator<Item = (&'static str, &str, &str)> {
+pub(crate) fn entries(metadata: &Meta) -> impl Iterator<Item = (&'static str, &str, &str)> {
     let fields = [("annotation", &metadata.annotations), ("label", &metadata.labels)].into_iter();
     fields.flat_map(|(field, all)| all.iter().map(move |(key, value)| (field, key.as_str(), value.as_str())))
 }
@@ -174,7 +179,7 @@ fn recognized((field, key, value): (&'static str, &str, &str), holder: Option<(&
 }
 
 /// Returns the letters of a key's name, and whether it has a prefix. Returns `None` if the prefix is another tool's.
-fn name_of(key: &str) -> Option<(String, bool)> {
+pub(crate) fn name_of(key: &str) -> Option<(String, bool)> {
     let Some((prefix, name)) = key.split_once('/') else {
         let all = letters(key);
         let name = all.strip_prefix("kflaredev").or_else(|| all.strip_prefix("kflare"));
@@ -185,11 +190,11 @@ fn name_of(key: &str) -> Option<(String, bool)> {
     is_ours.then(|| (letters(name), true))
 }
 
-fn letters(text: &str) -> String {
+pub(crate) fn letters(text: &str) -> String {
     text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()
 }
 
-fn resembles(text: &str, words: &[&str]) -> bool {
+pub(crate) fn resembles(text: &str, words: &[&str]) -> bool {
     words.iter().any(|word| {
         let typos = word.len() / LETTERS_PER_TYPO;
         word.len().abs_diff(text.len()) <= typos && strsim::osa_distance(text, word) <= typos

@@ -35,6 +35,12 @@ impl IngressObjects {
     pub(crate) fn fill(self, shared: &Shared) {
         let Some(objects) = self.objects else { return };
         let mut state = shared.lock();
+        let (namespaces, guards) =
+            (state.cache.namespaces().clone(), !state.cache.settings.skips_deletion_guards);
+        state.update_ingress_index(|known, wakes| {
+            known.deletion_guards = guards;
+            namespaces.iter().for_each(|(name, labels)| known.take_namespace(name, Some(labels), wakes));
+        });
         for of in Watched::ALL {
             let of_kind = || objects.iter().filter(|(one, _)| *one == of).map(|(_, object)| object);
             let held: BTreeSet<Key> = of_kind().map(Resource::key).collect();

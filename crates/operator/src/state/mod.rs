@@ -245,6 +245,8 @@ impl State {
     }
 
     fn namespace_changed(&mut self, name: &str) {
+        let labels = self.cache.namespaces().get(name).cloned();
+        self.update_ingress_index(|index, wakes| index.take_namespace(name, labels.as_ref(), wakes));
         let woken = routing::namespace_changed(&self.cache, &mut self.queue, name, Instant::now());
         self.count(woken);
         self.survey();

@@ -9,11 +9,11 @@ use kinds::names::{self, ingress as key};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::foreign;
 use super::host::is_dns_name;
 use super::objects::Metadata;
 use super::path::{Matching, Syntax};
 use super::record::RecordAttributes;
+use super::{foreign, protection};
 use crate::unknown_annotation::{self, UnknownAnnotation};
 
 /// One second, in nanoseconds.
@@ -321,6 +321,7 @@ fn checked<'m>(
 #[must_use]
 pub fn is_relevant_annotation(key: &str) -> bool {
     key == key::LEGACY_CLASS
+        || key.starts_with(protection::WARNING)
         || unknown_annotation::has_known_prefix(key, known())
         || foreign::is_relevant(key)
 }

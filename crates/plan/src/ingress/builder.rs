@@ -14,7 +14,7 @@ use super::notice::Notice;
 use super::objects::{Backend, Ingress, PathEntry, Rule};
 use super::observation::is_frozen;
 use super::path::{Path, PathError, Syntax, matches_all};
-use super::{foreign, host};
+use super::{foreign, host, protection};
 
 /// Builds an [`ExposedIngress`] one rule at a time.
 pub(super) struct ExposureBuilder<'a> {
@@ -44,7 +44,8 @@ impl<'a> ExposureBuilder<'a> {
             Err(_) => IngressState::Held(HoldReason::BadAnnotation),
             Ok(_) => IngressState::Served,
         };
-        let mut notices = Vec::new();
+        let mistakes = metadata.annotations.iter().filter(|(key, _)| key.starts_with(protection::WARNING));
+        let mut notices: Vec<Notice> = mistakes.map(|(_, text)| Notice::Misplaced(text.clone())).collect();
         if metadata.is_going() && standing == IngressState::Held(HoldReason::Paused) {
             let is_paused = metadata.annotation(PAUSED) == Some("true");
             let key = if is_paused { PAUSED } else { MANAGEMENT_POLICY };

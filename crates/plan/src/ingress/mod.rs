@@ -41,6 +41,7 @@ mod order;
 pub mod owner_record;
 pub mod path;
 pub mod preview;
+mod protection;
 pub mod reconcile;
 pub mod record;
 mod retained;

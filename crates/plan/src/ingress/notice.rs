@@ -45,6 +45,9 @@ pub enum Notice {
     /// An annotation looks like one of kflare's but does not exist.
     #[error("{0}")]
     UnknownAnnotation(UnknownAnnotation),
+    /// A protective annotation is misspelled or misplaced.
+    #[error("{0}")]
+    Misplaced(String),
     /// Annotations of other ingress controllers restrict access or change routing, and kflare ignores them.
     #[error("{0}")]
     NotEnforced(Unenforced),
@@ -313,7 +316,7 @@ impl Notice {
             Self::TlsIgnored => Reason::TLSIgnored,
             Self::RuleSkipped { .. } | Self::InvalidHost { .. } => Reason::RuleSkipped,
             Self::BadAnnotation(_) | Self::Unreadable(_) => Reason::TransformFailed,
-            Self::UnknownAnnotation(_) => Reason::UnknownAnnotation,
+            Self::UnknownAnnotation(_) | Self::Misplaced(_) => Reason::UnknownAnnotation,
             Self::NotEnforced(_) | Self::TagsIgnored(_) => Reason::AnnotationNotEnforced,
             Self::LookupFailed(_) => Reason::LookupFailed,
             Self::PathUnavailable { .. } | Self::DefaultUnavailable(_) => Reason::BackendUnavailable,

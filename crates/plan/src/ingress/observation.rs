@@ -79,7 +79,11 @@ pub fn events(
         }
     };
     for (key, notice) in routes.notices.iter().flat_map(|(key, all)| all.iter().map(move |one| (key, one))) {
-        if !notice.is_normal() {
+        // The reconcile of an Ingress that has the finalizer reports its mistakes.
+        let is_reported = matches!(notice, Notice::Misplaced(_))
+            && !observes_only
+            && observed.get(&key.key()).is_some_and(is_prepared);
+        if !notice.is_normal() && !is_reported {
             add(key.key(), false, notice.reason(), &notice.to_string());
         }
     }

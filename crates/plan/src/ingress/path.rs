@@ -286,7 +286,7 @@ fn may_have_alternatives(expression: &str) -> bool {
     let mut depth = 0;
     expression.chars().any(|c| {
         depth += i32::from(c == '(') - i32::from(c == ')');
-        c == '|' && depth == 0
+        c == '|' && depth <= 0
     })
 }
 

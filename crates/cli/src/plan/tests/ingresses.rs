@@ -359,7 +359,7 @@ fn a_url_is_looked_up_without_any_manifest() {
         let urls = facts["ingresses"]["urls"].as_array().unwrap();
         assert_eq!(urls[0]["service"], "http://api.default.svc.cluster.local:8080");
         assert_eq!(urls[1]["service"], "http://web.default.svc.cluster.local:80");
-        assert_eq!(urls[1]["rule"], 2);
+        assert_eq!(urls[1]["rule"], 3);
     });
 }
 
@@ -425,7 +425,7 @@ fn a_change_of_order_or_of_routing_without_an_edit_is_shown() {
         let config = world.cloudflare.tunnel_configuration(&tunnel).unwrap()["config"].take();
         let (mut swapped, mut verbatim) = (config.clone(), config);
         swapped["ingress"].as_array_mut().unwrap().swap(0, 1);
-        verbatim["ingress"][0]["path"] = "/api".into();
+        verbatim["ingress"][1]["path"] = "/api".into();
         for (config, said) in [
             (swapped, "in match order (the order changes)"),
             (verbatim, "Routing changes for Ingress default/app: path \"/api\""),

@@ -217,7 +217,7 @@ fn a_path_that_is_added_to_five_thousand_is_one_write_of_the_whole_list() {
         let tunnel = world.cloudflare.tunnels()[0]["id"].as_str().unwrap().to_owned();
         let stored = world.cloudflare.tunnel_configuration(&tunnel).unwrap();
         let rules = stored.pointer("/config/ingress").and_then(Value::as_array).unwrap();
-        assert_eq!(rules.len(), LONG * PATHS + 2, "with the last one");
+        assert_eq!(rules.len(), LONG * (PATHS + 1) + 2, "with each host's guard and the last one");
     })
     .unwrap();
 }

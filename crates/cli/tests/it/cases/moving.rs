@@ -181,8 +181,9 @@ fn judge(world: &World, places: &[Place]) -> Result<(), String> {
         }
     }
     let records = edge.objects.values().filter(|record| record["content"].is_string()).count();
+    let guards = places.iter().filter(|place| place.path != "/").count();
     match (edge.rules().count(), records) {
-        left if left == (places.len(), 2 * places.len()) => Ok(()),
+        left if left == (places.len() + guards, 2 * places.len()) => Ok(()),
         (rules, records) => Err(format!("{rules} rules and {records} records are left")),
     }
 }

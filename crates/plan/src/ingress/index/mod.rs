@@ -31,11 +31,12 @@ pub use self::tunnels::TunnelSource;
 use super::attribution::WatchScope;
 use super::mass_removal::PendingRemovals;
 use super::preview::Predicted;
-use super::{IngressConfig, Notice};
+use super::{IngressConfig, Notice, protection};
 use crate::MemberId;
 use crate::OwnerKey;
 use crate::model::unit::Projection;
 use crate::model::version::Source;
+use crate::protective::{Attempt, on_namespace};
 
 /// A point in time, as the time since the process started. Unlike the wall clock, it never goes back.
 pub type Moment = Duration;
@@ -60,6 +61,8 @@ pub struct Index {
     pub(crate) ingresses: Store,
     classes: Store,
     services: Store,
+    /// The protective annotations that are misplaced on Namespaces.
+    namespaces: BTreeMap<String, Vec<Attempt>>,
     /// The change counter.
     changes: u64,
     /// The change counter at the last change to an IngressClass.
@@ -103,6 +106,7 @@ impl Index {
             ingresses: Store::new(Watched::Ingress),
             classes: Store::new(Watched::Class),
             services: Store::new(Watched::Service),
+            namespaces: BTreeMap::new(),
             changes: 0,
             classes_changed: 0,
             ingresses_changed: 0,
@@ -234,7 +238,10 @@ impl Index {
     }
 
     /// Caches a version of an object and queues the reconciles that it affects.
-    pub fn take(&mut self, of: Watched, object: Resource, source: Source, wakes: &mut Wakes) {
+    pub fn take(&mut self, of: Watched, mut object: Resource, source: Source, wakes: &mut Wakes) {
+        if of == Watched::Ingress {
+            protection::correct(&mut object.metadata, self.deletion_guards);
+        }
         let key = object.key();
         let count = self.changes + 1;
         match self.store_mut(of).apply(object, source, count) {
@@ -249,6 +256,21 @@ impl Index {
             StoreChange::Aside => {}
             StoreChange::Content => self.changed(of, &key, wakes),
         }
+    }
+
+    /// Notes a Namespace's labels, or its deletion. Like an IngressClass, it can affect many Ingresses.
+    pub fn take_namespace(
+        &mut self,
+        name: &str,
+        labels: Option<&BTreeMap<String, String>>,
+        wakes: &mut Wakes,
+    ) {
+        let attempts: Vec<Attempt> =
+            labels.into_iter().flat_map(|labels| on_namespace(name, labels)).collect();
+        if self.namespaces.remove(name).unwrap_or_default() != attempts {
+            self.changed(Watched::Class, &Key::new("", name), wakes);
+        }
+        self.namespaces.extend((!attempts.is_empty()).then(|| (name.to_owned(), attempts)));
     }
 
     /// Removes a deleted object and queues the reconciles that it affects.

@@ -13,6 +13,7 @@ use serde_json::Value;
 use crate::ingress::annotations::is_relevant_annotation;
 use crate::ingress::observation::is_observed;
 use crate::model::version::{Source, is_newer};
+use crate::protective::on_class;
 
 /// The built-in kinds that the Ingress controller watches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,12 +42,14 @@ impl Watched {
 
     /// Drops the fields that the controller does not read.
     fn prune(self, mut object: Resource) -> Resource {
-        object.metadata.labels.clear();
+        let attempts = (self == Self::Class).then(|| on_class(&object.metadata)).into_iter().flatten();
+        let protective: Vec<String> = attempts.map(|attempt| attempt.key).collect();
+        object.metadata.labels.retain(|key, _| protective.contains(key));
         match self {
             Self::Ingress => object.metadata.annotations.retain(|key, _| is_relevant_annotation(key)),
             Self::Class => {
                 object.status = Value::Null;
-                object.metadata.annotations.clear();
+                object.metadata.annotations.retain(|key, _| protective.contains(key));
             }
             Self::Service => {
                 object.status = Value::Null;
@@ -172,7 +175,8 @@ pub(crate) fn is_prepared(object: &Resource) -> bool {
 fn content(object: &Resource) -> u64 {
     let mut hasher = DefaultHasher::new();
     let meta = &object.metadata;
-    (&meta.uid, &meta.deletion_timestamp, is_prepared(object), &meta.annotations).hash(&mut hasher);
+    (&meta.uid, &meta.deletion_timestamp, is_prepared(object), &meta.annotations, &meta.labels)
+        .hash(&mut hasher);
     object.spec.to_string().hash(&mut hasher);
     hasher.finish()
 }

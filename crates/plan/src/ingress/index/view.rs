@@ -12,8 +12,9 @@ use crate::ingress::exposure::{HoldReason, IngressState};
 use crate::ingress::host_ownership::{self, HostOwnership};
 use crate::ingress::objects::{Ingress, IngressClass, Service};
 use crate::ingress::observation::{is_frozen, is_observed};
-use crate::ingress::{ExposedIngress, ExposureContext, Notice, Selection, expose, select};
+use crate::ingress::{ExposedIngress, ExposureContext, Notice, Selection, expose, protection, select};
 use crate::model::snapshot::Lookup;
+use crate::protective::on_class;
 use kinds::cloudflared::PathExpression;
 use kinds::names::ingress::ALLOWED_NAMESPACES;
 use kinds::{Key, Resource};
@@ -104,8 +105,16 @@ impl Index {
         };
         let (mut view, mut classes) =
             (RoutingView { at: self.changes, ..RoutingView::default() }, Classes::new());
+        let on_classes: BTreeMap<&str, Vec<_>> = self
+            .classes()
+            .map(|(key, class)| (key.name.as_str(), on_class(&class.metadata).collect()))
+            .collect();
         for (key, row) in rows {
-            let (key, object) = (&OwnerKey::ingress(key.clone()), row.object());
+            let (key, mut object) = (&OwnerKey::ingress(key.clone()), row.object());
+            let of_class = object.spec_str("/ingressClassName").and_then(|name| on_classes.get(name));
+            for attempt in of_class.into_iter().chain(self.namespaces.get(&key.namespace)).flatten() {
+                protection::inherit(&mut object.metadata, attempt, self.deletion_guards);
+            }
             if let Some(name) = object.spec_str("/ingressClassName") {
                 let read = || look_up(&self.classes.rows, &Key::new("", name), IngressClass::read);
                 classes.entry(name.to_owned()).or_insert_with(read);

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
+use cf_api::error::Class as ErrorClass;
 use cf_api::sanitize::one_line;
 use kinds::Resource;
 use serde_json::Value;
@@ -166,7 +167,7 @@ impl Status {
         object: &Resource,
         view: &RoutingView,
         seen: &Observed,
-        cx: &Context<'_>,
+        cx: &mut Context<'_>,
     ) -> Flow<NextCheck> {
         if self.finalizer != Some(false) {
             return Ok(NextCheck::Resync);
@@ -175,6 +176,12 @@ impl Status {
             Ok(None) => return Ok(NextCheck::Resync),
             Ok(Some(why)) => (why, NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
             Err(Step::Done(Err(error))) => {
+                // The zone may have been deleted.
+                let accounts =
+                    cx.index.zones.keys().filter(|_| {
+                        matches!(error.class, Some(ErrorClass::Forbidden | ErrorClass::NotFound))
+                    });
+                accounts.for_each(|account| cx.index.wake_zones(account, cx.wakes));
                 (format!("the Ingress may still be served: {}", error.message), error.again)
             }
             Err(step) => return Err(step),

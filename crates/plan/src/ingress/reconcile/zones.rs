@@ -47,6 +47,7 @@ impl Unit for Zones {
         let before = index.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
         index.unlisted.remove(account);
         let Some(view) = index.view() else { return Ok(NextCheck::Drift) };
+        let is_newer = before.as_ref().is_some_and(|before| before.at < self.at);
         if before.as_ref().is_none_or(|before| before.zones != zones) {
             let mut gone = before.map(|before| before.zones).unwrap_or_default();
             gone.retain(|old| zones.iter().all(|one| one.zone.id != old.zone.id));
@@ -61,7 +62,8 @@ impl Unit for Zones {
             }
             index.wake_ingresses(view.exposed.iter().map(|one| one.exposed.owner.key.clone()), wakes);
         }
-        let inactive = view.exposed.iter().map(|one| &one.exposed);
+        // The warning about an inactive zone waits for a list that is newer than the Ingress.
+        let inactive = view.exposed.iter().filter(|_| is_newer).map(|one| &one.exposed);
         let inactive =
             inactive.filter(|one| one.named_hosts().any(|host| index.inactive_zone(account, host).is_some()));
         wakes.extend(inactive.map(|one| Projection::IngressObject.member(one.owner.key.key())));

@@ -21,7 +21,8 @@ fn outcome(annotations: &str) -> String {
     }
     let first = assemble(&exposed, &[], &RetainedRules::new(), "cluster.local")
         .rules
-        .first()
+        .iter()
+        .find(|rule| rule.source != rules::Source::Guard)
         .map(rules::Rule::to_json);
     let mut rule = first.unwrap_or_default();
     let service = rule["service"].as_str().unwrap().replace("web-a.apps.svc.cluster.local:80", "");

@@ -203,7 +203,7 @@ fn records_of_dns_record_objects_are_theirs() {
                 app.example.com claimed by a DNSRecord that points elsewhere
                   delete r1 TXT _ctic_managed.app.example.com (names a managed tunnel)
                 apps/web DNSRecordConflict: a DNSRecord points host "app.example.com" elsewhere; traffic will not reach this Ingress until that DNSRecord points at the tunnel
-            "#]       "#]],
+            "#]],
         );
     }
     check_dns(

@@ -204,13 +204,13 @@ fn an_expression_is_anchored_unless_the_annotation_says_anywhere() {
         &expect![[r#"
             a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             a.example.com ^/api -> http://web-b.apps.svc.cluster.local:80 (apps/start)
-            a.example.com ^/a.* -> http_status:503 (apps/start)
+            a.example.com ^/.+ -> http_status:503 (apps/start)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/start)
             b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
             b.example.com /api -> http://web-b.apps.svc.cluster.local:80 (apps/anywhere)
             b.example.com ^/app(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/anywhere)
             *  -> http_status:404 (last)
-            apps/start Warning PathRefused: path "/a)|(/b" of host "a.example.com" is skipped: it is not a valid regular expression for cloudflared: a `)` has no matching `(`; remove it, or write `\)`; until it is corrected, requests below "/a" return 503 unless a longer path matches
+            apps/start Warning PathRefused: path "/a)|(/b" of host "a.example.com" is skipped: it is not a valid regular expression for cloudflared: a `)` has no matching `(`; remove it, or write `\)`; until it is corrected, requests below "/" return 503 unless a longer path matches
             apps/typo Warning TransformFailed: invalid value "everywhere" for annotation kflare.dev/path-match, available values: "anywhere" or "start"; the existing tunnel rules are kept
         "#]],
     );

@@ -37,8 +37,6 @@ fn exact_comes_first_on_the_same_path_in_whatever_order_they_are_written() {
         app.example.com ^/login$ -> http://web-b.apps.svc.cluster.local:80 (apps/web)
         app.example.com ^/login(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
         *  -> http_status:404 (last)
-    "#]uster.local:80 (apps/web)
-        *  -> http_status:404 (last)
     "#]];
     for paths in
         ["Prefix /login web-a:80, Exact /login web-b:80", "Exact /login web-b:80, Prefix /login web-a:80"]
@@ -261,7 +259,7 @@ fn five_thousand_rules_are_one_list_in_one_order() {
     };
     let rules = rules_of(&world(&paths));
     let backwards: Vec<String> = paths.iter().rev().cloned().collect();
-    assert_eq!(rules.len(), 5_001);
+    assert_eq!(rules.len(), 5_002);
     assert_eq!(rules, rules_of(&world(&backwards)));
     let live: Vec<Value> = rules.iter().map(crate::ingress::Rule::to_json).collect();
     let live = Lookup::Found(json!({ "ingress": live }));
@@ -270,7 +268,7 @@ fn five_thousand_rules_are_one_list_in_one_order() {
     let Change::Put { config, removed } = change(&live, &rules_of(&world(&more))) else { panic!() };
     assert_eq!(
         (config["ingress"].as_array().unwrap().len(), removed.len()),
-        (5_002, 0),
+        (5_003, 0),
         "all of them at once"
     );
 }
