@@ -240,7 +240,10 @@ impl Overlaid {
     pub(super) fn traffic(&self, extent: Extent) -> IngressObjects {
         let objects = self.objects.iter();
         let objects = objects.filter_map(|((kind, _), object)| Some((watched(kind)?, object.clone())));
-        IngressObjects { objects: Some(objects.collect()), extent }
+        let replaced =
+            self.named.keys().filter_map(|key| self.live.get(&(Watched::Ingress.kind(), key.clone())));
+        let replaced = replaced.cloned().map(Resource::from).collect();
+        IngressObjects { objects: Some(objects.collect()), replaced, extent }
     }
 
     /// The objects without the manifests applied, as input for a dry run that only needs to know which tunnels
@@ -248,7 +251,11 @@ impl Overlaid {
     pub(super) fn before(&self) -> IngressObjects {
         let objects = self.live.iter();
         let objects = objects.filter_map(|((kind, _), object)| Some((watched(kind)?, object.clone().into())));
-        IngressObjects { objects: Some(objects.collect()), extent: Extent::OwnershipOnly }
+        IngressObjects {
+            objects: Some(objects.collect()),
+            replaced: Vec::new(),
+            extent: Extent::OwnershipOnly,
+        }
     }
 
     /// For `kflare uninstall`: treats every Ingress with kflare's finalizer as being deleted, and drops the other

@@ -109,7 +109,8 @@ fn version(state: &State) -> Option<(u64, Vec<String>)> {
 fn world(state: &State) -> (World, BTreeMap<Key, Resource>) {
     let cache = &state.cache;
     let (objects, observed) = state.ingress.as_ref().map(Index::as_managed).unwrap_or_default();
-    let traffic = Some(IngressObjects { objects: Some(objects), extent: Extent::Hosts });
+    let traffic =
+        Some(IngressObjects { objects: Some(objects), extent: Extent::Hosts, replaced: Vec::new() });
     let mut world =
         World { traffic, complete: true, namespaces: cache.namespaces().clone(), ..World::default() };
     for kind in cache.kinds() {

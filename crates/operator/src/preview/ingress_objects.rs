@@ -14,6 +14,8 @@ pub struct IngressObjects {
     /// The objects with their kinds. `None` means that they could not be read, which must not be treated as an empty
     /// list.
     pub objects: Option<Vec<(Watched, Resource)>>,
+    /// The cluster's versions of the Ingresses that the manifests affect.
+    pub replaced: Vec<Resource>,
     /// How much of the Ingress configuration to preview.
     pub extent: Extent,
 }
@@ -49,5 +51,6 @@ impl IngressObjects {
                 known.take_list(of, &held, wakes);
             });
         }
+        state.update_ingress_index(|known, _| known.take_replaced(self.replaced));
     }
 }

@@ -6,16 +6,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use kinds::Resource;
 use serde_json::{Value, json};
 
 use super::backend::UNAVAILABLE;
 use super::exposure::{ExposedIngress, ExternalTargets, HoldReason, IngressState};
-use super::index::Index;
 use super::index::last_sync::LastRulesSync;
+use super::index::store::Store;
 use super::index::view::RoutingView;
+use super::index::{Index, Watched};
 use super::objects::Metadata;
 use super::retained::{LiveRule, namespace_of};
 use super::rules::{Rule, Source};
+use crate::model::version;
 
 /// Whether a rule belongs to an Ingress, by the rule's host, path and service. Other rules are judged by their service.
 pub(super) type KnownRules = BTreeMap<RuleId, bool>;
@@ -38,6 +41,21 @@ impl WatchScope {
 }
 
 impl Index {
+    /// Gives a preview what the operator would remember: the rules of these earlier versions of served Ingresses.
+    pub fn take_replaced(&mut self, ingresses: Vec<Resource>) {
+        let is_held = |key| {
+            self.view_of_one(&key).is_none_or(|view| view.exposed.iter().any(|one| one.exposed.is_held()))
+        };
+        let mut store = Store::new(Watched::Ingress);
+        for ingress in ingresses.into_iter().filter(|ingress| !is_held(ingress.key())) {
+            store.apply(ingress, version::Source::List, 0);
+        }
+        let before = self.view_of(store.rows.iter()).unwrap_or_default();
+        let rules = before.exposed.iter().flat_map(|one| one.exposed.served());
+        let rules = rules.map(|one| ((one.host.clone(), one.expression.clone(), one.service.clone()), false));
+        self.replaced_rules = Some(Arc::new(rules.collect()));
+    }
+
     /// Whether tunnels may have rules to keep for Ingresses that are not watched.
     pub(super) fn keeps_unwatched(&self) -> bool {
         self.deletion_guards && !self.scope.namespaces.is_empty()

@@ -62,3 +62,17 @@ fn a_plan_of_everything_needs_no_crds_and_names_the_ingresses_that_it_leaves_out
         });
     }
 }
+
+#[test]
+fn a_path_that_is_removed_beside_a_paused_ingress_is_not_shown_as_kept() {
+    in_world(options(), async |world| {
+        furnish(world);
+        apply(world, SHOP);
+        let paused = SHOP.replace("{name: app}", "{name: old, annotations: {kflare.dev/paused: 'true'}}");
+        apply(world, &paused.replace("app.example", "old.example"));
+        run(world).await;
+        let findings = ask(world, Ask::apply(&SHOP.replace("path: /api", "path: /v2"))).await.unwrap();
+        let routes = findings.served.unwrap().routes;
+        assert!(routes.reached("https://app.example.com/api").unwrap().rule.service.contains("//web."));
+    });
+}

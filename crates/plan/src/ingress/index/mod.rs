@@ -28,7 +28,7 @@ pub use self::store::Watched;
 use self::store::{Store, StoreChange};
 use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
-use super::attribution::WatchScope;
+use super::attribution::{KnownRules, WatchScope};
 use super::mass_removal::PendingRemovals;
 use super::preview::Predicted;
 use super::{IngressConfig, Notice, protection};
@@ -58,6 +58,8 @@ pub struct Index {
     pub deletion_guards: bool,
     /// The details that `kflare plan` shows. Set only in a preview.
     pub(crate) predicted: Option<Predicted>,
+    /// In a preview, the rules of the Ingresses as they are without the manifests.
+    pub(super) replaced_rules: Option<Arc<KnownRules>>,
     pub(crate) ingresses: Store,
     classes: Store,
     services: Store,
@@ -103,6 +105,7 @@ impl Index {
             scope: WatchScope::default(),
             deletion_guards: true,
             predicted: None,
+            replaced_rules: None,
             ingresses: Store::new(Watched::Ingress),
             classes: Store::new(Watched::Class),
             services: Store::new(Watched::Service),

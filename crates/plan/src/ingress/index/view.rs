@@ -88,7 +88,10 @@ impl Index {
         self.view_of(self.ingresses.rows.get_key_value(key).into_iter())
     }
 
-    fn view_of<'r>(&self, rows: impl Iterator<Item = (&'r Key, &'r Row)> + Clone) -> Option<RoutingView> {
+    pub(crate) fn view_of<'r>(
+        &self,
+        rows: impl Iterator<Item = (&'r Key, &'r Row)> + Clone,
+    ) -> Option<RoutingView> {
         if !self.is_synced() {
             return None;
         }
@@ -122,6 +125,9 @@ impl Index {
             view.add((key, &object, row.is_prepared), &classes, self, &around);
             view.grants
                 .extend(object.annotation(ALLOWED_NAMESPACES).map(|list| (key.clone(), list.to_owned())));
+        }
+        for held in view.exposed.iter_mut().filter(|one| one.exposed.is_held()) {
+            held.exposed.known_rules.clone_from(&self.replaced_rules);
         }
         view.exposed.iter_mut().for_each(|one| self.config.domains.restrict(&mut one.exposed));
         Some(view)

@@ -324,7 +324,7 @@ impl Rules {
         };
         let served = Arc::new(attribution::of_served(last, &self.view));
         for held in self.exposed.iter_mut().filter(|one| one.is_held()) {
-            held.known_rules = Some(Arc::clone(&served));
+            held.known_rules.get_or_insert_with(|| Arc::clone(&served));
         }
         let unwatched = attribution::unwatched(self.live_rules(), &served, &self.view, cx.index);
         let new = unwatched.iter().filter(|one| !last.held.contains(&one.owner.key));
