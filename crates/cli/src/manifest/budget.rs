@@ -17,12 +17,13 @@ pub(super) const COPIED_BYTES_MAX: usize = 32 * 1024 * 1024;
 pub(super) const DEPTH_MAX: usize = 64;
 
 /// How much of each limit the input has used so far.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Budget {
     pub(super) bytes: usize,
     nodes: usize,
     objects: usize,
     copied: usize,
+    reread: usize,
 }
 
 /// A limit that the input exceeds.
@@ -45,6 +46,12 @@ impl Budget {
     pub(super) fn node(&mut self, depth: usize) -> Result<(), Exceeded> {
         spend(&mut self.nodes, 1, NODES_MAX, Exceeded::Nodes)?;
         if depth > DEPTH_MAX { Err(Exceeded::Depth) } else { Ok(()) }
+    }
+
+    /// Counts a document that is parsed again. Returns false once that has cost as much as the largest input.
+    pub(super) fn may_reread(&mut self, bytes: usize) -> bool {
+        self.reread += bytes;
+        self.reread <= BYTES_MAX
     }
 
     pub(super) fn object(&mut self) -> Result<(), Exceeded> {

@@ -1,6 +1,7 @@
 //! Builds the value of one YAML document from the parser's events, as kubectl does: the last of two equal keys wins, a
 //! merge key overrides the keys before it, and keys are converted to strings.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use base64::Engine as _;
@@ -32,14 +33,43 @@ pub(super) type Parsed = (Value, Vec<LineMessage>);
 
 /// Parses one document. Like kubectl, it ignores whatever follows an end marker (`...`).
 pub(super) fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, LineMessage> {
-    let parser = Parser::new_from_str(text);
-    let mut builder =
-        Builder { text, parser, budget, anchors: BTreeMap::new(), warnings: Vec::new(), line: 1 };
-    let value = builder.document().map_err(|problem| match problem {
-        Problem::Syntax(error) => LineMessage { line: Some(error.marker().line()), said: syntax(&error) },
-        Problem::Other(said) => LineMessage { line: Some(builder.line), said },
-    })?;
-    Ok((value, builder.warnings))
+    let mut text = Cow::Borrowed(text);
+    loop {
+        let mut spent = budget.clone();
+        let error = {
+            let (parser, anchors) = (Parser::new_from_str(&text), BTreeMap::new());
+            let mut builder =
+                Builder { text: &text, parser, budget: &mut spent, anchors, warnings: Vec::new(), line: 1 };
+            match builder.document() {
+                Err(Problem::Syntax(error)) => error,
+                Err(Problem::Other(said)) => return Err(LineMessage { line: Some(builder.line), said }),
+                Ok(value) => {
+                    budget.clone_from(builder.budget);
+                    return Ok((value, builder.warnings));
+                }
+            }
+        };
+        let again = respelled(&text, &error).filter(|it| budget.may_reread(it.len()));
+        text = again
+            .ok_or_else(|| LineMessage { line: Some(error.marker().line()), said: syntax(&error) })?
+            .into();
+    }
+}
+
+/// Corrects the place of an error that kubectl tolerates: a comment without a space before it, or the escape `\'`.
+fn respelled(text: &str, error: &ScanError) -> Option<String> {
+    let (before, rest) = text.split_at_checked(error.marker().byte_offset()?)?;
+    match error.kind() {
+        ErrorKind::CommentNotSeparated if rest.starts_with('#') && !before.ends_with(' ') => {
+            Some(format!("{before} {rest}"))
+        }
+        // If another escape is at fault, the error remains, whatever this replaces.
+        ErrorKind::UnknownQuotedScalarEscape => {
+            let at = rest.replace(r"\\", "  ").find(r"\'")?;
+            Some([before, &rest[..at], &rest[at + 1..]].concat())
+        }
+        _ => None,
+    }
 }
 
 enum Problem {
@@ -268,6 +298,11 @@ mod tests {
         for (text, expected) in [
             ("{on: a, 010: b, 1.5: c, 'n': d}", json!({"true": "a", "8": "b", "1.5": "c", "n": "d"})),
             ("{a: 1, <<: [{a: 2, b: 2}, {b: 3, c: 3}], c: 4}", json!({"a": 2, "b": 2, "c": 4})),
+            (
+                "a: \"ü\"# x\nb: ['#'#x\n  ]#x\nc: |#x\n  \"a\"#b\n",
+                json!({"a": "ü", "b": ["#"], "c": "\"a\"#b\n"}),
+            ),
+            (r#"[a\', "\\'\'", b\']"#, json!([r"a\'", r"\''", r"b\'"])),
             ("{'<<': {a: 1}}", json!({"<<": {"a": 1}})),
             ("[!!str 1, !!int '2', !!float 3, !!binary aGk=, !Ref 4]", json!(["1", 2, 3, "hi", "4"])),
             ("a: &x {b: on}\nc: *x\n...\nd: 1\n", json!({"a": {"b": true}, "c": {"b": true}})),
