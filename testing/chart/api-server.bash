@@ -123,6 +123,7 @@ start_release() {
 
 scoped_operators_keep_to_their_namespaces() {
     local team lines
+    local -A ingresses=([a]=true [b]=false)
     for team in a b c; do
         quietly create namespace "$team"
         quietly create secret generic -n "$team" cloudflare-token --from-literal=CF_API_TOKEN="$token"
@@ -133,7 +134,7 @@ scoped_operators_keep_to_their_namespaces() {
     done
     lines=$(wc -l <"$audit")
     for team in a b; do
-        helm_does install "kflare-$team$team" "$CHART" --namespace kflare-system --set "watchNamespaces={$team}"
+        helm_does install "kflare-$team$team" "$CHART" --namespace kflare-system --set "watchNamespaces={$team},serveIngresses=${ingresses[$team]}"
         start_release "kflare-$team$team"
     done
     for team in a b; do

@@ -10,7 +10,7 @@ of resolved.roleNamespaces, and `secrets` for each of resolved.secretNamespaces.
 {{- $role := ternary "manager" "ingress" $v.customResources -}}
 {{- /* The default tunnel's cloudflared runs in the release's namespace even if that is not watched. */ -}}
 {{- $own := index $generated (print $role "Namespace") -}}
-{{- if $resolved.roleNamespaces }}{{ $own = concat $own $generated.ingressNamespace | uniq }}{{ end -}}
+{{- if and $resolved.roleNamespaces $v.serveIngresses }}{{ $own = concat $own $generated.ingressNamespace | uniq }}{{ end -}}
 {{- $rules := dict "cluster" list "own" $own "watched" list "secrets" list -}}
 {{- range index $generated (print $role "Cluster") }}{{ include "kflare.placeRule" (list $ $rules .) }}{{ end -}}
 
@@ -18,6 +18,9 @@ of resolved.roleNamespaces, and `secrets` for each of resolved.secretNamespaces.
 {{- range $place, $list := $added }}{{ $_ := set $rules $place (concat (index $rules $place) ($list | default list)) }}{{ end -}}
 {{- if $v.observeOnly -}}
   {{- range $place, $list := $rules }}{{ $_ := set $rules $place (include "kflare.observerRules" $list | fromJsonArray) }}{{ end -}}
+{{- end -}}
+{{- if not $v.serveIngresses -}}
+  {{- range $place, $list := $rules }}{{ $_ := set $rules $place (include "kflare.rulesWithoutIngresses" $list | fromJsonArray) }}{{ end -}}
 {{- end -}}
 {{- toJson $rules -}}
 {{- end -}}
@@ -76,6 +79,20 @@ own:
     {{- if has . $theirs }}{{ $_ := set $rule "verbs" (include "kflare.readVerbs" $rule | fromJsonArray) }}{{ end -}}
   {{- end -}}
   {{- if $rule.verbs }}{{ $kept = append $kept $rule }}{{ end -}}
+{{- end -}}
+{{- toJson $kept -}}
+{{- end -}}
+
+{{/* Takes a list of rules, and removes those that only the Ingress controller and its cloudflared need. */}}
+{{- define "kflare.rulesWithoutIngresses" -}}
+{{- $kept := list -}}
+{{- range . -}}
+  {{- $resources := without .resources "ingresses" "ingresses/status" "ingressclasses" "services" "deployments" "poddisruptionbudgets" -}}
+  {{- /* The Lease is patched only to record the default tunnel. */ -}}
+  {{- if has "leases" $resources }}{{ $_ := set . "verbs" (without .verbs "patch") }}{{ end -}}
+  {{- if and $resources (not (has "cloudflare-tunnel-ingress-controller.strrl.dev" (.resourceNames | default list))) -}}
+    {{- $kept = append $kept (set . "resources" $resources) -}}
+  {{- end -}}
 {{- end -}}
 {{- toJson $kept -}}
 {{- end -}}
