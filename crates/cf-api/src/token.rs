@@ -51,6 +51,11 @@ pub enum TokenError {
     /// The value is longer than [`TOKEN_MAX`] bytes.
     #[error("the token is too long")]
     TooLong,
+    /// The value has the format of a Global API Key, which Cloudflare does not accept as a bearer token.
+    #[error(
+        "this is a Global API Key, but kflare needs an API token: create one under My Profile > API Tokens"
+    )]
+    GlobalKey,
 }
 
 impl Secret {
@@ -149,6 +154,11 @@ fn check(text: &str) -> Result<(), TokenError> {
     if text.len() > TOKEN_MAX {
         return Err(TokenError::TooLong);
     }
+    // A key without the prefix is hexadecimal. One of 40 digits could also be a token.
+    let is_old_key = matches!(text.len(), 37..=39 | 41..=45) && text.bytes().all(|c| c.is_ascii_hexdigit());
+    if is_old_key || text.starts_with("cfk_") {
+        return Err(TokenError::GlobalKey);
+    }
     Ok(())
 }
 
@@ -180,7 +190,9 @@ mod tests {
     #[test]
     fn what_is_no_token_has_its_reason() {
         let long = "a".repeat(TOKEN_MAX + 1);
-        let table: [(&[u8], TokenError); 22] = [
+        let table: [(&[u8], TokenError); 24] = [
+            (b"0123456789abcdef0123456789abcdef01234\n", TokenError::GlobalKey),
+            (b"cfk_abc", TokenError::GlobalKey),
             (b"", TokenError::Empty),
             (b" \n", TokenError::Empty),
             (b"Bearer abc", TokenError::Bearer),

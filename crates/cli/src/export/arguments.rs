@@ -9,6 +9,8 @@ use harness::text::nearest::nearest;
 use kinds::Kind;
 use kinds::hooks::domain_name;
 
+use crate::flags::text::trimmed;
+
 /// Kubernetes' limit on the name of a namespace, and on each part of another name.
 const LABEL_CHARACTERS_MAX: usize = 63;
 
@@ -22,7 +24,7 @@ pub struct ExportArguments {
     /// ID of the Cloudflare account
     ///
     /// The API token comes from CLOUDFLARE_API_TOKEN, and needs only read permissions.
-    #[arg(long, env = "CLOUDFLARE_ACCOUNT_ID", value_name = "ID")]
+    #[arg(long, env = "CLOUDFLARE_ACCOUNT_ID", value_name = "ID", value_parser = trimmed)]
     pub account_id: Option<String>,
 
     /// Export only this zone, and the tunnels, Workers and storage that it uses (repeatable)
@@ -35,7 +37,8 @@ pub struct ExportArguments {
 
     /// Namespace to write into the manifests
     ///
-    /// By default they have none, so kubectl uses that of its context.
+    /// The exported CloudflareAccount admits only this namespace. By default it admits all, and kubectl uses the namespace
+    /// of its context.
     #[arg(long, short = 'n', env = "KFLARE_NAMESPACE", value_name = "NAME", value_parser = namespace)]
     pub namespace: Option<String>,
 
@@ -65,7 +68,7 @@ pub struct ExportArguments {
     pub from_zone_file: Option<PathBuf>,
 
     /// Base URL of the Cloudflare API
-    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL)]
+    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
     pub cloudflare_api_url: String,
 }
 
@@ -98,7 +101,7 @@ impl ExportArguments {
 }
 
 fn zone(text: &str) -> Result<String, String> {
-    domain_name::parse(text).map_err(|error| format!("the name {error}"))
+    domain_name::parse(text.trim()).map_err(|error| format!("the name {error}"))
 }
 
 fn kind(text: &str) -> Result<&'static Kind, String> {
@@ -115,6 +118,10 @@ fn kind(text: &str) -> Result<&'static Kind, String> {
 }
 
 fn namespace(text: &str) -> Result<String, &'static str> {
+    label(text.trim())
+}
+
+fn label(text: &str) -> Result<String, &'static str> {
     let is_valid = text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'z' | b'-'))
         && (1..=LABEL_CHARACTERS_MAX).contains(&text.len())
         && text.trim_matches('-') == text;
@@ -126,7 +133,8 @@ fn namespace(text: &str) -> Result<String, &'static str> {
 }
 
 fn resource_name(text: &str) -> Result<String, &'static str> {
-    text.split('.').try_for_each(|part| namespace(part).map(drop)).map(|()| text.to_owned())
+    let text = text.trim();
+    text.split('.').try_for_each(|part| label(part).map(drop)).map(|()| text.to_owned())
 }
 
 /// Other commands take a format after `-o`, which would silently become a directory here.

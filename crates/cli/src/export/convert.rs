@@ -124,7 +124,7 @@ impl Converter<'_> {
         let kind = object.kind();
         let Some((reference, parent)) = kind.parent().zip(object.parent.map(|at| &inventory.objects[at]))
         else {
-            return Ok(Some(account_spec(object).into()));
+            return Ok(Some(account_spec(object, self.arguments.namespace.as_deref()).into()));
         };
         let resource = self.verifier.resource(parent);
         let find = |kind: &'static str, word: &str| {
@@ -161,24 +161,36 @@ impl Converter<'_> {
     }
 
     fn annotations(&self, inventory: &Inventory, object: &Object) -> Map<String, Value> {
-        let policy = match (self.arguments.observe, inventory.is_from_file) {
+        let holds_data = object.kind().holds_data;
+        let policy = match (self.arguments.observe, holds_data) {
             _ if object.parent.is_none() => return Map::new(),
             (true, _) => (names::MANAGEMENT_POLICY, "observe"),
-            (false, true) => (names::ADOPTION_POLICY, "adopt-or-create"),
-            (false, false) => (names::ADOPTION_POLICY, "adopt"),
+            (false, false) => (names::ADOPTION_POLICY, "adopt-or-create"),
+            // An empty replacement would hide that the data is lost.
+            (false, true) => (names::ADOPTION_POLICY, "adopt"),
         };
         let is_ambiguous = object.kind().routes.ruleset.is_some() || self.keys[&scoped_key(object)] > 1;
         let id = (is_ambiguous && !inventory.is_from_file).then(|| (names::ADOPT_ID, object.id()));
-        [policy].into_iter().chain(id).map(|(name, value)| (name.to_owned(), json!(value))).collect()
+        // The manifest may replace that of the resource that created the object, which then does not count as adopted.
+        let retain = holds_data.then_some((names::DELETION_POLICY, "retain"));
+        [policy]
+            .into_iter()
+            .chain(id)
+            .chain(retain)
+            .map(|(name, value)| (name.to_owned(), json!(value)))
+            .collect()
     }
 }
 
 /// The spec of an account. It names the token Secret that the manual and the samples use.
-fn account_spec(account: &Object) -> Value {
+fn account_spec(account: &Object, namespace: Option<&str>) -> Value {
     let (kind, mut spec) = (account.kind(), json!({}));
     if let Some((pointer, secret)) = kind.identity.spec.zip(kind.secret) {
         put(&mut spec, pointer, json!(account.id()));
         spec[secret.field] = json!({ "name": SECRET_NAME, "namespace": SECRET_NAMESPACE });
+    }
+    if let Some(namespace) = namespace {
+        spec["allowedNamespaces"] = json!({ "names": [namespace] });
     }
     spec
 }

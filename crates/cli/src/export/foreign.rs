@@ -5,6 +5,7 @@ use std::rc::Rc;
 use std::slice;
 
 use kinds::hooks::rule::REF_PREFIX;
+use kinds::names::ingress::CONTROLLER;
 use plan::ingress::owner_record;
 use serde_json::Value;
 
@@ -23,10 +24,22 @@ const OTHER_TYPES: [&str; 4] = ["MX", "NS", "SRV", "TXT"];
 const READ_ONLY: [&str; 3] = ["read_only", "email_routing", "managed_by_apps"];
 
 const EXTERNAL_DNS: &str = "external-dns owns it";
-const INGRESS: &str = "an Ingress controller owns it";
+pub(super) const INGRESS: &str = "an Ingress controller owns it";
 
 /// The indexes of one zone's records, by name and type.
 type Records = BTreeMap<(String, String), Vec<usize>>;
+
+/// Returns the name of the tunnel that a record shows to be an Ingress controller's.
+pub(super) fn ingress_tunnel(record: &Value, zone: &str) -> Option<String> {
+    let owner = || owner_record::read(text(record, "name"), text(record, "content"), zone);
+    commented_tunnel(record).or_else(|| Some(owner()?.1.tunnel))
+}
+
+/// Early versions of STRRL's ingress controller wrote no ownership record, but named the tunnel in the CNAME's comment.
+fn commented_tunnel(record: &Value) -> Option<String> {
+    let rest = text(record, "comment").strip_prefix("managed by ")?.strip_prefix(CONTROLLER)?;
+    Some(rest.strip_prefix(", tunnel [")?.strip_suffix(']')?.to_owned())
+}
 
 /// Gives each such object its obstacle.
 pub(super) fn mark(inventory: &mut Inventory) {
@@ -38,6 +51,10 @@ pub(super) fn mark(inventory: &mut Inventory) {
         zones.entry(zone).or_default().entry(key).or_default().push(at);
         if object.wire["locked"] == true || READ_ONLY.iter().any(|flag| object.wire["meta"][flag] == true) {
             owned.push((at, "it is read-only, because another Cloudflare product manages it"));
+        }
+        if let Some(tunnel) = commented_tunnel(&record) {
+            owned.push((at, INGRESS));
+            tunnels.insert(tunnel);
         }
         if record["type"] == "TXT" {
             marks.push((at, zone, record));

@@ -11,7 +11,7 @@ mod files;
 mod foreign;
 mod names;
 mod object;
-mod read;
+pub(crate) mod read;
 mod summary;
 #[cfg(test)]
 mod tests;

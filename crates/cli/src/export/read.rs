@@ -1,6 +1,7 @@
 //! Reads the objects of an account: one list per kind and parent, and then the details of the selected objects.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::rc::Rc;
 
@@ -10,17 +11,18 @@ use futures::{StreamExt, stream};
 use http::header::CONTENT_TYPE;
 use kinds::export::{Download, DownloadedFile, Export};
 use kinds::hooks::put;
-use kinds::table::{Lifecycle, Paging, UploadRoute};
+use kinds::names::ingress::CONFIGURATION_KIND;
+use kinds::table::{Lifecycle, Paging, Parents, UploadRoute};
 use kinds::{Kind, Resource};
 use operator::cloudflare::reader::{Reader, is_temporary};
 use plan::ReadResponse;
-use plan::inventory::ObjectList;
+use plan::inventory::{ObjectList, id_of};
 use plan::model::snapshot::ReadFault;
 use plan::observe::fold::unexpected_response;
 use serde_json::{Value, json};
 
 use super::arguments::ExportArguments;
-use super::object::{Inventory, Object, State, Unread, ZONE};
+use super::object::{Inventory, Object, RECORD, State, Unread, ZONE};
 use super::{foreign, names};
 use crate::output::progress::ProgressHandle;
 use crate::plan::TOKEN;
@@ -71,6 +73,7 @@ pub(super) async fn account(
         reading.read_details(kind).await?;
         reading.select_referenced(kind);
     }
+    reading.mark_ingress_tunnels().await?;
     Ok(reading.inventory)
 }
 
@@ -135,6 +138,70 @@ impl Reading<'_> {
         let why = refusal(list.kind, fault)?;
         self.inventory.unread.push(Unread { list: Rc::clone(list), parent, why });
         Ok(())
+    }
+
+    /// Looks for ownership records in every zone that a selected tunnel serves, whether or not that zone is exported. An
+    /// adopted copy of an Ingress controller's rules would keep a Service public after its Ingress is deleted.
+    async fn mark_ingress_tunnels(&mut self) -> anyhow::Result<()> {
+        let configurations = self
+            .inventory
+            .objects
+            .iter()
+            .filter(|it| it.kind().name == CONFIGURATION_KIND && it.is_exportable());
+        let tunnels: Vec<(usize, Vec<Value>)> = configurations
+            .filter_map(|it| Some((it.parent?, it.wire["config"]["ingress"].as_array()?.clone())))
+            .collect();
+        if tunnels.is_empty() {
+            return Ok(());
+        }
+        let (zones, mut owners) =
+            (self.children(ZONE, self.account).await?.unwrap_or_default(), BTreeMap::new());
+        for (at, rules) in tunnels {
+            for rule in &rules {
+                let Some(host) = rule["hostname"].as_str() else { continue };
+                let zones = zones.iter().filter_map(|(id, zone)| Some((id, zone["name"].as_str()?)));
+                let zone =
+                    zones.filter(|(_, name)| is_in_zone(host, name)).max_by_key(|(_, name)| name.len());
+                if let Some((id, name)) = zone.filter(|(id, _)| !owners.contains_key(id)) {
+                    let named = |(_, record)| foreign::ingress_tunnel(&record, name);
+                    let records = self.children(RECORD, id).await?;
+                    owners.insert(id, records.map(|it| Vec::from_iter(it.into_iter().filter_map(named))));
+                }
+                let tunnel = &mut self.inventory.objects[at];
+                let why = match zone.and_then(|(id, _)| owners[id].as_ref()) {
+                    Some(names) if names.iter().any(|name| tunnel.wire["name"] == *name) => {
+                        foreign::INGRESS.to_owned()
+                    }
+                    None if rule["service"].as_str().is_some_and(|it| it.contains(".svc.")) => format!(
+                        "an Ingress controller may own it; to tell, the token needs \"Zone: Read\" and \"DNS: Read\" for {host}"
+                    ),
+                    _ => continue,
+                };
+                tunnel.obstacle.get_or_insert(why);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the ID and normalized form of a kind's objects under a parent, or `None` if Cloudflare refuses the list.
+    async fn children(&self, kind: &str, parent: &str) -> anyhow::Result<Option<Vec<(String, Value)>>> {
+        let Some(kind) = kinds::kind(kind) else { return Ok(None) };
+        let entry =
+            |wire: &Value| (id_of(kind, wire).to_owned(), (kind.hooks.canonical)(wire, &Parents::new()));
+        let known = self
+            .inventory
+            .objects
+            .iter()
+            .filter(|it| it.kind().name == kind.name && it.list.parent == parent);
+        let known: Vec<_> = known.map(|it| entry(&it.wire)).collect();
+        let Some(list) = ObjectList::all(kind, self.account, parent).pop().filter(|_| known.is_empty())
+        else {
+            return Ok(Some(known));
+        };
+        match objects(self.reader, &list).await {
+            Ok(found) => Ok(Some(found.iter().map(entry).collect())),
+            Err(fault) => refusal(kind, &fault).map(|_| None),
+        }
     }
 
     /// Applies `--zone`. The other zones stay in the inventory, so that names do not depend on the selection.
@@ -246,7 +313,14 @@ async fn get(
     reader.one(&list.get(template, id).ok_or_else(unexpected_response)?).await
 }
 
-async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
+/// Whether a hostname is in the zone with this name.
+pub(crate) fn is_in_zone(host: &str, zone: &str) -> bool {
+    let zone = kinds::hooks::domain_name::parse(zone).unwrap_or_default();
+    host.strip_suffix(&zone).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+}
+
+/// Reads all objects of a list.
+pub(crate) async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
     let (request, paging) = list.request().ok_or_else(unexpected_response)?;
     let unlisted = list.kind.routes.list.is_none().then_some(Paging::Cursor(PAGE_SIZE));
     let response = match paging.or(unlisted) {

@@ -32,6 +32,15 @@ pub(super) fn render(inventory: &Inventory, documents: &[Document], arguments: &
         let (name, domain) = (&zone.name, inventory.title(zone));
         notes.push(format!("the records need a Zone named {name} for {domain} in their namespace"));
     }
+    if documents.iter().any(|document| document.kind.secret.is_some()) {
+        let admitted = match &arguments.namespace {
+            Some(namespace) => format!("only the namespace {namespace}"),
+            None => "all namespaces, unless you pass -n".to_owned(),
+        };
+        notes.push(format!(
+            "the CloudflareAccount admits {admitted}; if you already have one, pass --account-ref"
+        ));
+    }
     if documents.iter().any(|document| document.is_large) {
         notes.push(
             "some manifests are too large for a client-side apply; use `kubectl apply --server-side`"

@@ -11,6 +11,8 @@ use plan::ingress::comment::Template;
 use plan::ingress::domain_filter::{Domain, DomainFilter};
 use plan::ingress::host_ownership::HostOwnership;
 
+use crate::flags::text::trimmed;
+
 const INGRESS: &str = "Ingress";
 
 /// The Ingress flags. A token, an account and a tunnel name together define the default tunnel, which serves Ingresses
@@ -22,26 +24,26 @@ pub struct IngressArguments {
     ///
     /// It needs the permissions Zone Read, DNS Edit and Cloudflare Tunnel Edit. Prefer setting the environment variable
     /// from a Secret, because other users can see the arguments of a process.
-    #[arg(long, env = "CLOUDFLARE_API_TOKEN", value_name = "TOKEN", hide_env_values = true)]
+    #[arg(long, env = "CLOUDFLARE_API_TOKEN", value_name = "TOKEN", hide_env_values = true, value_parser = trimmed)]
     pub cloudflare_api_token: Option<String>,
 
     /// Cloudflare account ID
     ///
     /// The account that contains the default tunnel.
-    #[arg(long, env = "CLOUDFLARE_ACCOUNT_ID", value_name = "ID")]
+    #[arg(long, env = "CLOUDFLARE_ACCOUNT_ID", value_name = "ID", value_parser = trimmed)]
     pub cloudflare_account_id: Option<String>,
 
     /// CloudflareAccount for the default tunnel
     ///
     /// Supplies the token and the account ID, instead of --cloudflare-api-token and --cloudflare-account-id. A new
     /// token in its Secret takes effect without a restart.
-    #[arg(long, hide_short_help = true, env = "CLOUDFLARE_ACCOUNT", value_name = "NAME")]
+    #[arg(long, hide_short_help = true, env = "CLOUDFLARE_ACCOUNT", value_name = "NAME", value_parser = trimmed)]
     pub cloudflare_account: Option<String>,
 
     /// Name of the default tunnel
     ///
     /// The default tunnel serves Ingresses whose IngressClass names no Tunnel. It is created if it does not exist.
-    #[arg(long, env = "CLOUDFLARE_TUNNEL_NAME", value_name = "NAME")]
+    #[arg(long, env = "CLOUDFLARE_TUNNEL_NAME", value_name = "NAME", value_parser = trimmed)]
     pub cloudflare_tunnel_name: Option<String>,
 
     /// Value of the kubernetes.io/ingress.class annotation that selects kflare
@@ -50,12 +52,13 @@ pub struct IngressArguments {
         hide_short_help = true,
         env = "INGRESS_CLASS",
         value_name = "NAME",
-        default_value = "cloudflare-tunnel"
+        default_value = "cloudflare-tunnel",
+        value_parser = trimmed
     )]
     pub ingress_class: String,
 
     /// Value of an IngressClass's spec.controller that selects kflare
-    #[arg(long, hide_short_help = true, env = "CONTROLLER_CLASS", value_name = "NAME", default_value = names::CONTROLLER)]
+    #[arg(long, hide_short_help = true, env = "CONTROLLER_CLASS", value_name = "NAME", default_value = names::CONTROLLER, value_parser = trimmed)]
     pub controller_class: String,
 
     /// DNS domain of the cluster's Services
@@ -64,7 +67,8 @@ pub struct IngressArguments {
         hide_short_help = true,
         env = "CLUSTER_DOMAIN",
         value_name = "DOMAIN",
-        default_value = "cluster.local"
+        default_value = "cluster.local",
+        value_parser = trimmed
     )]
     pub cluster_domain: String,
 

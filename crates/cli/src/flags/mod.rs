@@ -9,3 +9,4 @@ pub mod manifests;
 pub mod ownership;
 pub mod scope;
 pub(crate) mod selector;
+pub(crate) mod text;

@@ -104,6 +104,7 @@ pub(crate) fn namespace(text: &str) -> Result<String, String> {
 
 /// Validates a Lease name. It is leaked, because the process uses it until it exits.
 fn lease(text: &str) -> Result<&'static str, String> {
+    let text = text.trim();
     if text.is_empty() {
         return Ok(kinds::names::LEASE);
     }

@@ -13,6 +13,7 @@ use crate::flags::manifests::ManifestArguments;
 use crate::flags::ownership::OwnershipArguments;
 use crate::flags::scope::LeaseArguments;
 use crate::flags::selector;
+use crate::flags::text::trimmed;
 
 /// Arguments of `kflare plan`.
 #[derive(Args, Debug)]
@@ -78,18 +79,18 @@ pub struct PlanArguments {
     pub kubeconfig: Option<PathBuf>,
 
     /// Kubeconfig context to use instead of the current one
-    #[arg(long, env = "KFLARE_CONTEXT", value_name = "NAME")]
+    #[arg(long, env = "KFLARE_CONTEXT", value_name = "NAME", value_parser = trimmed)]
     pub context: Option<String>,
 
     /// Namespace for manifests that do not set one
     ///
     /// Defaults to the namespace of the kubeconfig context, or `default`. As in kubectl, a manifest that sets a
     /// different namespace is rejected.
-    #[arg(long, short = 'n', env = "KFLARE_NAMESPACE", value_name = "NAME")]
+    #[arg(long, short = 'n', env = "KFLARE_NAMESPACE", value_name = "NAME", value_parser = trimmed)]
     pub namespace: Option<String>,
 
     /// Base URL of the Cloudflare API
-    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL)]
+    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
     pub cloudflare_api_url: String,
 
     /// The operator's default deletion policy
@@ -110,7 +111,7 @@ pub struct PlanArguments {
     /// Namespace of the operator
     ///
     /// The operator's Lease in this namespace records whether kflare manages the default tunnel.
-    #[arg(long, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system")]
+    #[arg(long, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
     pub operator_namespace: String,
 
     /// Output format

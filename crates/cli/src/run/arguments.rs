@@ -17,6 +17,7 @@ use crate::flags::ingress::IngressArguments;
 use crate::flags::log_format::LogFormat;
 use crate::flags::ownership::OwnershipArguments;
 use crate::flags::scope::{ScopeArguments, namespace};
+use crate::flags::text::trimmed;
 
 const LOGGING: &str = "Logging";
 
@@ -33,7 +34,7 @@ pub struct RunArguments {
     /// Kubeconfig context to use
     ///
     /// Defaults to the current context.
-    #[arg(long, env = "KFLARE_CONTEXT", value_name = "NAME")]
+    #[arg(long, env = "KFLARE_CONTEXT", value_name = "NAME", value_parser = trimmed)]
     pub context: Option<String>,
 
     /// Namespace of the leader election Lease
@@ -62,7 +63,7 @@ pub struct RunArguments {
     /// Base URL of the Cloudflare API
     ///
     /// Change it to use a proxy or a sandbox. HTTPS_PROXY and NO_PROXY also apply.
-    #[arg(long, hide_short_help = true, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL)]
+    #[arg(long, hide_short_help = true, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
     pub cloudflare_api_url: String,
 
     /// Time between drift checks

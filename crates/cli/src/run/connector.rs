@@ -12,6 +12,7 @@ use operator::ingress::ConnectorConfig;
 use plan::connector::{Customization, Pods, Replicas};
 
 use super::arguments::positive;
+use crate::flags::text::trimmed;
 
 const CONNECTOR: &str = "cloudflared";
 
@@ -32,7 +33,7 @@ pub struct ConnectorArguments {
     ///
     /// Without this flag, an existing Deployment keeps its image, and a new one runs Cloudflare's own
     /// `cloudflare/cloudflared:2026.11.2`.
-    #[arg(long, hide_short_help = true, env = "CLOUDFLARED_IMAGE", value_name = "IMAGE")]
+    #[arg(long, hide_short_help = true, env = "CLOUDFLARED_IMAGE", value_name = "IMAGE", value_parser = trimmed)]
     pub cloudflared_image: Option<String>,
 
     /// Pull policy of the cloudflared image
@@ -84,7 +85,7 @@ pub struct ConnectorArguments {
     /// Deployment in --namespace that owns cloudflared
     ///
     /// Deleting that Deployment also deletes cloudflared. Without this flag, cloudflared keeps running.
-    #[arg(long, hide_short_help = true, env = "CONTROLLER_DEPLOYMENT_NAME", value_name = "NAME")]
+    #[arg(long, hide_short_help = true, env = "CONTROLLER_DEPLOYMENT_NAME", value_name = "NAME", value_parser = trimmed)]
     pub controller_deployment_name: Option<String>,
 }
 

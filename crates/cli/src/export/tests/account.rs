@@ -58,6 +58,8 @@ fn a_zone_is_exported_with_what_it_uses() {
             Cloudflare does not reveal the secrets of Workers. Create these Secrets with their current values, which kflare cannot check and will send with its next upload:
               kubectl -n dns create secret generic api-secrets --from-literal=KEY="${SECRET_KEY:?}"
 
+            Note: the CloudflareAccount admits only the namespace dns; if you already have one, pass --account-ref.
+
             Next, check what applying would do: kflare plan -k out
         "#]].assert_eq(&output.summary);
     });
@@ -328,4 +330,37 @@ fn files_are_overwritten_only_with_force() {
          Warning: the overwritten files no longer define DNSRecord example-com-a-a. Pruning would delete those.\n"
     );
     fs::remove_dir_all(&directory).unwrap();
+}
+
+#[test]
+fn the_tunnel_of_an_ingress_controller_is_skipped_whatever_is_exported() {
+    in_world(Options::default(), async |world| {
+        let zone = add_zone(world, "example.com");
+        for name in ["marked", "commented", "free"] {
+            let id =
+                world.cloudflare.put_tunnel(ACCOUNT_ID, &json!({"name": name, "config_src": "cloudflare"}));
+            let rule =
+                json!({"hostname": format!("{name}.example.com"), "service": "http://a.b.svc.cluster.local"});
+            let rules = json!({"ingress": [rule, {"service": "http_status:404"}]});
+            world.cloudflare.configure_tunnel(&id.unwrap(), &rules).unwrap();
+        }
+        let mark = "_ctic_managed.marked.example.com";
+        add_record(
+            world,
+            &zone,
+            "TXT",
+            mark,
+            &plan::ingress::owner_record::content(mark, "marked.example.com", "marked"),
+        );
+        let comment = "managed by strrl.dev/cloudflare-tunnel-ingress-controller, tunnel [commented]";
+        let record =
+            json!({"type": "CNAME", "name": "commented", "content": "example.net", "comment": comment});
+        world.cloudflare.put_record(&zone, record).unwrap();
+        let tunnels = async || export(world, "--kinds tunnelconfiguration").await.unwrap();
+        let output = tunnels().await;
+        assert_eq!(output.names()[1..], ["Tunnel/free", "TunnelConfiguration/free"]);
+        assert!(output.summary.contains("admits all namespaces"), "{}", output.summary);
+        world.cloudflare.set_token(TOKEN, Token::all(ACCOUNT_ID).with_permissions([Permission::TunnelRead]));
+        assert!(tunnels().await.summary.contains("Tunnel marked: an Ingress controller may own it"));
+    });
 }

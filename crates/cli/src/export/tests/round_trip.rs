@@ -119,3 +119,30 @@ fn a_worker_that_was_deployed_after_the_export_is_not_taken_to_be_in_sync() {
         assert_eq!(planned(world, &text).await["summary"]["calls"], 1);
     });
 }
+
+#[test]
+fn what_is_deleted_in_the_dashboard_is_recreated_unless_it_held_data() {
+    in_world(Options::default(), async |world| {
+        let zone = add_zone(world, "example.com");
+        let [record, _] = ["192.0.2.1", "192.0.2.2"].map(|it| add_record(world, &zone, "A", "www", it));
+        let objects = [
+            ("worker", ACCOUNT_ID, "name", "api"),
+            ("list", ACCOUNT_ID, "name", "office"),
+            ("rule", &zone, "ref", "theirs"),
+            ("kv", ACCOUNT_ID, "title", "sessions"),
+        ];
+        for (product, scope, field, key) in objects {
+            put(world, product, scope, json!({ field: key }));
+        }
+        apply(world, &export(world, "-n default").await.unwrap().text());
+        run(world).await;
+        world.cloudflare.remove_record(&zone, &record);
+        for (product, _, _, key) in objects {
+            world.cloudflare.delete_object(product, key).unwrap();
+        }
+        world.start();
+        tokio::time::sleep(std::time::Duration::from_mins(5)).await;
+        let counts = objects.map(|(product, ..)| world.cloudflare.objects_of(product).len());
+        assert_eq!((world.cloudflare.record_count(&zone), counts), (2, [1, 1, 1, 0]));
+    });
+}
