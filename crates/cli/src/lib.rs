@@ -3,6 +3,7 @@
 //! The commands do not decide what to write to Cloudflare. The `plan` crate decides that, and the `operator` crate
 //! carries it out.
 
+pub mod check;
 mod cluster;
 pub mod command_line;
 pub mod completions;

@@ -34,7 +34,12 @@ pub(crate) struct OutdatedCrd {
 }
 
 impl OutdatedCrd {
-    /// Whether the operator must refuse to start with this CRD.
+    /// Whether this is the CRD of that kind.
+    pub(crate) fn is_of(&self, kind: &kinds::Kind) -> bool {
+        self.definition == super::optional::crd_name(kind)
+    }
+
+    /// Whether the operator cannot reconcile the kind with this CRD.
     pub(crate) fn is_fatal(&self) -> bool {
         self.is_fatal
     }

@@ -12,6 +12,11 @@ const ROLE: &str = "deploy/rbac/manager.yaml";
 /// The manifest that adds kflare's kinds to the built-in `view` role.
 const VIEW_ROLE: &str = "deploy/rbac/view.yaml";
 
+/// The advice for missing or outdated CRDs and roles. Roles come first, because deletions wait while the operator may
+/// not list an installed kind.
+pub(crate) const UPGRADE: &str = "install the roles and CRDs of this version, which keeps all resources: upgrade the \
+    chart or, without Helm, run `kubectl apply -f deploy/rbac` and then `kflare crds | kubectl apply -f -`";
+
 /// The prefix of `resource` in an error about a single Secret.
 const SECRET: &str = "Secret ";
 
@@ -108,12 +113,7 @@ impl ClusterError {
                  {VIEW_ROLE} extends to kflare's kinds: \
                  `kubectl create clusterrolebinding NAME --clusterrole view --user USER`"
             ),
-            Self::MissingCrds(_) | Self::OtherVersion { .. } => {
-                "install the CRDs for this version of kflare: `kflare crds | kubectl apply -f -`".to_owned()
-            }
-            Self::OutdatedCrds(_) => {
-                "update the CRDs, which keeps all existing resources: `kflare crds | kubectl apply -f -`".to_owned()
-            }
+            Self::MissingCrds(_) | Self::OtherVersion { .. } | Self::OutdatedCrds(_) => UPGRADE.to_owned(),
             Self::NoSuchNamespace(name) => {
                 format!("create it with `kubectl create namespace {name}`, or select another with --namespace")
             }

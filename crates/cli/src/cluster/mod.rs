@@ -5,6 +5,8 @@
 
 pub(super) mod crds;
 mod error;
+pub(super) mod leader;
+pub(super) mod list;
 pub(super) mod optional;
 mod preflight;
 
@@ -15,8 +17,8 @@ use hyper_util::client::proxy::matcher::Matcher;
 use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::{Client, Config};
 
-pub(crate) use self::error::ClusterError;
 use self::error::DEFAULT_KUBECONFIG;
+pub(crate) use self::error::{ClusterError, UPGRADE};
 pub(super) use self::preflight::{Installed, check, check_ingresses, check_namespace, timed_request};
 
 /// Creates a client and returns it with the server's address in a form that is safe to print.

@@ -239,6 +239,7 @@ mod tests {
         assert!(said(403).1.contains("deploy/rbac/manager.yaml"), "{:?}", said(403));
         assert_eq!(said(404).0, "the cluster does not serve zones.kflare.dev");
         assert!(said(404).1.contains("`kflare crds | kubectl apply -f -`"), "{:?}", said(404));
+        assert!(said(404).1.contains("deploy/rbac"), "{:?}", said(404));
         assert!(said(503).0.contains("503: no"), "{:?}", said(503));
         let busy = Status::failure("Too many requests", NO_STATUS).with_code(429);
         let busy = status_error("http://x".to_owned(), "zones".to_owned(), &busy);

@@ -8,7 +8,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::failure::{FAILED, failed};
-use crate::{completions, crds, export, plan, run, sandbox, uninstall};
+use crate::{check, completions, crds, export, plan, run, sandbox, uninstall};
 
 /// The command line of `kflare`.
 #[derive(Parser, Debug)]
@@ -54,9 +54,11 @@ pub enum Command {
     Run(Box<run::RunArguments>),
     /// Show what manifests would change, without changing anything
     Plan(Box<plan::PlanArguments>),
+    /// Check an installation and its tokens, and show why resources fail
+    Check(Box<check::CheckArguments>),
     /// Write manifests that adopt the objects of a Cloudflare account
     Export(Box<export::ExportArguments>),
-    /// Delete what kflare created for Ingresses, without needing the operator
+    /// Delete what kflare created for Ingresses, or only its finalizers
     Uninstall(Box<uninstall::UninstallArguments>),
     /// Print the CustomResourceDefinitions
     Crds(crds::CrdsArguments),
@@ -70,7 +72,7 @@ impl Command {
     fn answers(&self) -> bool {
         match self {
             Self::Sandbox(arguments) => arguments.command.is_some() || arguments.serve.once,
-            Self::Run(_) | Self::Plan(_) | Self::Export(_) | Self::Uninstall(_) => true,
+            Self::Run(_) | Self::Plan(_) | Self::Check(_) | Self::Export(_) | Self::Uninstall(_) => true,
             Self::Crds(_) | Self::Completions(_) => false,
         }
     }
@@ -95,6 +97,7 @@ pub fn main() -> ExitCode {
             let checked = crate::flags::cloudflare_url::check(&arguments.cloudflare_api_url);
             checked.map_err(Into::into).and_then(|()| plan::execute(&arguments))
         }
+        Command::Check(arguments) => check::execute(&arguments),
         Command::Export(arguments) => export::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Uninstall(arguments) => uninstall::execute(&arguments),
         Command::Crds(arguments) => crds::execute(&arguments).map(|()| ExitCode::SUCCESS),
@@ -139,7 +142,11 @@ fn without_empty_variables(command: clap::Command) -> clap::Command {
     let known = |argument: Arg| {
         let argument = argument.hide_env_values(true);
         let value = argument.get_env().and_then(std::env::var_os);
-        if value.is_some_and(|value| value.is_empty()) { argument.env(Resettable::Reset) } else { argument }
+        if value.is_some_and(|value| value.as_encoded_bytes().trim_ascii().is_empty()) {
+            argument.env(Resettable::Reset)
+        } else {
+            argument
+        }
     };
     command.mut_args(known).mut_subcommands(without_empty_variables)
 }

@@ -174,3 +174,28 @@ fn a_namespace_is_a_label_or_nothing() {
     assert_eq!(run("kflare run --namespace=").namespace.as_deref(), Some(""));
     assert!(read(&format!("kflare run --namespace {}", "a".repeat(64))).is_err());
 }
+
+#[test]
+fn every_name_id_and_token_is_trimmed() {
+    for command in Cli::command().get_subcommands().filter(|it| it.get_name() != "sandbox") {
+        for argument in command.get_arguments() {
+            let names = argument.get_value_names().unwrap_or_default();
+            if !names.iter().any(|it| ["NAME", "ID", "TOKEN", "DOMAIN", "IMAGE"].contains(&it.as_str())) {
+                continue;
+            }
+            let parse = |value: &str| {
+                let flag = format!("--{}={value}", argument.get_long().unwrap());
+                let all = (command.get_name() == "plan").then_some("--all");
+                let line = Cli::try_parse_from(["kflare", command.get_name(), &flag].into_iter().chain(all));
+                line.map(|it| format!("{it:?}")).ok()
+            };
+            let value = ["edge", "example.com"].into_iter().find(|it| parse(it).is_some()).unwrap();
+            assert!(
+                parse(&format!(" {value}\r\n")) == parse(value),
+                "{} {}",
+                command.get_name(),
+                argument.get_id()
+            );
+        }
+    }
+}

@@ -7,23 +7,16 @@ use k8s_openapi::api::core::v1;
 use kinds::table::Source;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
-use kube::api::{Api, ApiResource, DynamicObject, ListParams};
-use kube::core::ObjectList;
+use kube::api::{Api, ApiResource, DynamicObject};
 use operator::cache::object::{self, Object};
 use operator::watch::scope::{self, EVERYWHERE};
 use plan::MemberId;
-use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use crate::cluster::crds::{self, OutdatedCrd};
+pub(super) use crate::cluster::list::list;
 use crate::cluster::{ClusterError, optional, timed_request};
 use crate::output::progress::ProgressHandle;
-
-/// The page size for list requests, the same as client-go's.
-const PAGE: u32 = 500;
-
-/// The maximum number of pages in one list. It allows ten times as many objects as kflare is benchmarked with.
-const PAGES_MAX: usize = 200;
 
 /// An optional kind that could not be listed.
 pub(super) struct Unlisted {
@@ -168,29 +161,4 @@ impl Inventory {
             timed_request(&self.server, format!("{} {key}", source.name()), api.get_opt(&key.name)).await;
         Ok(found.map_err(ClusterError::for_read_only)?.map(|object| json!(object)))
     }
-}
-
-/// Lists all objects of one resource type, page by page.
-///
-/// # Errors
-/// Returns a [`ClusterError`] if a request fails or the list has too many pages.
-pub(super) async fn list<K>(apis: &[Api<K>], server: &str, name: &str) -> Result<Vec<K>, ClusterError>
-where
-    K: Clone + DeserializeOwned + std::fmt::Debug,
-{
-    let mut all = Vec::new();
-    'apis: for api in apis {
-        let mut params = ListParams::default().limit(PAGE);
-        for _ in 0..PAGES_MAX {
-            let page = timed_request(server, name.to_owned(), api.list(&params)).await;
-            let page: ObjectList<K> = page.map_err(ClusterError::for_read_only)?;
-            all.extend(page.items);
-            match page.metadata.continue_.filter(|token| !token.is_empty()) {
-                Some(token) => params = params.continue_token(&token),
-                None => continue 'apis,
-            }
-        }
-        return Err(ClusterError::Endless(name.to_owned()));
-    }
-    Ok(all)
 }

@@ -10,7 +10,7 @@ use operator::Config;
 use operator::watch::missing_crd::is_absent_from_discovery;
 
 use crate::cluster::crds::OutdatedCrd;
-use crate::cluster::{self, ClusterError, Installed};
+use crate::cluster::{self, ClusterError, Installed, UPGRADE, optional};
 
 /// The interval between checks for a missing CRD. An upgrade may install it just after the new Pod starts.
 const CRD_POLL_INTERVAL: Duration = Duration::from_secs(10);
@@ -48,34 +48,50 @@ pub(super) async fn check(
 }
 
 async fn check_crds(client: &Client, server: &str, config: &Config) -> Result<Installed, ClusterError> {
-    let installed = cluster::check(client, server, config).await?;
-    let Installed { missing, forbidden, .. } = &installed;
+    let (installed, outdated) = usable(client, server, cluster::check(client, server, config).await?).await?;
+    let Installed { missing, forbidden, kinds } = &installed;
+    let is_off = |name: &&str| kinds.iter().all(|kind| kind.name != *name);
+    let off = kinds::KINDS.iter().map(|kind| kind.name).filter(is_off).collect::<Vec<_>>().join(", ");
     if !forbidden.is_empty() {
         tracing::warn!(
             forbidden = forbidden.iter().map(|kind| kind.plural).collect::<Vec<_>>().join(", "),
-            "some kinds may not be listed, so they are not reconciled, and deletions of their parents wait; \
-             upgrade the chart, or apply deploy/rbac/manager.yaml"
+            off,
+            "some kinds may not be listed or have an outdated CRD, so they are not reconciled, and deletions of their \
+             parents wait; {UPGRADE}"
         );
     }
     if !missing.is_empty() {
         tracing::warn!(
             missing = missing.join(", "),
-            "some CRDs are missing, so their kinds are not reconciled; unless you are uninstalling kflare, upgrade the \
-             chart, or apply deploy/rbac/manager.yaml and then run `kflare crds | kubectl apply -f -`"
+            off,
+            "some CRDs are missing, so their kinds are not reconciled; unless you are uninstalling kflare, {UPGRADE}"
         );
-    }
-    let outdated = cluster::crds::outdated(client, server).await;
-    if outdated.iter().any(OutdatedCrd::is_fatal) {
-        return Err(ClusterError::OutdatedCrds(outdated));
     }
     for gap in outdated {
         tracing::warn!(
             older = %gap,
-            "a CRD is older than this version of kflare, so the fields that it lacks cannot be set; update it \
-             with `kflare crds | kubectl apply -f -`"
+            "a CRD is older than this version of kflare, so the fields that it lacks cannot be set; {UPGRADE}"
         );
     }
     Ok(installed)
+}
+
+/// Leaves out the optional kinds whose CRD cannot store their status. Like those that may not be listed, they may have
+/// resources.
+async fn usable(
+    client: &Client,
+    server: &str,
+    mut installed: Installed,
+) -> Result<(Installed, Vec<OutdatedCrd>), ClusterError> {
+    let outdated = cluster::crds::outdated(client, server).await;
+    for kind in kinds::KINDS.iter().filter(|kind| outdated.iter().any(|it| it.is_fatal() && it.is_of(kind))) {
+        if optional::is_core(kind.name) {
+            return Err(ClusterError::OutdatedCrds(outdated.clone()));
+        }
+        installed.kinds.retain(|other| !optional::needs(other.name, kind));
+        installed.forbidden.push(kind);
+    }
+    Ok((installed, outdated))
 }
 
 /// Completes when a kind that was left out at the start can be reconciled.
@@ -94,9 +110,9 @@ pub(super) async fn kind_added(client: &Client, server: &str, config: &Config) {
         if !absences.is_ok_and(|absences| absences.contains(&false)) {
             continue;
         }
-        if cluster::check(client, server, config)
-            .await
-            .is_ok_and(|installed| installed.kinds.len() > running.len())
+        if let Ok(installed) = cluster::check(client, server, config).await
+            && installed.kinds.len() > running.len()
+            && usable(client, server, installed).await.is_ok_and(|(it, _)| it.kinds.len() > running.len())
         {
             return;
         }
@@ -111,6 +127,23 @@ mod tests {
 
     use super::*;
     use crate::cluster::optional::tests::{denying_optional_kinds, uninstall_optional_kinds, unscoped};
+
+    #[test]
+    fn a_crd_that_cannot_store_its_status_turns_off_only_its_kind() {
+        simulate(async {
+            let world = World::new(Options::default()).unwrap();
+            let crds = kinds::CRDS.iter().map(|crd| serde_json::from_str::<serde_json::Value>(crd).unwrap());
+            let mut old: Vec<_> = crds.filter(|crd| crd["spec"]["names"]["kind"] == "CacheRule").collect();
+            old[0]["spec"]["versions"][0]["subresources"] = serde_json::json!({});
+            world.kubernetes.delete("CustomResourceDefinition", None, "cacherules.kflare.dev").unwrap();
+            world.kubernetes.install_crds(&old).unwrap();
+            let (client, mut config) = (world.ways().0, unscoped());
+            check(&client, "http://x", "default", &mut config).await.unwrap();
+            assert_eq!((config.kinds.len(), config.unlisted[0].name), (kinds::KINDS.len() - 1, "CacheRule"));
+            assert!(timeout(CRD_POLL_INTERVAL * 2, kind_added(&client, "http://x", &config)).await.is_err());
+        })
+        .unwrap();
+    }
 
     #[test]
     fn a_crd_that_is_installed_later_is_noticed_once_it_may_be_listed() {

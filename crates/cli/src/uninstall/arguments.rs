@@ -7,6 +7,7 @@ use clap::builder::BoolishValueParser;
 
 use crate::flags::ingress::IngressArguments;
 use crate::flags::scope::ScopeArguments;
+use crate::flags::text::trimmed;
 
 /// Arguments of `kflare uninstall`.
 #[derive(Args, Debug)]
@@ -16,6 +17,12 @@ pub struct UninstallArguments {
     /// Do not ask for confirmation
     #[arg(long, env = "KFLARE_YES", value_parser = BoolishValueParser::new())]
     pub yes: bool,
+
+    /// Remove only kflare's finalizers, and keep everything in Cloudflare
+    ///
+    /// Custom resources, token Secrets and Ingresses can then be deleted without an operator. This needs no API token.
+    #[arg(long, env = "KFLARE_KEEP_CLOUDFLARE", value_parser = BoolishValueParser::new())]
+    pub keep_cloudflare: bool,
 
     /// Keep the CNAME records of Ingress hosts
     ///
@@ -39,7 +46,7 @@ pub struct UninstallArguments {
     /// Namespace of the operator
     ///
     /// Use the same value as for `kflare run`. It contains the Lease and the default tunnel's cloudflared.
-    #[arg(long, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system")]
+    #[arg(long, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
     pub namespace: String,
 
     /// Path to the kubeconfig file
@@ -49,11 +56,11 @@ pub struct UninstallArguments {
     pub kubeconfig: Option<PathBuf>,
 
     /// Kubeconfig context to use instead of the current one
-    #[arg(long, env = "KFLARE_CONTEXT", value_name = "NAME")]
+    #[arg(long, env = "KFLARE_CONTEXT", value_name = "NAME", value_parser = trimmed)]
     pub context: Option<String>,
 
     /// Base URL of the Cloudflare API
-    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL)]
+    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
     pub cloudflare_api_url: String,
 
     /// The scope of the operator, as for `kflare run`.
@@ -79,4 +86,7 @@ Examples:
   kflare uninstall
 
   # Skip the confirmation, for example in a script
-  kflare uninstall --yes";
+  kflare uninstall --yes
+
+  # Release a namespace that is stuck after helm uninstall
+  kflare uninstall --keep-cloudflare";

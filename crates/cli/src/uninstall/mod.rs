@@ -5,6 +5,7 @@
 //! confirmation. It removes finalizers only after a new read confirms that the rules and records are gone.
 
 mod arguments;
+mod finalizers;
 mod removals;
 #[cfg(test)]
 mod tests;
@@ -26,6 +27,7 @@ use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Transport};
 
 pub use self::arguments::UninstallArguments;
+use self::finalizers::Finalizers;
 use self::removals::Removals;
 use super::cluster;
 use crate::flags::cloudflare_url;
@@ -44,9 +46,38 @@ const ROUNDS_MAX: usize = 5;
 pub fn execute(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
     log::begin(log::Level::Error, log::Format::Text);
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
-    let done = runtime.block_on(uninstall(arguments));
+    let done = match arguments.keep_cloudflare {
+        true => runtime.block_on(remove_finalizers(arguments)).map(|()| ExitCode::SUCCESS),
+        false => runtime.block_on(uninstall(arguments)),
+    };
     runtime.shutdown_background();
     done
+}
+
+async fn remove_finalizers(arguments: &UninstallArguments) -> anyhow::Result<()> {
+    let (client, server) =
+        cluster::connect(arguments.kubeconfig.as_deref(), arguments.context.as_deref()).await?;
+    let mut config = Config::new(Arc::new(operator::clock::now));
+    arguments.scope.apply(&mut config);
+    let finalizers = Finalizers { client: &client, server: &server, config: &config, arguments };
+    let progress = Progress::begin("checking that no operator runs");
+    finalizers.ensure_stopped().await?;
+    let found = finalizers.find().await?;
+    drop(progress);
+    if found.is_empty() {
+        return print("Nothing to remove: no object has a finalizer of kflare.\n");
+    }
+    let titles: Vec<String> = found.iter().map(|it| terminal::harmless(&it.title()).into_owned()).collect();
+    print(&format!(
+        "Finalizers to remove:\n  {}\n\nEverything stays in Cloudflare. Hosts stay public while their cloudflared runs, \
+         even if you delete their Ingresses.\n",
+        titles.join("\n  ")
+    ))?;
+    if !arguments.yes && !confirmed()? {
+        bail!("uninstall cancelled; nothing was removed");
+    }
+    finalizers.remove(found).await?;
+    print("The finalizers were removed. An operator that starts again restores them.\n")
 }
 
 async fn uninstall(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
@@ -236,7 +267,7 @@ impl Uninstall {
             bail!(
                 "cannot determine which tunnels the Ingresses use: no IngressClass refers to a Tunnel, so set \
                  --cloudflare-api-token, --cloudflare-account-id and --cloudflare-tunnel-name, or their variables, as for \
-                 kflare run"
+                 kflare run. To remove only kflare's finalizers, pass --keep-cloudflare"
             );
         }
         Ok((Removals::of(acts, routes, &tunnels, connectors, spared), addressed))
@@ -255,7 +286,9 @@ impl Uninstall {
             LiveState::Unasked | LiveState::Known(_) => None,
         });
         if let Some(why) = unread.chain(&routes.unread).chain(&routes.assumed).next() {
-            return Some(format!("{why}; the uninstall was stopped"));
+            return Some(format!(
+                "{why}; the uninstall was stopped. To remove only kflare's finalizers, pass --keep-cloudflare"
+            ));
         }
         let is_foreign = |tunnel: &&TunnelRoutes| {
             let is_used = tunnel.object.is_none() || !tunnel.exposed.is_empty();

@@ -32,6 +32,10 @@ pub(crate) fn hold_from_fault(member: &Member, fault: &ReadFault, doing: &str) -
     let is_doubted = matches!(fault, ReadFault::Api(error) if error.doubts_identifier());
     let suggested_fix = suggested_fix();
     let advice = (member.object.is_deleting() && is_doubted).then_some(suggested_fix.as_str());
+    // Cloudflare answers a wrong ID as it answers a missing permission.
+    let is_refused = matches!(fault, ReadFault::Api(error) if error.may_lack_permission());
+    let wrong_id = "the ID in the spec may also be wrong, which `kflare check` tests";
+    let advice = advice.or((member.kind.identity.spec.is_some() && is_refused).then_some(wrong_id));
     from_fault(member, fault, &FailedCall { call: Some(Call::Read), doing, needs, advice })
 }
 

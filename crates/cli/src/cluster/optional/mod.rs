@@ -25,9 +25,13 @@ pub(crate) fn crd_name(kind: &Kind) -> String {
 
 /// Whether a list failed because the kind is optional and its CRD is not installed.
 pub(crate) async fn is_not_installed(client: &Client, kind: &Kind, error: &ClusterError) -> bool {
+    !is_core(kind.name) && lacks_crd(client, kind, error).await
+}
+
+/// Whether a list failed because the kind's CRD is not installed.
+pub(super) async fn lacks_crd(client: &Client, kind: &Kind, error: &ClusterError) -> bool {
     use ClusterError::{Forbidden, MissingCrds, ReadOnlyForbidden};
-    !is_core(kind.name)
-        && matches!(error, MissingCrds(_) | Forbidden { .. } | ReadOnlyForbidden { .. })
+    matches!(error, MissingCrds(_) | Forbidden { .. } | ReadOnlyForbidden { .. })
         && tokio::time::timeout(REQUEST_TIMEOUT, is_absent_from_discovery(client, kind)).await == Ok(true)
 }
 

@@ -1,0 +1,51 @@
+//! Command-line flags and help text of `kflare check`.
+
+use std::path::PathBuf;
+
+use clap::Args;
+
+use crate::flags::ingress::IngressArguments;
+use crate::flags::scope::ScopeArguments;
+use crate::flags::text::trimmed;
+
+/// Arguments of `kflare check`.
+#[derive(Args, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct CheckArguments {
+    /// Namespace of the operator
+    #[arg(long, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
+    pub namespace: String,
+
+    /// Path to the kubeconfig file
+    ///
+    /// Defaults to KUBECONFIG, then ~/.kube/config, then the pod's service account.
+    #[arg(long, value_name = "FILE")]
+    pub kubeconfig: Option<PathBuf>,
+
+    /// Kubeconfig context to use instead of the current one
+    #[arg(long, env = "KFLARE_CONTEXT", value_name = "NAME", value_parser = trimmed)]
+    pub context: Option<String>,
+
+    /// Base URL of the Cloudflare API
+    #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
+    pub cloudflare_api_url: String,
+
+    /// The scope of the operator, as for `kflare run`.
+    #[command(flatten)]
+    pub scope: ScopeArguments,
+
+    /// The Ingress flags, shared with `kflare run`.
+    #[command(flatten)]
+    pub ingress: IngressArguments,
+}
+
+const EXAMPLES: &str = "\
+Checks the CRDs, that an operator is leader, and each API token with its account ID and the products that resources
+use. Then it lists the resources that fail for a reason of their own. It only reads, so a missing Edit permission
+shows once the operator has tried to write. It exits with 1 if a check fails or cannot be made.
+
+Examples:
+  kflare check
+
+  # Also check the default tunnel's token, which is in CLOUDFLARE_API_TOKEN
+  kflare check --cloudflare-account-id ID --cloudflare-tunnel-name my-cluster";

@@ -1,0 +1,77 @@
+//! Lists Kubernetes objects for the commands, which read the cluster once instead of watching it.
+
+use std::collections::BTreeSet;
+
+use kinds::{Kind, Resource};
+use kube::Client;
+use kube::api::{Api, ListParams};
+use kube::core::ObjectList;
+use operator::ingress::{Watched, watched_resource};
+use operator::watch::scope;
+use serde::de::DeserializeOwned;
+
+use super::{ClusterError, optional, timed_request};
+
+/// The page size for list requests, the same as client-go's.
+const PAGE: u32 = 500;
+
+/// The maximum number of pages in one list. It allows ten times as many objects as kflare is benchmarked with.
+const PAGES_MAX: usize = 200;
+
+/// Lists all objects of one resource type, page by page.
+///
+/// # Errors
+/// Returns a [`ClusterError`] if a request fails or the list has too many pages.
+pub(crate) async fn list<K>(apis: &[Api<K>], server: &str, name: &str) -> Result<Vec<K>, ClusterError>
+where
+    K: Clone + DeserializeOwned + std::fmt::Debug,
+{
+    let mut all = Vec::new();
+    'apis: for api in apis {
+        let mut params = ListParams::default().limit(PAGE);
+        for _ in 0..PAGES_MAX {
+            let page = timed_request(server, name.to_owned(), api.list(&params)).await;
+            let page: ObjectList<K> = page.map_err(ClusterError::for_read_only)?;
+            all.extend(page.items);
+            match page.metadata.continue_.filter(|token| !token.is_empty()) {
+                Some(token) => params = params.continue_token(&token),
+                None => continue 'apis,
+            }
+        }
+        return Err(ClusterError::Endless(name.to_owned()));
+    }
+    Ok(all)
+}
+
+/// Lists the resources of one of kflare's kinds. Returns `None` if its CRD is not installed.
+pub(crate) async fn resources(
+    client: &Client,
+    server: &str,
+    kind: &Kind,
+    namespaces: &BTreeSet<String>,
+) -> Result<Option<Vec<Resource>>, ClusterError> {
+    match list(&scope::kind_apis(client, kind, namespaces), server, &optional::crd_name(kind)).await {
+        Ok(found) => Ok(Some(found.into_iter().map(Resource::from).collect())),
+        Err(error) if optional::lacks_crd(client, kind, &error).await => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+/// Lists the objects of a kind that the Ingress controller watches.
+pub(crate) async fn watched(
+    client: &Client,
+    server: &str,
+    of: Watched,
+    namespaces: &BTreeSet<String>,
+) -> Result<Vec<Resource>, ClusterError> {
+    let found =
+        list(&scope::ingress_apis(client, of, namespaces), server, &watched_resource(of).plural).await?;
+    Ok(found.into_iter().map(Resource::from).collect())
+}
+
+/// Returns the IngressClass that an Ingress names.
+pub(crate) fn class_of<'c>(ingress: &Resource, classes: &'c [Resource]) -> Option<&'c Resource> {
+    let name =
+        ingress.annotation(kinds::names::ingress::LEGACY_CLASS).or(ingress.spec_str("/ingressClassName"))?;
+    classes.iter().find(|class| class.metadata.name == name)
+}

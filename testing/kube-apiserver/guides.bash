@@ -1,0 +1,67 @@
+# shellcheck shell=bash
+# Follows the guides for upgrading, moving, rolling back and uninstalling. Sourced by .ci/kube-apiserver.
+# shellcheck disable=SC2154 # The caller sets scratch, cloudflare_url and token.
+
+# The CRDs (without descriptions), roles and samples of commit 8fb659bf, in the namespace `released`. Every later binary
+# must work with them, so never regenerate them.
+RELEASED=testing/kube-apiserver/released
+
+# follow PAGE FIRST LAST: runs the shell blocks of a page between the lines that match the two patterns.
+follow() {
+    local jq fence='^ *```'
+    jq=$(.ci/tool jq)
+    sed -n "/$2/,/$3/p" "$1" | sed -n "/${fence}sh/,/$fence\$/p" | grep -v "$fence" >"$scratch/steps" || fail "$1 has no steps after $2"
+    PATH=$(dirname "$(command -v "$KUBECTL")"):${jq%/*}:$PATH env -C "$scratch" timeout "$DEADLINE" bash -euo pipefail steps \
+        >"$scratch/steps.log" 2>&1 || fail "the steps of $1 after $2"
+}
+
+check() { "$KFLARE" check --cloudflare-api-url "$cloudflare_url" --namespace released >"$scratch/check.log" 2>&1; }
+keep_cloudflare() { "$KFLARE" uninstall --cloudflare-api-url "$cloudflare_url" --keep-cloudflare --yes >"$scratch/uninstall.log" 2>&1; }
+cloudflare_writes_are() { control GET counts | grep -E "\"writes\": $1\\b" >/dev/null || fail "expected $1 writes: $(control GET log)"; }
+
+released_crds_and_roles_suffice() {
+    quietly apply -f "$RELEASED/crds.json" -f "$RELEASED/roles.yaml"
+    eventually "the CRDs are established" k wait --for=condition=Established --timeout=0 crd --all
+    use_account released released
+    start_operator released
+    sed "s/replace-with-an-API-token-of-your-account/$token/" "$RELEASED/resources.yaml" | quietly apply -f -
+    ready cloudflare -A --all
+    holds "every kind becomes Ready with the released CRDs and roles"
+}
+
+resources_move_with_their_policies() {
+    quietly create namespace moved
+    k get -n released {configmap,secret}/counter -o yaml | sed 's/namespace: released/namespace: moved/' | quietly create -f -
+    quietly annotate -n released d1database/orders kflare.dev/deletion-policy=retain
+    quietly annotate -n released queue/jobs kflare.dev/adopted=true
+    control DELETE log >/dev/null
+    FROM=released TO=moved follow docs/operations.md '^## Move resources' '^## '
+    # One upload for each Worker.
+    cloudflare_writes_are 2
+    quietly delete --wait=false -n moved -f "$scratch/moved.json"
+    eventually "the moved resources are deleted" is_gone -n moved -f "$scratch/moved.json"
+    control DELETE objects/d1/orders >/dev/null || fail "the retained database was deleted"
+    control DELETE objects/queue/jobs >/dev/null || fail "the adopted queue was deleted"
+    [ "$(control GET objects)" = "[]" ] || fail "Cloudflare still has: $(control GET objects)"
+    holds "the manual's steps move every kind, and each keeps its deletion policy"
+}
+
+uninstall_releases_a_stuck_namespace() {
+    sed 's/namespace: default/namespace: released/' deploy/samples/kv_namespace.yaml | quietly create -f -
+    ready -n released kvnamespace/sessions
+    eventually "kflare check passes" check
+    ! keep_cloudflare || fail "finalizers were removed while the operator ran"
+    stop_operator
+    ! check || fail "kflare check passed without an operator"
+    follow docs/migrate-from-go-kflare.md '^Remove the field' '^## '
+    field_is '{.status.protectedTokenSecret}' "" cloudflareaccount/main || fail "the Go kflare could not read the account"
+    quietly create ingress -n released web --rule 'web.example.com/=web:80'
+    quietly patch -n released ingress/web --patch '{"metadata": {"finalizers": ["strrl.dev/cloudflare-tunnel-ingress-controller-controlled"]}}'
+    control DELETE log >/dev/null
+    quietly delete --wait=false namespace/{released,moved} cloudflareaccount/main
+    keep_cloudflare || fail "kflare uninstall --keep-cloudflare"
+    eventually "the namespace is deleted" is_gone namespace/released cloudflareaccount/main
+    cloudflare_writes_are 0
+    control DELETE objects/kv/sessions >/dev/null
+    holds "kflare check finds the leader, and uninstall --keep-cloudflare releases a terminating namespace"
+}
