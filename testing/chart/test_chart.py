@@ -298,7 +298,7 @@ class Scope(unittest.TestCase):
 
     def test_watched_namespaces_get_all_that_is_namespaced(self) -> None:
         crds = [each["spec"] for each in self.default.of_kind("CustomResourceDefinition")]
-        resources = {"events", "ingressclasses", "namespaces", "subjectaccessreviews", "tokenreviews"}
+        resources = {"customresourcedefinitions", "events", "ingressclasses", "namespaces", "subjectaccessreviews", "tokenreviews"}
         resources |= {crd["names"]["plural"] for crd in crds if crd["scope"] == "Cluster"}
         lease = ("--set", f"leaderElectionID={SHARED_LEASE}")
         ingress_only = (*values("tunnel"), "--set", "customResources=false")

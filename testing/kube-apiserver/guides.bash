@@ -26,6 +26,7 @@ released_crds_and_roles_suffice() {
     start_operator released
     sed "s/replace-with-an-API-token-of-your-account/$token/" "$RELEASED/resources.yaml" | quietly apply -f -
     ready cloudflare -A --all
+    grep -q 'WARN.*may not get its CRDs' "$scratch/released.log" || fail "no warning names the missing permission"
     holds "every kind becomes Ready with the released CRDs and roles"
 }
 

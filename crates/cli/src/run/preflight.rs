@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Namespace;
 use kinds::Kind;
-use kube::api::ListParams;
+use kube::api::{ApiResource, GroupVersionKind, ListParams};
 use kube::{Api, Client};
 use operator::Config;
+use operator::cache::object::Object;
 use operator::watch::missing_crd::is_absent_from_discovery;
 
 use crate::cluster::crds::OutdatedCrd;
@@ -27,6 +28,9 @@ pub(super) async fn check(
         // The operator borrows the list for as long as it runs. It is leaked once, and again only if a CRD is added.
         let installed = check_crds(client, server, config).await?;
         (config.kinds, config.unlisted) = (installed.kinds.leak(), installed.forbidden);
+        if !config.settings.skips_deletion_guards {
+            warn_unless_crds_are_readable(client, server).await;
+        }
     }
     if config.ingress.is_some() {
         cluster::check_ingresses(client, server, config).await?;
@@ -74,6 +78,20 @@ async fn check_crds(client: &Client, server: &str, config: &Config) -> Result<In
         );
     }
     Ok(installed)
+}
+
+/// One rule grants `get` on all of kflare's CRDs, so one read tests it.
+async fn warn_unless_crds_are_readable(client: &Client, server: &str) {
+    let kind = GroupVersionKind::gvk("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
+    let api: Api<Object> = Api::all_with(client.clone(), &ApiResource::from_gvk(&kind));
+    let name = optional::crd_name(kinds::KINDS[0]);
+    if let Err(ClusterError::Forbidden { .. }) =
+        cluster::timed_request(server, name.clone(), api.get_metadata(&name)).await
+    {
+        tracing::warn!(
+            "kflare may not get its CRDs, so deleting a CRD deletes its objects in Cloudflare; {UPGRADE}"
+        );
+    }
 }
 
 /// Leaves out the optional kinds whose CRD cannot store their status. Like those that may not be listed, they may have
