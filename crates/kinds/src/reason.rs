@@ -184,8 +184,8 @@ reasons! {
     /// Cloudflare is replacing the items of the list, and serves the old ones until it has finished. kflare checks
     /// every 2 seconds.
     ReplacingItems => Wait,
-    /// The rule uses an IPList whose first items are not written yet, so the rule or its edit waits. If this lasts, check
-    /// the IPList's `Ready` condition.
+    /// A new or edited rule waits, because it or a `skip` rule before it uses an IPList whose first items are not written
+    /// yet. If this lasts, check the IPList's `Ready` condition.
     IPListNotReady => Wait,
     /// A matching object already exists in Cloudflare, and kflare did not create it. To manage it, annotate the
     /// resource with `kflare.dev/adoption-policy: adopt`.

@@ -306,6 +306,20 @@ fn a_condition_that_nothing_explains_is_seen() {
 }
 
 #[test]
+fn not_found_beside_a_txt_record_is_seen_unless_it_has_another_purpose() {
+    let script = r#"
+apply {"apiVersion":"kflare.dev/v1alpha1","kind":"DNSRecord","metadata":{"name":"t","annotations":{"kflare.dev/adoption-policy":"adopt"}},"spec":{"zoneRef":{"name":"z"},"name":"t","type":"TXT","content":"mine"}}
+settle
+cf create record t TXT content="#;
+    for (content, count) in [("theirs", 0), (r#""\"mine\"""#, 1)] {
+        let found = after(&format!("{READY}{script}{content}"), |runner| {
+            reasons::unexplained(&runner.world, &History::of(&runner.world), true)
+        });
+        assert_eq!(found.len(), count, "{content}");
+    }
+}
+
+#[test]
 fn a_secret_in_an_object_is_seen() {
     let script = format!("{READY}patch dnsrecord/a {{\"spec\":{{\"comment\":\"{}\"}}}}", crate::world::TOKEN);
     assert!(!after(&script, |runner| leaks::exposed(&runner.world)).is_empty());

@@ -138,7 +138,7 @@ fn kept_priority(member: &Member, step: &Step) -> Option<i64> {
     member.object.status[APPLIED_PRIORITY].as_i64().filter(|_| matches!(step, Step::Held(_)))
 }
 
-fn spec_priority(member: &Member) -> i64 {
+pub(super) fn spec_priority(member: &Member) -> i64 {
     member.object.spec["priority"].as_i64().unwrap_or_default()
 }
 

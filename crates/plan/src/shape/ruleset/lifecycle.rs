@@ -76,7 +76,7 @@ pub(crate) fn apply(
     ensure_update_applied(member, &why)?;
     // A rule can always be switched off.
     if desired.canonical["enabled"] == true {
-        ensure_filled(member)?;
+        ensure_filled(snapshot, member)?;
     }
     ensure_due(member)?;
     let rule = with_ref(desired, text(live, "ref"));
@@ -174,7 +174,7 @@ fn create(
     if member.progress.created {
         return Err(Hold::new(Reason::APIError, "Cloudflare accepted the rule but does not show it"));
     }
-    if let Err(hold) = ensure_filled(member) {
+    if let Err(hold) = ensure_filled(snapshot, member) {
         return take_back_create_intent(member).ok_or(hold);
     }
     ensure_due(member)?;

@@ -3,11 +3,12 @@
 
 use kinds::{Kind, Reason, Resource};
 
+use super::arrange::spec_priority;
 use crate::audit::resources::{SYNCED_HASH, was_in_sync};
 use crate::model::context::account_of;
 use crate::model::hold::Hold;
 use crate::model::policy;
-use crate::model::snapshot::Member;
+use crate::model::snapshot::{Member, Snapshot};
 
 /// Returns true for a list resource whose status shows neither its current items nor those of an earlier spec.
 #[must_use]
@@ -28,8 +29,34 @@ pub fn lacks_first_items(kind: &Kind, list: &Resource) -> bool {
     is_recreated || !(is_current || had_items)
 }
 
-/// Fails if the rule must not be written yet.
-pub(super) fn ensure_filled(rule: &Member) -> Result<(), Hold> {
+/// Fails if the rule must not be written yet, because it or an earlier rule that exempts visitors from it waits for a
+/// list. Only its own namespace counts, so that one tenant cannot hold up another.
+pub(super) fn ensure_filled(snapshot: &Snapshot, rule: &Member) -> Result<(), Hold> {
+    ensure_own_filled(rule)?;
+    let rank = |rule: &Member| (spec_priority(rule), rule.object.key());
+    let is_awaited = |other: &Member| {
+        let object = &other.object;
+        object.spec["ruleset"] == "current"
+            && object.spec["enabled"] != false
+            && !object.is_deleting()
+            && object.metadata.namespace == rule.object.metadata.namespace
+            && rank(other) < rank(rule)
+            && !was_in_sync(other)
+            && ensure_own_filled(other).is_err()
+    };
+    match snapshot.members.iter().find(|(_, other)| !other.lists.is_empty() && is_awaited(other)) {
+        Some((other, _)) if !was_in_sync(rule) && !policy::is_observed(rule) => Err(Hold::new(
+            Reason::IPListNotReady,
+            format!(
+                "{other} exempts visitors from this rule and waits for its list; if this lasts, check its Ready \
+                 condition, or order this rule before it"
+            ),
+        )),
+        _ => Ok(()),
+    }
+}
+
+fn ensure_own_filled(rule: &Member) -> Result<(), Hold> {
     if rule.lists.is_empty() || policy::is_observed(rule) {
         return Ok(());
     }

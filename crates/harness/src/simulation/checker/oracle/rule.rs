@@ -178,7 +178,9 @@ pub(super) fn explains(subject: &Subject<'_>, reason: &str, message: &str) -> bo
         "IPListNotReady" => {
             let is_awaited =
                 |list: &Value| list["spec"]["name"] == LIST && (!is_ready(list) || is_paused(list));
-            text(subject.object, "/spec/expression").contains(LIST)
+            let rules = subject.world.kubernetes.list(subject.kind);
+            let skips = rules.iter().filter(|rule| rule["spec"]["action"] == "skip" && !is_ready(rule));
+            skips.chain([subject.object]).any(|rule| text(rule, "/spec/expression").contains(LIST))
                 && subject.world.kubernetes.list("IPList").iter().any(is_awaited)
         }
         "RulesetConflict" => phase.has_rival(),
