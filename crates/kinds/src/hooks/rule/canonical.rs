@@ -38,10 +38,6 @@ pub(crate) fn canonical(kind: &Kind, wire: &Value) -> Value {
     if let Value::Object(members) = &mut rule {
         members.entry("enabled").or_insert(Value::Bool(true));
     }
-    // Each names another rule, so their order has no effect. That of categories has, because they overlap.
-    if let Some(Value::Array(overrides)) = rule.pointer_mut("/action_parameters/overrides/rules") {
-        overrides.sort_by(|a, b| a["id"].as_str().cmp(&b["id"].as_str()));
-    }
     rule
 }
 

@@ -135,7 +135,7 @@ async fn worker(scene: &Scene) {
     }
     scene.delete(&format!("{script}/secrets/KEY")).await.ok();
     let routes = format!("/zones/{}/workers/routes", scene.zone);
-    let route = json!({ "pattern": "example.com/*", "script": "tour" });
+    let route = json!({ "pattern": "example.com/*", "script": "tour", "request_limit_fail_open": true });
     life_cycle(scene, &routes, "id", json!({ "pattern": "example.com/*" }), &[("PUT", route.clone())]).await;
     scene.ask("POST", &routes, route).await.ok();
     scene.get(&account("workers/scripts")).await.ok();
