@@ -36,7 +36,7 @@ pub(super) fn ensure_filled(snapshot: &Snapshot, rule: &Member) -> Result<(), Ho
     let rank = |rule: &Member| (spec_priority(rule), rule.object.key());
     let is_awaited = |other: &Member| {
         let object = &other.object;
-        object.spec["ruleset"] == "current"
+        (object.spec["ruleset"] == "current" || object.spec["phase"] == "current")
             && object.spec["enabled"] != false
             && !object.is_deleting()
             && object.metadata.namespace == rule.object.metadata.namespace
