@@ -77,12 +77,9 @@ pub(super) fn of_ingresses(report: &mut Report, ingresses: &[Resource], events: 
         let subject = format!("Ingress {}", ingress.key());
         match warning {
             Some((reason, note)) => {
-                let works = has_address && reason != Reason::CloudflareSyncFailed.name();
-                report.add(
-                    if works { Verdict::Warning } else { Verdict::Failed },
-                    &subject,
-                    format!("{reason}: {note}"),
-                );
+                // A recovery across a restart publishes no Event, so the last one may be outdated.
+                let verdict = if has_address { Verdict::Warning } else { Verdict::Failed };
+                report.add(verdict, &subject, format!("its last Event was {reason}: {note}"));
             }
             None if has_address => {}
             None => report.add(Verdict::Warning, &subject, "it has no address; see the operator's log"),

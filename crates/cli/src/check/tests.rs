@@ -8,7 +8,7 @@ use super::*;
 use crate::plan::tests::{apply, in_world, run};
 
 /// Lets the operator settle, and asserts that these are all failures but that of the missing leader.
-async fn fails_with(world: &mut World, expected: &[&str]) {
+async fn fails_with(world: &mut World, expected: &[&str]) -> String {
     run(world).await;
     let writes = || (world.cloudflare.log().writes(), world.kubernetes.log().writes());
     let (before, (client, cloudflare, config)) = (writes(), world.ways());
@@ -20,6 +20,7 @@ async fn fails_with(world: &mut World, expected: &[&str]) {
         assert!(text.lines().any(|line| line.starts_with("FAIL") && line.contains(part)), "{part}: {text}");
     }
     assert!(!text.contains(TOKEN));
+    text
 }
 
 fn grant(world: &World, more: &[Permission]) {
@@ -62,8 +63,8 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
         apply(world, include_str!("../../../../scenarios/ingress/class.yaml"));
         apply(world, include_str!("../../../../scenarios/ingress/web.yaml"));
         grant(world, &[Permission::TunnelEdit]);
-        fails_with(world, &["Default tunnel: cannot read DNSRecord in example.com", "Ingress default/web"])
-            .await;
+        let text = fails_with(world, &["Default tunnel: cannot read DNSRecord in example.com"]).await;
+        assert!(text.contains("Ingress default/web: its last Event was CloudflareSyncFailed"), "{text}");
         grant(world, &[Permission::TunnelEdit, Permission::DnsEdit]);
         fails_with(world, &[]).await;
         world.kubernetes.delete("CustomResourceDefinition", None, "queues.kflare.dev").unwrap();

@@ -22,8 +22,9 @@ use plan::predict::placeholder_id;
 use serde_json::{Value, json};
 
 use super::PlanRequest;
-use super::inventory::{Inventory, list};
+use super::inventory::Inventory;
 use crate::cluster::ClusterError;
+use crate::cluster::list::list;
 use crate::manifest::{Location, Manifest};
 use crate::output::progress::ProgressHandle;
 

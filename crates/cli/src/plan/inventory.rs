@@ -14,7 +14,7 @@ use plan::MemberId;
 use serde_json::{Value, json};
 
 use crate::cluster::crds::{self, OutdatedCrd};
-pub(super) use crate::cluster::list::list;
+use crate::cluster::list::list;
 use crate::cluster::{ClusterError, optional, timed_request};
 use crate::output::progress::ProgressHandle;
 
