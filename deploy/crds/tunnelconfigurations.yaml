@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 a4529853deb4dd037763e26a494af4014d99d4d32b2ef5269936ef74ad763686) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 7f272563c3f24d88c0df7baff3a25f4eb6628aa63a6028be93bdb8315ac3b3ef) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 a4529853deb4dd037763e26a494af4014d99d4d32b2ef5269936ef74ad763686) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 7f272563c3f24d88c0df7baff3a25f4eb6628aa63a6028be93bdb8315ac3b3ef) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelconfigurations.kflare.dev
 spec:
@@ -69,7 +69,7 @@ spec:
                 items:
                   properties:
                     hostname:
-                      description: Hostname to match, such as `app.example.com`, or `*.example.com` for all subdomains. Case and a trailing dot are ignored. If unset, the rule matches every host. A last rule with `*` and no path replaces `defaultService`. An empty hostname and `*.` are refused, because they usually come from a template that lacks its domain.
+                      description: Hostname to match, such as `app.example.com`, or `*.example.com` for all subdomains. Case and a trailing dot are ignored. If unset, the rule matches every host. A last rule with `*` and no path replaces `defaultService`. `*.` is refused and an empty hostname gets a Warning, because they usually come from a template that lacks its domain.
                       maxLength: 255
                       type: string
                       x-kubernetes-validations:

@@ -1932,7 +1932,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 0424f93e204238a3e6b1676059efa620179a792df344fb257261d1fff6a902d5)
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 3d65c719e2ad3819992f861b9f9b5a82d5028df5e2eb23f7482a6444d2ce546f)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4697,7 +4697,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      a4529853deb4dd037763e26a494af4014d99d4d32b2ef5269936ef74ad763686) by kindgen,
+      7f272563c3f24d88c0df7baff3a25f4eb6628aa63a6028be93bdb8315ac3b3ef) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4780,9 +4780,9 @@ spec:
                       description: Hostname to match, such as `app.example.com`, or
                         `*.example.com` for all subdomains. Case and a trailing dot
                         are ignored. If unset, the rule matches every host. A last
-                        rule with `*` and no path replaces `defaultService`. An empty
-                        hostname and `*.` are refused, because they usually come from
-                        a template that lacks its domain.
+                        rule with `*` and no path replaces `defaultService`. `*.`
+                        is refused and an empty hostname gets a Warning, because they
+                        usually come from a template that lacks its domain.
                       maxLength: 255
                       type: string
                       x-kubernetes-validations:

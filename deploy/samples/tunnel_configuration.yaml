@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 a4529853deb4dd037763e26a494af4014d99d4d32b2ef5269936ef74ad763686) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 7f272563c3f24d88c0df7baff3a25f4eb6628aa63a6028be93bdb8315ac3b3ef) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TunnelConfiguration
 metadata:

@@ -123,8 +123,7 @@ pub fn attempt(metadata: &Meta, protection: Protection) -> Option<Attempt> {
 
 /// Returns the attempts on a CloudflareAccount. It can be paused, but has no object to retain or observe.
 pub fn on_account(account: &Meta) -> impl Iterator<Item = Attempt> {
-    let all =
-        entries(account).flat_map(|entry| recognized(entry, Some(("CloudflareAccount", &account.name))));
+    let all = entries(account).flat_map(|entry| recognized(entry, Some(("account", &account.name))));
     all.filter(|attempt| attempt.protection != Protection::Pause)
 }
 

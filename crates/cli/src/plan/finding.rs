@@ -104,7 +104,7 @@ impl Finding {
         };
         if let Some(other) = preview.clashes.get(member) {
             let message = format!(
-                "Cloudflare does not allow this object beside {other}; delete one of them, or use another name"
+                "Cloudflare does not allow this object beside {other}; use another name, or delete that one once nothing depends on it"
             );
             blocker = Some(Blocker { reason: kinds::Reason::AlreadyExists.name().to_owned(), message });
             actions.clear();

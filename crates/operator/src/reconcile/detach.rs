@@ -26,7 +26,9 @@ use crate::timings::deadline::ReconcileTimer;
 /// Returns the members that a call concerns, or `None` if the whole unit must wait for it.
 fn members_of(call: &Call) -> Option<Vec<MemberId>> {
     match call {
-        Call::Read(read) => matches!(read.what, ReadTarget::Detail(_)).then(|| read.members.clone()),
+        Call::Read(read) => {
+            matches!(read.what, ReadTarget::Detail(_) | ReadTarget::Losses).then(|| read.members.clone())
+        }
         Call::Write(act) => {
             let is_own = matches!(act.request, Request::Cloudflare { .. })
                 && !act.parts.iter().any(|part| matches!(part.write, Write::DeleteEntryPoint(_)));

@@ -254,7 +254,8 @@ impl<'c> Reconcile<'c> {
         }
         let status_updates = self.status_updates(&mut reports);
         let failed = self.context.write_statuses(status_updates).await;
-        for (id, report) in &reports {
+        // A member whose status was not written is reconciled again, which would repeat its notice.
+        for (id, report) in reports.iter().filter(|(id, _)| !failed.contains_key(id)) {
             if let Some((member, notice)) = self.snapshot.members.get(id).zip(report.notice.as_ref()) {
                 self.context.notify(member, notice);
             }

@@ -75,6 +75,6 @@ async fn only_a_member_that_is_known_to_be_gone_is_forgotten() {
     let mut cache = Cache::new(kinds::KINDS);
     assert_eq!(next(cache).await, [Requeue::Fault(None)], "its kind was not listed");
     cache = Cache::new(kinds::KINDS);
-    cache.listed(kinds::kind("DNSRecord").unwrap(), &std::collections::BTreeSet::new());
+    cache.listed(kinds::kind("DNSRecord").unwrap(), &BTreeSet::new());
     assert_eq!(next(cache).await, [Requeue::Forget]);
 }

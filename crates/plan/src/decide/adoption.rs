@@ -250,8 +250,8 @@ fn adopt_by_key(
             }
             (None, Some(text)) if free.is_empty() => {
                 let message = format!(
-                    "a conflicting object exists that has another type or is not visible to this token; delete it, \
-                     or change this resource: {text}"
+                    "a conflicting object exists that has another type or is not visible to this token; change this \
+                     resource, or delete that object once nothing depends on it: {text}"
                 );
                 Err(Hold { may_clear: true, ..Hold::new(Reason::AlreadyExists, message) })
             }
@@ -302,8 +302,18 @@ fn already_exists(member: &Member, external: &str, holds: Option<String>) -> Hol
         }
     };
     let (kind, policy) = (member.kind.name, names::ADOPTION_POLICY);
+    let effect = match member.kind {
+        kind if kind.routes.upload.is_some() => {
+            "replaces its code and bindings with those of the spec".to_owned()
+        }
+        kind if kind.holds_data => format!(
+            "keeps its data; if another cluster or operator manages it, first set {}: retain there",
+            names::DELETION_POLICY
+        ),
+        _ => format!("overwrites {it} with the spec"),
+    };
     Hold::new(
         Reason::AlreadyExists,
-        format!("{problem}; annotate the {kind} with {policy}: adopt to manage {it}"),
+        format!("{problem}; annotate the {kind} with {policy}: adopt to manage {it}, which {effect}"),
     )
 }

@@ -74,8 +74,8 @@ pub(crate) fn check_rename(
             None => return Ok(None),
         },
     };
-    let message =
-        format!("another object already has {}; delete it, or change the spec: {cause}", desired.key);
+    let fix = if member.kind.identity.renames { "rename it" } else { "delete it if nothing depends on it" };
+    let message = format!("another object already has {}; {fix}, or change the spec: {cause}", desired.key);
     Err(Hold { may_clear: true, ..Hold::new(Reason::AlreadyExists, message) })
 }
 

@@ -53,8 +53,9 @@ impl Target<'_> {
         let is_fixed = |diff: &&FieldDiff| self.field(diff).is_some_and(|field| field.sent == Sent::Create);
         if let Some(FieldDiff { field, from, to }) = diffs.iter().find(is_fixed) {
             let message = format!(
-                "spec.{field} is {to}, but the existing object has {from}, which Cloudflare cannot change; recreate \
-                 the resource with the object's value, or with another name"
+                "spec.{field} is {to}, but the existing object has {from}, which Cloudflare cannot change; annotate \
+                 the resource with {}: retain to keep the object, then recreate it with the object's value, or with another name",
+                kinds::names::DELETION_POLICY
             );
             return Err(Hold::new(Reason::AdoptionMismatch, message));
         }

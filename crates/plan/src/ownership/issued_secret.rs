@@ -41,7 +41,7 @@ pub(crate) fn is_free(member: &Member) -> Result<(), Hold> {
         Some(secret) if !is_ours(member, secret) => Err(Hold::new(
             row.conflict,
             format!(
-                "Secret {key} already exists and is not owned by this {}; set spec.{} to another name, or delete the Secret",
+                "Secret {key} already exists and is not owned by this {}; set spec.{} to another name, or delete the Secret if nothing uses it",
                 member.kind.name, row.field
             ),
         )),

@@ -264,6 +264,8 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
 fn deleting_a_worker_lists_the_routes_that_are_lost_with_it() {
     in_world(Options::default(), async |world| {
         deploy(world, &samples()).await;
+        let explicit = json!({"metadata": {"annotations": {"kflare.dev/deletion-policy": "delete"}}});
+        world.kubernetes.patch("WorkerScript", Some("default"), "hello", explicit).unwrap();
         let zone = world.cloudflare.zones()[0]["id"].as_str().unwrap().to_owned();
         let route = json!({"pattern": "example.com/old/*", "script": "hello"});
         let id = world.cloudflare.put_object("worker-route", &zone, &route).unwrap();

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
+use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::oracle::{MANAGED_TRANSFORM, Model, listed};
@@ -12,7 +13,7 @@ use super::ownership::UNDER_WAY;
 use super::products::{has_exact_reads, json};
 use super::tenants;
 use super::transforms::TRANSFORMS;
-use crate::simulation::history::{History, after, before, named_ids};
+use crate::simulation::history::{History, before, named_ids};
 use crate::simulation::object::{annotation, is_going, items, key, text};
 use crate::world::World;
 
@@ -21,8 +22,9 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
     let unseen = if has_exact_reads(world) { 1 } else { UNDER_WAY };
     let requests = world.cloudflare.log().lines();
     let mut broken = Vec::new();
-    for change in facts.changes.iter().filter(|it| it.kind == ChangeKind::Delete && it.who != OUT_OF_BAND) {
-        let Some(kind) = kind_of(change) else { continue };
+    for (position, change) in facts.changes.iter().enumerate() {
+        let is_deletion = change.kind == ChangeKind::Delete && change.who != OUT_OF_BAND;
+        let Some(kind) = kind_of(change).filter(|_| is_deletion) else { continue };
         let since = before(change.at, unseen);
         let versions =
             facts.of_kind(kind).flat_map(|life| life.between(since, change.at)).map(|it| &*it.object);
@@ -34,8 +36,9 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
         let was_refused = requests
             .iter()
             .any(|line| (since..=change.at).contains(&line.at) && [401, 403].contains(&line.status));
-        let earlier = at_stake(facts, owner, since);
-        let lost = at_stake(facts, owner, change.at).into_iter().filter(|it| earlier.contains(it));
+        let earlier = at_stake(facts, facts.changes.iter().filter(|it| it.at < since), owner, since);
+        let preceding = facts.changes[..position].iter().filter(|it| !is_part_of(it, change, &requests));
+        let lost = at_stake(facts, preceding, owner, change.at).into_iter().filter(|it| earlier.contains(it));
         let lost = lost.filter(|it| !was_refused || it.starts_with("DnsRecord"));
         broken.extend(
             lost.map(|it| format!("deleting {kind} {} at {} was at the cost of {it}", change.id, change.at)),
@@ -48,7 +51,18 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
 pub(super) fn must_wait(world: &World, facts: &History, resource: &Value) -> bool {
     is_going(resource)
         && !says_delete(resource)
-        && !at_stake(facts, resource, after(world.clock.now(), 1)).is_empty()
+        && !at_stake(facts, facts.changes.iter(), resource, world.clock.now()).is_empty()
+}
+
+/// Whether an object was deleted by another's deletion, rather than by a request of its own in the same instant.
+fn is_part_of(change: &Change, deletion: &Change, requests: &[Line]) -> bool {
+    let end = if change.object == TRANSFORMS { "/managed_headers" } else { &change.id };
+    let is_own = |line: &Line| {
+        line.method == "DELETE" && line.path.ends_with(end)
+            || change.object == ObjectKind::DnsRecord && line.path.ends_with("/batch")
+    };
+    (change.kind, change.at, &change.who) == (deletion.kind, deletion.at, &deletion.who)
+        && !requests.iter().any(|line| line.at == change.at && is_own(line))
 }
 
 fn says_delete(resource: &Value) -> bool {
@@ -73,9 +87,13 @@ fn owns(resource: &Value, object: &Change) -> bool {
         && named.is_none_or(|model| model.key(&resource["spec"]) == model.key(json(object)))
 }
 
-/// Names what depended on the resource's object just before a time.
-fn at_stake(facts: &History, resource: &Value, time: Timestamp) -> Vec<String> {
-    let changes = facts.changes.iter().filter(|change| change.at < time);
+/// Names what depended on the resource's object after these changes.
+fn at_stake<'c>(
+    facts: &History,
+    changes: impl Iterator<Item = &'c Change>,
+    resource: &Value,
+    time: Timestamp,
+) -> Vec<String> {
     let mut live: BTreeMap<_, _> =
         changes.map(|it| ((it.object, &it.id, text(json(it), "/jurisdiction")), it)).collect();
     live.retain(|_, change| change.kind != ChangeKind::Delete);

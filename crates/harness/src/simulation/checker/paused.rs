@@ -2,12 +2,11 @@
 //! account.
 
 use jiff::Timestamp;
-use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::{annotation, text};
-use super::{products, rules, tenants, transforms};
+use super::super::object::text;
+use super::{products, reasons, rules, tenants, transforms};
 use crate::simulation::history::{History, Versions, before, named_ids};
 
 /// What was under way when people forbade it may still be carried out: a request for two and a half minutes. Where a
@@ -37,7 +36,7 @@ pub(super) fn forbidden_writes(facts: &History, watches_hang: bool) -> Vec<Strin
             };
             !lives.is_empty() && lives.iter().all(|life| throughout(life))
         };
-        let complaint = if all(&|object, _| annotation(object, names::PAUSED) == "true") {
+        let complaint = if all(&|object, _| reasons::is_paused(object)) {
             "paused"
         } else if all(&|object, at| !may_write(facts, object, at, change)) {
             "kept out"

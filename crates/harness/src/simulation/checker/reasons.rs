@@ -13,7 +13,7 @@ use crate::world::World;
 
 /// True when the resource is left alone.
 pub(super) fn is_paused(object: &Value) -> bool {
-    annotation(object, names::PAUSED) == "true"
+    ["true", "yes"].contains(&annotation(object, names::PAUSED))
 }
 
 /// Resources with a condition that nothing explains. Without a look at Cloudflare (`has_looked`) only what Kubernetes

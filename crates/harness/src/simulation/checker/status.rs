@@ -1,12 +1,12 @@
 //! Checks status updates and Events: a status never regresses to an older generation, and each change of a condition
 //! produces one Event.
 
-use kinds::{Reason, names};
+use kinds::Reason;
 use sandbox::kubernetes::{Author, Version};
 use serde_json::Value;
 
-use super::super::object::{annotation, ready, text};
-use super::paused;
+use super::super::object::{ready, text};
+use super::{paused, reasons};
 use crate::simulation::history::{History, Versions, before as start};
 
 /// Statuses that tell of an older generation than before, or of one that never was.
@@ -38,7 +38,7 @@ pub(super) fn regressed(facts: &History) -> Vec<String> {
 /// Resources whose condition turned while they were paused, for longer than a pass can be under way.
 pub(super) fn changed_while_paused(facts: &History, watches_hang: bool) -> Vec<String> {
     let slack = paused::slack(watches_hang);
-    let is_paused = |version: &Version| annotation(&version.object, names::PAUSED) == "true";
+    let is_paused = |version: &Version| reasons::is_paused(&version.object);
     let mut broken = Vec::new();
     for life in facts.lives.values() {
         for pair in life.versions.windows(2).filter(|pair| pair[1].author == Author::Client) {
@@ -98,6 +98,6 @@ fn turns(life: &Versions) -> usize {
         pair[1].author == Author::Client && condition(&pair[0].object) != condition(&pair[1].object)
     });
     // A misspelled protection gets one more Event when the message first mentions it.
-    let warns = |version: &Version| ready(&version.object).2.contains("is misspelled or misplaced");
-    turned.count() + life.versions.windows(2).filter(|pair| !warns(&pair[0]) && warns(&pair[1])).count()
+    let warns = |version: &Version| ready(&version.object).2.matches("is misspelled or misplaced").count();
+    turned.count() + life.versions.windows(2).filter(|pair| warns(&pair[0]) < warns(&pair[1])).count()
 }

@@ -61,11 +61,11 @@ fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     Ok(json!({ "config": { "ingress": rules } }))
 }
 
-/// Whether the hostname is what a template leaves of `DOMAIN` or `*.DOMAIN` when the domain is empty.
+/// Whether the hostname is what a template leaves of `*.DOMAIN` when the domain is empty.
 fn lacks_domain(rule: &Value) -> bool {
     rule["hostname"]
         .as_str()
-        .is_some_and(|host| host != "*" && matches!(&*domain_name::canonical(host), "" | "*"))
+        .is_some_and(|host| !["", "*"].contains(&host) && matches!(&*domain_name::canonical(host), "" | "*"))
 }
 
 fn is_catch_all(rule: &Value) -> bool {
@@ -183,16 +183,17 @@ fn described(wire: &Value) -> Option<String> {
 }
 
 /// Warns about a service on localhost or a Unix socket. With several connectors, it may be reachable from only some.
-/// Also warns about an empty path, which may be a template's missing value.
+/// Also warns about an empty hostname or path, which may be a template's missing value.
 fn remark(spec: &Value) -> Option<String> {
     let rules = spec.get("ingress").and_then(Value::as_array).into_iter().flatten().enumerate();
     let services = rules.map(|(index, rule)| (format!("ingress[{index}].service"), text(rule, "service")));
     let last = ("defaultService".to_owned(), text(spec, "defaultService"));
     let Some((field, service)) = services.chain([last]).find(|(_, service)| is_beside_connector(service))
     else {
-        let index = items(spec, "ingress").iter().position(|rule| rule["path"] == "")?;
+        let empty = |field| Some((items(spec, "ingress").iter().position(|rule| rule[field] == "")?, field));
+        let (index, field) = empty("hostname").or_else(|| empty("path"))?;
         return Some(format!(
-            "spec.ingress[{index}].path is empty, so every path is public; set a path, or remove the field"
+            "spec.ingress[{index}].{field} is empty, so the rule matches every {field}; set a {field}, or remove the field"
         ));
     };
     Some(format!(

@@ -46,10 +46,18 @@ impl Overlay {
         ids.collect()
     }
 
-    /// Returns what is lost with each deleted object.
+    /// Returns what is lost with each deleted object, except for what a later step of the plan deletes or updates.
     #[must_use]
     pub fn lost(&self) -> BTreeMap<MemberId, Losses> {
-        self.lock().neighbours.lost.clone()
+        let inner = self.lock();
+        let mut lost = inner.neighbours.lost.clone();
+        for part in inner.acts.iter().flat_map(|(_, act)| &act.parts) {
+            let (Write::Delete(id) | Write::Update(id, _)) = &part.write else { continue };
+            for losses in lost.values_mut() {
+                losses.objects.retain(|it| it.kind != part.member.kind || it.id != *id);
+            }
+        }
+        lost
     }
 
     /// Returns the members whose create Cloudflare would reject because of another object, each with that object's title.

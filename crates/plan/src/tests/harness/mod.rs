@@ -360,7 +360,7 @@ impl World {
         }
         member.account =
             Lookup::Found(Arc::new(if kind.secret.is_some() { member.object.clone() } else { account }));
-        std::sync::Arc::make_mut(&mut member.settings).skips_deletion_guards = true;
+        Arc::make_mut(&mut member.settings).skips_deletion_guards = true;
         member.namespace = Lookup::Found(self.namespace_labels.clone());
         member.credential = match (&self.secret, kind.secret) {
             (None, Some(_)) => Credential::SecretMissing(secret.clone()),

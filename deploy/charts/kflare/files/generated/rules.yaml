@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 cd0f31cb55d8c50219dd89d6a78c28f7a2b5d793765f7d6faa63a3c216665efd) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 f572c50ed480eb4e885a145cd426e0497eda603a1bc8d624d2de03616f547970) by kindgen, do not edit.
 managerCluster:
 # Watch kflare resources, and patch their finalizers, labels and annotations
 - apiGroups: [kflare.dev]
