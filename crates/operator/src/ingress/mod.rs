@@ -5,6 +5,7 @@
 
 mod connector;
 mod context;
+mod detach;
 mod gather;
 pub(crate) mod observer;
 pub mod predecessor;
@@ -31,17 +32,22 @@ use crate::reconcile::Context;
 /// Reconciles one unit. Does nothing if the Ingress controller is disabled.
 pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
     let class = slice.members.values().map(|due| due.class).min().unwrap_or(Class::User);
-    let mut next = None;
+    let (mut next, mut detached) = (None, None);
     if let UnitKey::Projection { of, place } = &slice.unit
         && let Some(mut work) = ReconcileContext::begin(context, of.member(place.clone()), class)
     {
-        next = rounds(&mut work, *of).await;
+        next = rounds(&mut work, *of, &mut detached).await;
     }
     let again = Requeue::of(next.unwrap_or(NextCheck::Forget), context.shared.lock().queue.timings());
-    slice.members.keys().map(|member| (member.clone(), again)).collect()
+    let members = slice.members.keys().map(|member| (member.clone(), again));
+    detached.map(|name| (name, Requeue::Forget)).into_iter().chain(members).collect()
 }
 
-async fn rounds(work: &mut ReconcileContext<'_>, of: Projection) -> Option<NextCheck> {
+async fn rounds(
+    work: &mut ReconcileContext<'_>,
+    of: Projection,
+    detached: &mut Option<MemberId>,
+) -> Option<NextCheck> {
     let Some(mut reconcile) = work.plan(|cx| Reconcile::begin(of, &work.member.key, work.class, cx))? else {
         let done = connector::run(work).await.inspect_err(|error| work.warn(&error.message));
         return Some(done.unwrap_or_else(|error| error.again));
@@ -50,7 +56,7 @@ async fn rounds(work: &mut ReconcileContext<'_>, of: Projection) -> Option<NextC
         match work.plan(|cx| reconcile.decide(cx))? {
             Step::Read(query) => reconcile.observed.fold(work.read(query).await),
             Step::Send(act) => {
-                let outcome = work.send(of, &act).await;
+                let outcome = detach::send(work, of, &act, &mut reconcile, detached).await;
                 work.plan(|cx| reconcile.absorb(&act, outcome, cx))?;
             }
             Step::Done(result) => return work.plan(|cx| reconcile.report(result, cx)),

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cf_api::budget::Class;
+use kinds::names::ingress::RECORD_KIND;
 use kinds::table::Grouping;
 use plan::UnitKey;
 use tokio::sync::watch;
@@ -179,13 +180,13 @@ impl Drop for LivenessGuard {
     }
 }
 
-/// Adjusts a slice before it runs. Moves members that have changed units, holds back members whose ancestor is about to
-/// be reconciled, and adds the remaining members if they share one document or ruleset.
+/// Adjusts a slice before it runs. Moves members that have changed units, holds back members that wait for an ancestor or
+/// an Ingress's write, and adds the remaining members if they share one document or ruleset.
 fn adjust_members(state: &mut State, slice: &mut Slice, now: Instant) {
     if matches!(slice.unit, UnitKey::Projection { .. }) {
         return;
     }
-    let State { cache, queue, .. } = state;
+    let State { cache, queue, ingress, .. } = state;
     for member in slice.members.keys().cloned().collect::<Vec<_>>() {
         let unit = routing::unit_of(cache, &member);
         if unit != slice.unit
@@ -194,6 +195,10 @@ fn adjust_members(state: &mut State, slice: &mut Slice, now: Instant) {
             queue.moved(&slice.unit, &unit, member, due, now);
         } else if let Some(ancestor) = routing::awaited_ancestor(cache, queue, &member) {
             queue.hold(slice, &member, ancestor);
+        } else if let (Some(index), Some((RECORD_KIND, zone))) = (&ingress, unit.exclusion_key())
+            && let Some(write) = index.awaited_write(zone, &member, cache)
+        {
+            queue.hold(slice, &member, write);
         }
     }
     let (UnitKey::Children { kind, .. } | UnitKey::Phase { kind, .. }) = slice.unit else { return };

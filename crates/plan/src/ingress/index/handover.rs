@@ -128,6 +128,7 @@ impl Index {
     /// Whether a write to this zone got no response and may still take effect.
     pub(crate) fn may_land(&self, zone: &str) -> bool {
         self.unanswered.contains_key(&Projection::HostRecords.member(Key::new("", zone)))
+            || self.records.get(zone).is_some_and(|seen| !seen.detached.is_empty())
     }
 
     /// Whether a record may point to this tunnel even though its zone counts as in sync.

@@ -111,6 +111,10 @@ pub(crate) struct LastRulesSync {
 pub(crate) struct LastRecordsSync {
     /// The change counter up to which the records are in sync.
     pub(crate) at: Option<u64>,
+    /// A later change counter that applies to all hosts except these, which were being written.
+    partly_at: Option<(u64, BTreeSet<String>)>,
+    /// The reconciles that wait for a slow write, each with the plans in that write.
+    pub(crate) detached: BTreeMap<MemberId, Vec<HostPlan>>,
     /// The digest of the desired hosts that the records are in sync with.
     pub(crate) desired_digest: Option<u64>,
     /// The digest of the desired hosts for the queued or running reconcile.
@@ -121,7 +125,7 @@ pub(crate) struct LastRecordsSync {
     led: BTreeMap<String, String>,
     /// The tunnels that kflare owned when `led` was updated. Records for any other tunnel were treated as foreign.
     led_among: Vec<TunnelName>,
-    /// Hosts whose records differ from the declared state because they wait for a handover.
+    /// Hosts whose records differ from the declared state because they wait for a handover or a slow write.
     pub(crate) frozen: BTreeSet<String>,
     /// The frozen hosts that are waiting for a tunnel's rules to be read.
     pub(crate) postponed: Vec<LeavingHost>,
@@ -174,6 +178,18 @@ impl LastRecordsSync {
         self.tunnels.extend(tunnels);
         self.desired_digest = self.desired_digest.filter(|before| *before == desired_digest);
         self.due_for = self.due_for.and(Some(desired_digest));
+    }
+
+    /// Notes that all hosts but `skipped` are in sync up to the change counter `at`.
+    pub(crate) fn in_sync_except(&mut self, skipped: &BTreeSet<String>, at: u64) {
+        self.at = self.at.max(skipped.is_empty().then_some(at));
+        self.partly_at = (!skipped.is_empty()).then(|| (at, skipped.clone()));
+    }
+
+    /// Whether the records of these hosts are in sync with the change `since`.
+    pub(crate) fn is_in_sync(&self, hosts: &BTreeSet<String>, since: u64) -> bool {
+        self.at >= Some(since)
+            || self.partly_at.as_ref().is_some_and(|(at, skipped)| *at >= since && skipped.is_disjoint(hosts))
     }
 
     /// Whether records of these hosts still need deleting: Cloudflare rejected the delete, or they were kept for rules

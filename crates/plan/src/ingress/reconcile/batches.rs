@@ -71,6 +71,12 @@ impl Batches {
         &self.sending
     }
 
+    /// Leaves every host that is not in the current request to another reconcile.
+    pub(super) fn keep_only_sending(&mut self) {
+        self.open.clear();
+        self.failure = None;
+    }
+
     /// Applies the outcome of a request that failed with `error`.
     pub(super) fn failed(&mut self, outcome: &Outcome, error: ReconcileError) {
         let plans = std::mem::take(&mut self.sending);

@@ -118,6 +118,11 @@ trait Unit: Send {
         Ok(())
     }
 
+    /// See [`Reconcile::detach`].
+    fn detach(&mut self, _: &mut Context<'_>) -> Option<MemberId> {
+        None
+    }
+
     /// Stores the result for the reconciles of Ingresses. May replace it.
     fn report(&mut self, _: &mut Result<NextCheck, ReconcileError>, _: &mut Context<'_>) {}
 }
@@ -171,6 +176,12 @@ impl Reconcile {
             cx.index.unanswered.insert(self.observed.member.clone(), cx.now);
         }
         self.next = self.unit.as_mut().and_then(|unit| unit.absorb(outcome, &self.observed, cx).err());
+    }
+
+    /// Restricts the reconcile to the write that is being sent, so that its unit can run again meanwhile. Returns its new
+    /// name in the work queue, or `None` if the unit must wait for the write.
+    pub fn detach(&mut self, cx: &mut Context<'_>) -> Option<MemberId> {
+        self.unit.as_mut()?.detach(cx)
     }
 
     /// Stores the result of the reconcile, and returns when to run the next one.

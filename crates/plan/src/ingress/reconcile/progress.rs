@@ -83,7 +83,7 @@ impl Index {
         let Some(AccountZones { zones, .. }) = zones else { return hosts.is_empty() };
         let since = since.max(served.since);
         let holds = |zone: &str| hosts.iter().any(|host| is_below(host, zone));
-        let looked_at = |id: &String| self.records.get(id).is_some_and(|seen| seen.at >= Some(since));
+        let looked_at = |id: &String| self.records.get(id).is_some_and(|seen| seen.is_in_sync(hosts, since));
         zones.iter().filter(|facts| holds(&facts.zone.name)).all(|facts| looked_at(&facts.zone.id))
     }
 
@@ -134,7 +134,9 @@ impl Index {
         let ours = zones.filter(|facts| hosts.iter().any(|host| is_below(host, &facts.zone.name)));
         for seen in ours.filter_map(|facts| self.records.get(&facts.zone.id)) {
             notices.extend(
-                seen.failure.clone().filter(|_| seen.at < Some(since) || !seen.frozen.is_disjoint(&hosts)),
+                seen.failure
+                    .clone()
+                    .filter(|_| !seen.is_in_sync(&hosts, since) || !seen.frozen.is_disjoint(&hosts)),
             );
             notices.extend(seen.beaten.get(key).into_iter().flatten().cloned());
         }

@@ -3,6 +3,9 @@
 //! Lists the zone's records, plans each host with `dns::plan_zone`, and sends the writes through `batches`. A stale list
 //! is read again, and writes that might cut off traffic wait.
 
+mod detach;
+mod finish;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::budget::Class;
@@ -13,12 +16,9 @@ use kinds::limits::{dns_batch, dns_comment};
 use kinds::names::ingress::RECORD_KIND;
 
 use super::batches::{Batches, deletes};
-use super::progress::changed;
 use super::takeover::is_connected;
 use super::{Context, Endpoint, Flow, Observed, ReconcileError, Step, Unit, end, send};
-use crate::OwnerKey;
 use crate::audit::hosts::{self, ZoneState};
-use crate::ingress::Notice;
 use crate::ingress::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::ingress::dns::{
     HostOutcome, HostPlan, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
@@ -31,11 +31,8 @@ use crate::ingress::index::{Index, Moment, TunnelSource};
 use crate::ingress::mass_removal::Removal;
 use crate::ingress::record::{LiveRecord, reflected_in};
 use crate::ingress::zone::{Zone, is_below, zone_of};
-use crate::limits::{
-    CATCH_UP_DELAY, MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX, READS_MAY_LAG,
-    REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX,
-};
-use crate::{NextCheck, Outcome};
+use crate::limits::{CATCH_UP_DELAY, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
+use crate::{MemberId, NextCheck, Outcome};
 
 pub(super) struct Records {
     view: RoutingView,
@@ -60,6 +57,10 @@ pub(super) struct Records {
     /// The hosts that stay on their tunnel until a cloudflared connects to the new one.
     unconnected: BTreeSet<String>,
     batches: Batches,
+    /// The hosts that detached reconciles were writing when this one began.
+    elsewhere: BTreeSet<String>,
+    /// The name of this reconcile, if it is detached.
+    detached: Option<MemberId>,
 }
 
 #[derive(Default)]
@@ -109,15 +110,24 @@ impl Unit for Records {
         Ok(())
     }
 
+    fn detach(&mut self, cx: &mut Context<'_>) -> Option<MemberId> {
+        self.keep_only_sending(cx)
+    }
+
     fn report(
         &mut self,
         done: &mut Result<NextCheck, ReconcileError>,
         Context { index, wakes, .. }: &mut Context<'_>,
     ) {
+        if let Some(name) = &self.detached {
+            self.last(index).detached.remove(name);
+        }
         match done {
             Ok(NextCheck::Wait) => self.last(index).due_for = None,
             // The comparison for a change during the reconcile could not take this reconcile's writes into account.
-            Ok(NextCheck::Drift | NextCheck::After(_, Class::Drift)) if index.changes() > self.view.at => {
+            Ok(NextCheck::Drift | NextCheck::Unchanged | NextCheck::After(_, Class::Drift))
+                if index.changes() > self.view.at =>
+            {
                 index.view().iter().for_each(|view| index.compare_desired(view, wakes));
                 index.wake_ingresses([], wakes);
                 index.wake_unreferenced_tunnels(wakes);
@@ -183,6 +193,8 @@ impl Records {
             removal_waits: None,
             unconnected: BTreeSet::new(),
             batches: Batches::default(),
+            elsewhere: BTreeSet::new(),
+            detached: None,
         };
         for desired in records.desired.hosts.values_mut().filter(|_| !facts.allows_tags()) {
             if let DesiredHost::Serve { attributes, .. } = desired {
@@ -194,6 +206,7 @@ impl Records {
         let last = records.last(cx.index);
         last.may_inherit_a_write |= last.at.is_none() && !is_preview;
         last.begin(&records.desired, records.digest, leads_to);
+        records.elsewhere.extend(last.detached.values().flatten().map(|plan| plan.host.clone()));
         (records.batches.doubted, records.batches.hung) = (last.doubted.clone(), last.hung.clone());
         if class != Class::Drift || last.refused_at.is_some_and(|at| cx.now < at + REJECTED_HOST_RETRY) {
             records.batches.refused = last.refused.clone();
@@ -236,8 +249,10 @@ impl Records {
         // A list that lacks a recent write may be stale. After `READS_MAY_LAG`, the write counts as undone by others.
         let (written, is_shown) = (&mut self.last(cx.index).written, reflected_in(&live));
         written.retain(|_, (at, _)| self.began < *at + READS_MAY_LAG);
-        let missing = written.values().filter(|(_, writes)| !writes.iter().all(&is_shown));
-        if let Some(age) = missing.map(|(at, _)| cx.now.saturating_sub(*at)).min() {
+        let missing = written
+            .iter()
+            .filter(|(host, (_, writes))| !self.elsewhere.contains(*host) && !writes.iter().all(&is_shown));
+        if let Some(age) = missing.map(|(_, (at, _))| cx.now.saturating_sub(*at)).min() {
             return end(NextCheck::After(
                 age.min(READS_MAY_LAG.saturating_sub(age)).max(CATCH_UP_DELAY),
                 Class::Retry,
@@ -292,7 +307,8 @@ impl Records {
         }
         let unknown: BTreeSet<String> = unknown.collect();
         let mut plans = plan_zone(&ZoneScope { deleted_tunnels: &deleted, ..scope }, live);
-        plans.retain(|plan| index.config.domains.includes(&plan.host));
+        plans
+            .retain(|plan| index.config.domains.includes(&plan.host) && !self.elsewhere.contains(&plan.host));
         let mut orphans = orphans(&scope, live);
         orphans.retain(|name| self.desired.is_complete && index.config.domains.includes(name));
         let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
@@ -366,102 +382,6 @@ impl Records {
         self.batches.select(plans.iter().filter(|plan| self.removal_waits.is_none() || !plan.is_derived()));
         self.is_sending = true;
         Ok(())
-    }
-
-    /// Stores the result and queues the affected Ingresses and tunnels.
-    fn finish(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
-        let (Planned { plans, postponed, has_unknown_tunnels }, zone) =
-            (self.planned.take().unwrap_or_default(), &self.facts.zone);
-        let Batches { refused, doubted, hung, is_asked, star_refused, failure, .. } =
-            std::mem::take(&mut self.batches);
-        let may_land = cx.index.may_land(&zone.id);
-        let last = self.last(cx.index);
-        if star_refused && !std::mem::replace(&mut last.hashes_wildcards, true) {
-            // Some writes may have been applied, so start over with a fresh list.
-            return Ok(NextCheck::Now(seen.class));
-        }
-        let rejection = |plan: &HostPlan| refused.get(&plan.host).map(|rejection| rejection.why.clone());
-        if failure.is_none() {
-            // If Cloudflare rejected the update, the CNAME still points to the old tunnel.
-            last.lead(
-                plans.iter().filter(|plan| !plan.is_owned || rejection(plan).is_none()),
-                &self.desired,
-                &self.tunnels,
-            );
-            let frozen =
-                self.desired.handed_over.union(&self.unconnected).filter(|host| is_below(host, &zone.name));
-            last.frozen = frozen.chain(postponed.iter().map(|leaving| &leaving.host)).cloned().collect();
-            last.postponed = postponed;
-        }
-        if failure.is_none() && self.removal_waits.is_none() {
-            let with =
-                |is_it: fn(&HostOutcome) -> bool| plans.iter().filter(move |plan| is_it(&plan.outcome));
-            let let_go = with(|outcome| matches!(outcome, HostOutcome::LetGo { .. }));
-            last.not_removed =
-                let_go.filter_map(|plan| Some((plan.host.clone(), rejection(plan)?))).collect();
-            last.untouched =
-                with(|outcome| *outcome == HostOutcome::Frozen).map(|plan| plan.host.clone()).collect();
-            last.desired_digest = Some(self.digest);
-            last.tunnels = if may_land { std::mem::take(&mut last.tunnels) } else { self.leads_to() };
-            last.at = last
-                .at
-                .max((with(|outcome| *outcome == HostOutcome::Waiting).count() == 0).then_some(self.view.at));
-        }
-        let news = self.store_conflicts(last, plans.iter().map(|plan| (plan, rejection(plan))));
-        // No event signals that a conflicting record was deleted in the dashboard, so poll.
-        let polls = has_unknown_tunnels
-            || last.conflicts.values().any(|outcome| !matches!(outcome, HostOutcome::Claimed { .. }));
-        (last.refused, last.doubted, last.hung, last.failure) = (refused, doubted, hung, None);
-        last.refused_at = if is_asked { Some(cx.now) } else { last.refused_at };
-        last.due_for = last.due_for.filter(|digest| *digest != self.digest);
-        let has_news = !news.is_empty();
-        cx.index.wake_handed_over(cx.wakes);
-        cx.index.wake_ingresses(news, cx.wakes);
-        cx.index.wake_unreferenced_tunnels(cx.wakes);
-        match (failure, self.removal_waits) {
-            (Some(failure), _) => Err(failure.into()),
-            // A rules reconcile that ran in the meantime could not queue this zone, because it was already running.
-            _ if cx.index.may_depart(&self.account, &zone.id) => Ok(NextCheck::Now(seen.class)),
-            (_, Some(next)) => Ok(next),
-            _ if !self.unconnected.is_empty() => Ok(NextCheck::After(MOVE_RECHECK, Class::Drift)),
-            // A host that moves here from another installation is in conflict until that one has deleted its records.
-            _ if polls && has_news => Ok(NextCheck::After(NEW_CONFLICT_RECHECK, Class::Drift)),
-            _ if polls => Ok(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
-            _ => Ok(NextCheck::Drift),
-        }
-    }
-
-    /// Stores what keeps hosts from being served, given each plan with Cloudflare's rejection of it. Returns the
-    /// Ingresses whose warnings have changed.
-    fn store_conflicts<'p>(
-        &self,
-        last: &mut LastRecordsSync,
-        plans: impl Iterator<Item = (&'p HostPlan, Option<String>)>,
-    ) -> Vec<OwnerKey> {
-        let conflicts = plans.filter_map(|(plan, rejection)| match (&plan.outcome, rejection) {
-            (_, Some(why)) => Some((plan.host.clone(), HostOutcome::Rejected(why))),
-            (HostOutcome::Conflict(_) | HostOutcome::Claimed { is_elsewhere: true }, None) => {
-                Some((plan.host.clone(), plan.outcome.clone()))
-            }
-            _ => None,
-        });
-        let mut beaten: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();
-        for (key, notice) in &self.desired.beaten {
-            if matches!(notice, Notice::HostElsewhere { host, .. } if self.is_here(host)) {
-                beaten.entry(key.clone()).or_default().push(notice.clone());
-            }
-        }
-        for host in &self.unconnected {
-            for key in self.desired.named_by.get(host).into_iter().flatten() {
-                beaten.entry(key.clone()).or_default().push(Notice::MoveWaits(host.clone()));
-            }
-        }
-        let conflicts = conflicts.collect();
-        let hosts = changed(&last.conflicts, &conflicts);
-        let named_by = hosts.iter().filter_map(|host| self.desired.named_by.get(host)).flatten().cloned();
-        let news = named_by.chain(changed(&last.beaten, &beaten)).collect();
-        (last.conflicts, last.beaten) = (conflicts, beaten);
-        news
     }
 }
 
