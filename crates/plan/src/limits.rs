@@ -64,7 +64,7 @@ pub const GUARD_PAUSE_PER_READ: Duration = Duration::from_secs(3);
 /// with different clocks may have written the timestamps.
 pub const CRD_CLOCK_SKEW: Duration = Duration::from_secs(5);
 
-/// The longest time for which a deleted rule stays in force while its successor is created. That normally takes seconds.
+/// How long a deleted rule stays in force for a successor that cannot try its create yet. That normally takes seconds.
 pub const RULE_SUCCESSOR_WAIT: Duration = Duration::from_secs(60);
 
 /// The maximum size of an Event's note in bytes. The API server rejects more than 1,024.

@@ -16,8 +16,11 @@ const ANNOTATION: &str = "annotation ";
 /// Values that turn a switch on.
 pub(crate) const YES: [&str; 6] = ["true", "yes", "y", "on", "1", "enabled"];
 
-/// Values that ask for no protection, under any key.
-const NO: [&str; 9] = ["", "false", "no", "off", "0", "delete", "manage", "adopt", "adoptorcreate"];
+/// Values that turn a switch off.
+const NO: [&str; 6] = ["false", "no", "off", "0", "disabled", "never"];
+
+/// Values of a policy that ask for no protection.
+const PERMISSIVE: [&str; 5] = ["", "delete", "manage", "adopt", "adoptorcreate"];
 
 /// What a protective annotation prevents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,10 +75,19 @@ impl Protection {
             return resembles(name, policies) && resembles(value, words)
                 || self == Self::Pause && name == "paused" && is_on();
         }
-        let is_setting = || ["pol", "delet", "manag", "mode", "pause"].iter().any(|part| name.contains(part));
-        resembles(name, policies)
-            || is_on() && resembles(name, words)
-            || is_setting() && resembles(value, words)
+        let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
+        let prevents = self == Self::Retain && has(&["delet", "destroy", "prune"]);
+        let is_negated = name.starts_with("no") || has(&["not", "dont", "never", "prevent", "skip", "block"]);
+        if resembles(name, words)
+            || words.iter().any(|word| name.starts_with(word)) && has(&["delet"])
+            || prevents && is_negated
+        {
+            // An empty `paused` is how a template turns it off.
+            return is_on() || resembles(value, words) || value.is_empty() && self != Self::Pause;
+        }
+        resembles(name, policies) && !PERMISSIVE.contains(&value)
+            || prevents && NO.contains(&value)
+            || has(&["pol", "delet", "manag", "mode", "pause"]) && resembles(value, words)
     }
 }
 
@@ -169,7 +181,7 @@ fn recognized((field, key, value): (&'static str, &str, &str), holder: Option<(&
     };
     let word = letters(value);
     let all = [Protection::Retain, Protection::Observe, Protection::Pause].into_iter();
-    all.filter(|protection| !NO.contains(&word.as_str()) && protection.is_meant(&name, &word, has_prefix))
+    all.filter(|protection| protection.is_meant(&name, &word, has_prefix))
         .map(|protection| {
             let holder = holder.map(|(kind, name)| format!("{kind} {name}"));
             Attempt { protection, field, key: key.to_owned(), value: value.to_owned(), holder }
@@ -213,6 +225,7 @@ mod tests {
                 "kflare.dev/deletion-polcy=retain kflare.io/deletion-policy=retain deletion-policy=Retain \
                  kflare.dev/deletionPolicy=Orphan kflare.dev.deletion-policy=retain kflare.dev/retain=true \
                  kflare.dev/deletion-policy=retian kflare.dev/adoption-policy=retain kflare.dev/resource-policy=keep \
+                 kflare.dev/retain-on-delete=true kflare.dev/do-not-delete=true kflare.dev/delete=false kflare.dev/retain= \
                  kfalre.dev/delete-policy=never cloudflare-tunnel-ingress-controller.strrl.dev/deletion-policy=retain",
             ),
             (
@@ -226,6 +239,7 @@ mod tests {
                 "kflare.dev/deletion-policy=retain kflare.dev/management-policy=observe kflare.dev/paused=true \
                  kflare.dev/paused=False kflare.dev/team=observe kflare.dev/deletion-polcy=delete app=keep \
                  kflare.dev/adotion-policy=adopt kflare.dev/managed-by=web kflare.dev/deletion-ticket=OPS-1 \
+                 kflare.dev/paused= kflare.dev/prevent-deletion=false kflare.dev/deletion-protection=disabled \
                  helm.sh/resource-policy=keep example.com/deletion-policy=retain crossplane.io/paused=true",
             ),
         ];

@@ -10,18 +10,9 @@ use super::Cache;
 use super::row::Row;
 
 impl Cache {
-    /// Returns the resources of a kind and namespace that claim no object and are not being deleted.
-    pub fn unclaiming<'c>(
-        &'c self,
-        kind: &str,
-        namespace: &'c str,
-    ) -> impl Iterator<Item = &'c Key> + use<'c> {
-        let rows = self
-            .stores
-            .get(kind)
-            .into_iter()
-            .flat_map(move |store| store.rows.range(Key::new(namespace, "")..));
-        let rows = rows.take_while(move |(key, _)| key.namespace == namespace);
+    /// Returns the resources of a kind that claim no object and are not being deleted.
+    pub fn unclaiming(&self, kind: &str) -> impl Iterator<Item = &Key> + use<'_> {
+        let rows = self.stores.get(kind).into_iter().flat_map(|store| &store.rows);
         rows.filter(|(_, row)| row.seen.claim.is_none() && !row.going).map(|(key, _)| key)
     }
 

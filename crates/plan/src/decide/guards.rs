@@ -75,18 +75,27 @@ fn ensure_no_tenants(_: &Snapshot, _: &MemberId, member: &Member, _: Timestamp) 
     Err(Hold::new(Reason::InUse, message))
 }
 
-/// Fails while a resource that cannot be a successor asks for the object. It would get a new, empty one.
+/// Fails while a resource that cannot be a successor asks for the object. It would get an empty one, or none.
 fn ensure_not_wanted(snapshot: &Snapshot, id: &MemberId, member: &Member, _: Timestamp) -> Result<(), Hold> {
-    if member.wanted_by.is_empty() || !is_guarded(member) || successor::owned(snapshot, id, member).is_none()
-    {
+    let has_object = || !member.kind.hands_over() || successor::owned(snapshot, id, member).is_some();
+    if member.wanted_by.is_empty() || !is_guarded(member) || !has_object() {
         return Ok(());
     }
     let (deletion, adoption) = (names::DELETION_POLICY, names::ADOPTION_POLICY);
+    if let Some(parent) = member.kind.parent().filter(|_| !successor::is_irreplaceable(member.kind)) {
+        let message = format!(
+            "{} asks for the same object, but cannot replace it until its {} is Ready; to go on without it, annotate \
+             this resource with {deletion}: retain to keep the object, or with {deletion}: delete",
+            listed(&member.wanted_by),
+            parent.kind
+        );
+        return Err(Hold::new(Reason::InUse, message));
+    }
     let message = format!(
         "{} asks for the same object, and deleting it {}; to move it, annotate this resource with {deletion}: retain, \
          then that one with {adoption}: adopt; to destroy it, annotate this resource with {deletion}: delete",
         listed(&member.wanted_by),
-        member.kind.deletion_warning.unwrap_or("destroys its data"),
+        member.kind.deletion_warning.unwrap_or("breaks whatever uses its ID or token"),
     );
     Err(Hold::new(Reason::InUse, message))
 }

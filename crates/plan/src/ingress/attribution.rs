@@ -100,11 +100,15 @@ pub(super) fn unwatched(
                 || rule.host.is_some_and(|host| one.denied_hosts.contains(host))
         }) || view.released.values().any(|hosts| rule.host.is_some_and(|host| hosts.contains(host)))
     };
+    // An ExternalName can lead anywhere, and a path may have been removed while kflare could not write.
+    let watched = view.exposed.iter().filter(|_| index.keeps_unwatched()).flat_map(|one| one.exposed.named());
+    let watched: BTreeSet<_> = watched.map(|one| (one.host.as_deref(), one.service.as_str())).collect();
     let mut by_namespace: BTreeMap<&str, KnownRules> = BTreeMap::new();
     for rule in live
         .iter()
         .map(LiveRule::read)
         .filter(|rule| index.keeps_unwatched() && !served.contains_key(&id(rule)))
+        .filter(|rule| !watched.contains(&(rule.host, rule.service)))
     {
         let namespace = namespace_of(rule.service, &index.config.cluster_domain);
         let is_backend = rule.service == UNAVAILABLE || rule.service.contains("://");

@@ -38,8 +38,14 @@ pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
     if selection.is_null() || namespace.is_empty() || includes(selection, namespace, labels)? {
         return Ok(());
     }
+    // Such a resource cannot hold up the deletion of the one that it replaces.
+    let warning = if member.kind.holds_data {
+        "; if this resource replaces another, retain that one before you delete it"
+    } else {
+        ""
+    };
     let message = format!(
-        "CloudflareAccount {} does not list namespace {namespace:?} in spec.allowedNamespaces",
+        "CloudflareAccount {} does not list namespace {namespace:?} in spec.allowedNamespaces{warning}",
         account.key()
     );
     Err(Hold::new(Reason::NamespaceNotAllowed, message))

@@ -57,7 +57,8 @@ fn attempt_to_forbid_writes(member: &Member) -> Option<Attempt> {
 /// The advice for a resource that asks for the object of a resource in another namespace.
 pub(crate) fn how_to_move() -> String {
     format!(
-        "to move the object here, annotate that resource with {}: retain and delete it, then annotate this one with {}: adopt",
+        "to move the object here, annotate that resource and those that move with it with {}: retain and delete them, \
+         then annotate this one with {}: adopt",
         names::DELETION_POLICY,
         names::ADOPTION_POLICY
     )

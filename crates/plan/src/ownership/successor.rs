@@ -7,7 +7,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kinds::hooks::put;
 use kinds::table::Parents;
-use kinds::{Key, Reason, Resource, names};
+use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::{Value, json};
 
 use crate::decide::deletion::release;
@@ -17,7 +17,7 @@ use crate::model::act::{Patch, Target, Write};
 use crate::model::context::{account_id, is_barred};
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
-use crate::model::policy;
+use crate::model::policy::{self, Deletion};
 use crate::model::snapshot::{Member, Snapshot};
 use crate::model::step::Step;
 use crate::model::unit::MemberId;
@@ -41,6 +41,10 @@ pub struct Successor {
     is_creating: bool,
     /// Whether its namespace may not use the account.
     is_barred: bool,
+    /// Whether its parent has no object, as when a Zone in another namespace has not adopted the zone yet.
+    lacks_parent: bool,
+    /// Whether its last write failed for a reason that passes.
+    is_retrying: bool,
 }
 
 /// The resources that could take over an object, by the object that they describe or name in `adopt-id`.
@@ -69,23 +73,33 @@ impl Successors {
             is_observed: policy::is_observed(member),
             is_creating: member.kind.hands_over() && CreateIntent::of(object).is_some(),
             is_barred: is_barred(member) == Ok(true),
+            lacks_parent: parent_id(member).is_none(),
+            is_retrying: object.has_reason(Reason::APIError) || object.has_reason(Reason::RateLimited),
         };
-        for asked in
-            described(member).into_iter().chain(asked_by_id(member, object.annotation(names::ADOPT_ID)))
+        for asked in described(member)
+            .or_else(|| asked_by_name(member))
+            .into_iter()
+            .chain(asked_by_id(member, object.annotation(names::ADOPT_ID)))
         {
             self.0.entry(asked).or_default().push(successor.clone());
         }
     }
 
-    /// Names the resources that ask for the data of a member that is being deleted. A namespace that may not use the
-    /// account cannot hold up a deletion.
+    /// Names the resources that ask for the object of a member that is being deleted, and could not recreate it. A
+    /// namespace that may not use the account cannot hold up a deletion.
     #[must_use]
     pub fn wanting(&self, member: &Member) -> Vec<String> {
-        let Some(external) = member.external_id().filter(|_| member.kind.holds_data) else {
+        let Some(external) = member.external_id().filter(|_| !self.0.is_empty()) else {
             return Vec::new();
         };
-        let asked = described(member).into_iter().chain(asked_by_id(member, Some(external)));
-        let all = asked.filter_map(|asked| self.0.get(&asked)).flatten();
+        let asked = described(member)
+            .into_iter()
+            .chain(asked_by_id(member, Some(external)))
+            .chain(asked_by_name(member));
+        let all = asked.filter_map(|asked| self.0.get(&asked)).flatten().filter(|other| {
+            is_irreplaceable(member.kind)
+                || other.lacks_parent && other.key.namespace != member.object.metadata.namespace
+        });
         let keys: BTreeSet<&Key> = all.filter(|other| !other.is_barred).map(|other| &other.key).collect();
         keys.into_iter().map(|key| format!("{} {key}", member.kind.name)).collect()
     }
@@ -103,6 +117,22 @@ impl Successors {
             .cloned()
             .map(Box::new)
     }
+}
+
+/// Whether a new object would lack something of the old one: its data, or the token and ID that others use.
+pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
+    kind.holds_data || kind.issued.is_some()
+}
+
+fn parent_id(member: &Member) -> Option<&str> {
+    let reference = member.kind.parent()?;
+    kinds::kind(reference.kind)?.shown_id(member.references.get(reference.field)?.found()?)
+}
+
+/// Identifies an object within a namespace, for a resource whose account is misspelled or does not exist yet.
+fn asked_by_name(member: &Member) -> Option<String> {
+    let Member { kind, object, .. } = member;
+    Some(json!([object.metadata.namespace, object.spec[kind.identity.key.first()?]]).to_string())
 }
 
 fn asked_by_id(member: &Member, external: Option<&str>) -> Option<String> {
@@ -174,7 +204,10 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
         "finalizers": finalizers,
         "labels": {label: external},
     }});
-    if policy::is_adopted(member.kind, &member.object) {
+    // A retained object stays protected, even if the successor's manifest lacks the annotation.
+    if policy::is_adopted(member.kind, &member.object)
+        || policy::retains_object(member, Deletion::Delete) != Ok(false)
+    {
         body["metadata"]["annotations"][names::ADOPTED] = json!("true");
     }
     Some(Step::Kubernetes(
@@ -195,14 +228,15 @@ pub(crate) fn ensure_rule_is_replaced(
     let successor =
         member.successor.as_ref().filter(|it| can_coexist && it.external.is_none() && !it.is_observed);
     let left = time_left(member, limits::RULE_SUCCESSOR_WAIT, now);
-    let Some(successor) = successor.filter(|_| !left.is_zero()) else { return Ok(()) };
+    let Some(successor) = successor.filter(|it| !left.is_zero() || it.is_retrying) else { return Ok(()) };
     let message = format!(
-        "the rule stays in force for up to {} s, until {} {} has replaced it",
-        limits::RULE_SUCCESSOR_WAIT.as_secs(),
-        member.kind.name,
-        successor.key
+        "the rule stays in force until {} {} has replaced it; delete that resource to end the wait",
+        member.kind.name, successor.key
     );
-    Err(Hold { retry_after: Some(left), ..Hold::new(Reason::AwaitingSuccessor, message) })
+    Err(Hold {
+        retry_after: Some(left).filter(|left| !left.is_zero()),
+        ..Hold::new(Reason::AwaitingSuccessor, message)
+    })
 }
 
 /// Returns what is left of a wait that began with the member's deletion.

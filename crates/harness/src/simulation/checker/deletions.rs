@@ -73,6 +73,7 @@ fn kind_of(change: &Change) -> Option<&'static str> {
     match change.object {
         ObjectKind::Zone => Some("Zone"),
         ObjectKind::Tunnel => Some("Tunnel"),
+        ObjectKind::TunnelConfiguration => Some("TunnelConfiguration"),
         TRANSFORMS => Some(MANAGED_TRANSFORM),
         ObjectKind::Product(product) => Some(Model::of_product(product)?.kind),
         _ => None,
@@ -104,6 +105,9 @@ fn at_stake<'c>(
         .map(|it| format!("{:?} {}", it.object, it.id));
     let transforms =
         items(json(own), "/enabled").iter().filter(|id| !listed(resource).any(|it| it["id"] == **id));
+    let hosts = items(json(own), "/config/ingress").iter().filter_map(|rule| rule.get("hostname"));
+    let hosts =
+        hosts.filter(|host| !items(resource, "/spec/ingress").iter().any(|it| it["hostname"] == **host));
     let secrets =
         items(json(own), "/bindings").iter().filter(|it| it["type"] == "secret_text").map(|it| &it["name"]);
     let secrets = secrets.filter(|name| {
@@ -111,7 +115,7 @@ fn at_stake<'c>(
             && resource["status"]["appliedSecrets"][name.as_str().unwrap_or_default()].is_null()
     });
     others
-        .chain(transforms.chain(secrets).map(Value::to_string))
+        .chain(transforms.chain(secrets).chain(hosts).map(Value::to_string))
         .chain(rivals(facts, resource, own, time))
         .collect()
 }
@@ -151,7 +155,10 @@ fn depends_on(other: &Change, own: &Change) -> bool {
 
 /// Names the other resources that ask for the same data, and may use its account.
 fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> Vec<String> {
-    if !matches!(own.object, ObjectKind::Zone | ObjectKind::Product("kv" | "d1" | "r2" | "queue")) {
+    if !matches!(
+        own.object,
+        ObjectKind::Zone | ObjectKind::Tunnel | ObjectKind::Product("kv" | "d1" | "r2" | "queue")
+    ) {
         return Vec::new();
     }
     let kind = text(resource, "/kind");
@@ -163,8 +170,10 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
             && key(other) != key(resource)
             && (name(other) == name(resource) || annotation(other, names::ADOPT_ID) == own.id)
             && (named_ids(kind, other).is_empty() || owns(other, own))
-            && account_id(other) == account_id(resource)
-            && account(other).is_some_and(|it| tenants::is_allowed(facts, it, &key(other).0, time))
+            && account(other).map_or(key(other).0 == key(resource).0, |it| {
+                account_id(other) == account_id(resource)
+                    && tenants::is_allowed(facts, it, &key(other).0, time)
+            })
     };
     facts
         .of_kind(kind)

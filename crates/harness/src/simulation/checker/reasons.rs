@@ -66,6 +66,15 @@ impl Subject<'_> {
                 let tunnel = self.tunnel().map(|tunnel| text(&tunnel, "/spec/name").to_owned());
                 self.world.options().ingress.is_some() && tunnel.as_deref() == Some(crate::world::TUNNEL)
             }
+            "InUse" if message.contains("cannot replace it") => {
+                self.world.kubernetes.list(self.kind).iter().any(|other| {
+                    let (namespace, name) = key(other);
+                    let parent = Subject { object: other, ..*self }.zone_object();
+                    message.contains(&format!(" {namespace}/{name}"))
+                        && !is_going(other)
+                        && !parent.is_some_and(|it| is_ready(&it))
+                })
+            }
             "InUse" if message.contains("deletion-policy: delete") => {
                 super::deletions::must_wait(self.world, self.facts, self.object)
             }

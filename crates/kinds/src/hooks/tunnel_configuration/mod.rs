@@ -4,13 +4,14 @@
 
 mod overrides;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 
 use self::overrides::{compared, is_known, is_set, preserve};
 use super::domain_name;
 use super::json_field::{count, invalid, items, present, text};
+use crate::Resource;
 use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
 use crate::export::{Export, Exported};
 use crate::table::{Hooks, Parents, SpecError};
@@ -24,6 +25,7 @@ pub static HOOKS: Hooks = Hooks {
     described,
     refused,
     remark,
+    unmanaged,
     export,
     compared,
     preserve,
@@ -180,6 +182,19 @@ fn described(wire: &Value) -> Option<String> {
         more => format!(" and {more} more"),
     };
     (!first.is_empty()).then(|| format!("{}{more}", first.join(", ")))
+}
+
+/// Returns the hostnames that the tunnel serves although the spec does not name them.
+fn unmanaged(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)> {
+    let hosts = |of: &Value| -> BTreeSet<String> {
+        items(of, "ingress").iter().map(|rule| domain_name::canonical(text(rule, "hostname"))).collect()
+    };
+    let others = &hosts(&wire["config"]) - &hosts(&resource.spec);
+    others
+        .into_iter()
+        .filter(|host| !["", "*"].contains(&host.as_str()))
+        .map(|host| ("tunnel rule", host))
+        .collect()
 }
 
 /// Warns about a service on localhost or a Unix socket. With several connectors, it may be reachable from only some.

@@ -1,6 +1,6 @@
 //! Fills a member with the cached resources around it: references, account, namespaces, dependents and successor.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cf_api::budget::Class;
@@ -118,17 +118,13 @@ impl<'c> CacheView<'c> {
         member.dependents.extend(unknown.map(|other| format!("permission to list {}", other.plural)));
     }
 
-    /// Finds the successors of the members that are being deleted, and the other resources that ask for their data.
+    /// Finds the successors of the members that are being deleted, and the other resources that ask for their objects.
     pub(super) fn fill_successors(&mut self, members: &mut BTreeMap<MemberId, Member>) {
         let (cache, mut successors) = (self.cache, Successors::default());
         let may_have_one = |member: &Member| member.object.is_deleting() && member.kind.parent().is_some();
         let deleted = || members.values().filter(|member| may_have_one(member));
         let Some(kind) = deleted().next().map(|member| member.kind) else { return };
-        let mut namespaces: BTreeSet<&str> =
-            deleted().map(|member| member.object.metadata.namespace.as_str()).collect();
-        let all: Vec<MemberId> = if kind.holds_data { cache.all(kind.name).collect() } else { Vec::new() };
-        namespaces.extend(all.iter().map(|other| other.key.namespace.as_str()));
-        let free = namespaces.into_iter().flat_map(|namespace| cache.unclaiming(kind.name, namespace));
+        let free = cache.unclaiming(kind.name);
         // A successor may have got its label just before a restart.
         let claims = cache.claims(kind.name, deleted().filter_map(|member| kind.external_id(&member.object)));
         let labelled = claims.values().flatten().filter(|claim| !cache.is_going(&claim.member));

@@ -6,9 +6,11 @@ use kinds::{Kind, Reason, Resource};
 use super::arrange::spec_priority;
 use crate::audit::resources::{SYNCED_HASH, was_in_sync};
 use crate::model::context::account_of;
+use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::policy;
 use crate::model::snapshot::{Member, Snapshot};
+use crate::model::unit::MemberId;
 
 /// Returns true for a list resource whose status shows neither its current items nor those of an earlier spec.
 #[must_use]
@@ -30,7 +32,7 @@ pub fn lacks_first_items(kind: &Kind, list: &Resource) -> bool {
 }
 
 /// Fails if the rule must not be written yet, because it or an earlier rule that exempts visitors from it waits for a
-/// list. Only its own namespace counts, so that one tenant cannot hold up another.
+/// list, or because that rule's write is hanging or being retried. Only its own namespace counts, so that one tenant cannot hold up another.
 pub(super) fn ensure_filled(snapshot: &Snapshot, rule: &Member) -> Result<(), Hold> {
     ensure_own_filled(rule)?;
     let rank = |rule: &Member| (spec_priority(rule), rule.object.key());
@@ -42,18 +44,26 @@ pub(super) fn ensure_filled(snapshot: &Snapshot, rule: &Member) -> Result<(), Ho
             && object.metadata.namespace == rule.object.metadata.namespace
             && rank(other) < rank(rule)
             && !was_in_sync(other)
-            && ensure_own_filled(other).is_err()
     };
-    match snapshot.members.iter().find(|(_, other)| !other.lists.is_empty() && is_awaited(other)) {
-        Some((other, _)) if !was_in_sync(rule) && !policy::is_observed(rule) => Err(Hold::new(
-            Reason::IPListNotReady,
-            format!(
-                "{other} exempts visitors from this rule and waits for its list; if this lasts, check its Ready \
-                 condition, or order this rule before it"
-            ),
-        )),
-        _ => Ok(()),
-    }
+    let waits = |(id, other): (&MemberId, &Member)| {
+        let (reason, state) = match ensure_own_filled(other) {
+            Err(_) => (Reason::IPListNotReady, "waits for its list"),
+            Ok(()) if has_open_write(other) => (Reason::APIError, "is still being written"),
+            Ok(()) => return None,
+        };
+        let advice = "if this lasts, check its Ready condition, or order this rule before it";
+        Some(Hold::new(reason, format!("{id} exempts visitors from this rule and {state}; {advice}")))
+    };
+    let hold = snapshot.members.iter().filter(|(_, other)| is_awaited(other)).find_map(waits);
+    hold.filter(|_| !was_in_sync(rule) && !policy::is_observed(rule)).map_or(Ok(()), Err)
+}
+
+fn has_open_write(rule: &Member) -> bool {
+    let has_failed = |reason| match &rule.progress.hold {
+        Some(hold) => hold.reason == reason,
+        None => !rule.is_due && rule.object.has_reason(reason),
+    };
+    rule.progress.deferred || [Reason::APIError, Reason::RateLimited].into_iter().any(has_failed)
 }
 
 fn ensure_own_filled(rule: &Member) -> Result<(), Hold> {
@@ -67,8 +77,15 @@ fn ensure_own_filled(rule: &Member) -> Result<(), Hold> {
         lists()
             .any(|list| list.kind.lists(&list.object) == name && !lacks_first_items(list.kind, &list.object))
     };
-    // A resource that never got a list does not keep drift from being corrected.
-    let mut relevant = lists().filter(|list| list.external_id().is_some() || !was_in_sync(rule));
+    // A resource that never got a list does not keep drift from being corrected, nor hold up another namespace
+    // unless it is about to create one.
+    let counts = |list: &Resource| {
+        list.metadata.namespace == rule.object.metadata.namespace
+            || list.ready().is_none()
+            || CreateIntent::of(list).is_some()
+    };
+    let mut relevant =
+        lists().filter(|list| list.external_id().is_some() || !was_in_sync(rule) && counts(&list.object));
     let Some(list) = relevant.find(|list| !is_filled(list.kind.lists(&list.object))) else { return Ok(()) };
     let message = format!(
         "waiting until {} {} has its first items; if this lasts, check its Ready condition, or remove the list from the rule",
