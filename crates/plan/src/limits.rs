@@ -64,9 +64,6 @@ pub const GUARD_PAUSE_PER_READ: Duration = Duration::from_secs(3);
 /// with different clocks may have written the timestamps.
 pub const CRD_CLOCK_SKEW: Duration = Duration::from_secs(5);
 
-/// How long a deleted rule stays in force for a successor that cannot try its create yet. That normally takes seconds.
-pub const RULE_SUCCESSOR_WAIT: Duration = Duration::from_secs(60);
-
 /// The maximum size of an Event's note in bytes. The API server rejects more than 1,024.
 pub const NOTE_BYTES_MAX: usize = 1_024;
 

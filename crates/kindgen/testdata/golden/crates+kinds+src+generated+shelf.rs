@@ -56,6 +56,8 @@ pub(crate) static KIND: Kind = Kind {
     },
     errors: &[],
     deletion_warning: None,
+    holds_data: false,
+    must_be_read: false,
     list_name: None,
     permissions: Permissions {
         read: Permission { name: "Shelves: Read", on: GrantedOn::Account },

@@ -3,6 +3,8 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
     toys.example/generated-from: Generated from kinds/red_widget.toml (sha256 cdb783e0175714368c8fc2a10fbe11267c003513f54941f768328f0316647007) by kindgen, do not edit.
   name: redwidgets.toys.example
 spec:
@@ -77,7 +79,7 @@ spec:
                     description: Its name.
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name

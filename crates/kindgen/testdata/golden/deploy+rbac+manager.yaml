@@ -23,6 +23,11 @@ rules:
 - apiGroups: [toys.example]
   resources: [shelves/status, redwidgets/status]
   verbs: [patch]
+# Keep the Cloudflare objects of resources that are deleted because their CRD is
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [shelves.toys.example, redwidgets.toys.example]
+  verbs: [get]
 # reads keys
 - apiGroups: [""]
   resources: [secrets]

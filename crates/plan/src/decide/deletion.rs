@@ -51,8 +51,8 @@ pub(crate) fn step(
     if !member.dependents.is_empty() {
         let (dependents, kind) = (listed(&member.dependents), member.kind.name);
         let message = format!(
-            "waiting for {dependents}; the deletion continues once nothing uses this {kind}, and a resource with {}: \
-             retain can be deleted without losing its object",
+            "waiting for {dependents}; the deletion continues once nothing uses this {kind}; to keep their objects, \
+             annotate them with {}: retain before you delete them",
             names::DELETION_POLICY
         );
         return Err(Hold::new(Reason::InUse, message));

@@ -33,7 +33,7 @@ pub(crate) const BEFORE_READING: [Guard; 5] = [
 ];
 
 /// Whether the deletion waits for losses: neither the flag nor the resource has accepted them.
-fn is_guarded(member: &Member) -> bool {
+pub(crate) fn is_guarded(member: &Member) -> bool {
     !member.settings.skips_deletion_guards
         && member.object.annotation(names::DELETION_POLICY) != Some("delete")
 }

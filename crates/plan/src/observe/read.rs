@@ -252,6 +252,11 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
             Observed::Absent(_) => {}
         }
     }
+    acquisition_need(snapshot, member, context)
+}
+
+/// Returns the next read for a member that has no object yet.
+fn acquisition_need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) -> Need {
     // The object was created in this reconcile.
     if member.live.seen().is_some() && member.progress.marked.is_some() {
         return Need::Nothing;

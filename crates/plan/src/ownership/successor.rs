@@ -11,8 +11,8 @@ use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::{Value, json};
 
 use crate::decide::deletion::release;
+use crate::decide::guards::is_guarded;
 use crate::decide::lifecycle::ensure_no_conflict;
-use crate::limits;
 use crate::model::act::{Patch, Target, Write};
 use crate::model::context::{account_id, is_barred};
 use crate::model::create_intent::CreateIntent;
@@ -43,8 +43,8 @@ pub struct Successor {
     is_barred: bool,
     /// Whether its parent has no object, as when a Zone in another namespace has not adopted the zone yet.
     lacks_parent: bool,
-    /// Whether its last write failed for a reason that passes.
-    is_retrying: bool,
+    /// Whether it is a rule that can be created only once its predecessor is gone, and is ready for that.
+    needs_the_place: bool,
 }
 
 /// The resources that could take over an object, by the object that they describe or name in `adopt-id`.
@@ -55,11 +55,7 @@ impl Successors {
     /// Adds a resource, unless it is being deleted.
     pub fn add(&mut self, member: &Member) {
         let (object, metadata) = (&member.object, &member.object.metadata);
-        // A rejected rule may need the place of its predecessor, as in a full phase.
-        let is_rejected = [Reason::TerminalError, member.kind.identity.conflict]
-            .into_iter()
-            .any(|it| object.has_reason(it));
-        if object.is_deleting() || !member.kind.hands_over() && is_rejected {
+        if object.is_deleting() {
             return;
         }
         let successor = Successor {
@@ -74,7 +70,7 @@ impl Successors {
             is_creating: member.kind.hands_over() && CreateIntent::of(object).is_some(),
             is_barred: is_barred(member) == Ok(true),
             lacks_parent: parent_id(member).is_none(),
-            is_retrying: object.has_reason(Reason::APIError) || object.has_reason(Reason::RateLimited),
+            needs_the_place: needs_the_place(member),
         };
         for asked in described(member)
             .or_else(|| asked_by_name(member))
@@ -122,6 +118,16 @@ impl Successors {
 /// Whether a new object would lack something of the old one: its data, or the token and ID that others use.
 pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
     kind.holds_data || kind.issued.is_some()
+}
+
+/// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.
+fn needs_the_place(rule: &Member) -> bool {
+    let mut parents = rule.references.values().filter_map(|parent| parent.found());
+    rule.kind
+        .routes
+        .ruleset
+        .is_some_and(|it| it.exclusive.is_some() || rule.object.has_reason(Reason::TerminalError))
+        && parents.all(|parent| parent.ready() == Some("True") && !parent.is_deleting())
 }
 
 fn parent_id(member: &Member) -> Option<&str> {
@@ -222,27 +228,19 @@ pub(crate) fn ensure_rule_is_replaced(
     _: &Snapshot,
     _: &MemberId,
     member: &Member,
-    now: Timestamp,
+    _: Timestamp,
 ) -> Result<(), Hold> {
-    let can_coexist = member.kind.routes.ruleset.is_some_and(|ruleset| ruleset.exclusive.is_none());
-    let successor =
-        member.successor.as_ref().filter(|it| can_coexist && it.external.is_none() && !it.is_observed);
-    let left = time_left(member, limits::RULE_SUCCESSOR_WAIT, now);
-    let Some(successor) = successor.filter(|it| !left.is_zero() || it.is_retrying) else { return Ok(()) };
+    let successor = member.successor.as_ref().filter(|_| !member.kind.hands_over() && is_guarded(member));
+    let awaited = successor.filter(|it| it.external.is_none() && !it.is_observed && !it.needs_the_place);
+    let Some(successor) = awaited else { return Ok(()) };
     let message = format!(
-        "the rule stays in force until {} {} has replaced it; delete that resource to end the wait",
-        member.kind.name, successor.key
+        "the rule stays in force until {} {} has replaced it; if this lasts, check that resource's Ready condition, or \
+         annotate this one with {}: delete",
+        member.kind.name,
+        successor.key,
+        names::DELETION_POLICY
     );
-    Err(Hold {
-        retry_after: Some(left).filter(|left| !left.is_zero()),
-        ..Hold::new(Reason::AwaitingSuccessor, message)
-    })
-}
-
-/// Returns what is left of a wait that began with the member's deletion.
-fn time_left(member: &Member, wait: Duration, now: Timestamp) -> Duration {
-    let deleted = member.object.metadata.deletion_timestamp.unwrap_or(now);
-    wait.saturating_sub(Duration::try_from(now.duration_since(deleted)).unwrap_or_default())
+    Err(Hold::new(Reason::AwaitingSuccessor, message))
 }
 
 /// Holds a deletion for the grace period, because tools such as Helm and Argo CD may create the successor only after
@@ -254,7 +252,8 @@ pub(crate) fn ensure_grace_is_over(
     now: Timestamp,
 ) -> Result<(), Hold> {
     let grace = member.settings.rename_grace;
-    let left = time_left(member, grace, now);
+    let deleted = member.object.metadata.deletion_timestamp.unwrap_or(now);
+    let left = grace.saturating_sub(Duration::try_from(now.duration_since(deleted)).unwrap_or_default());
     if left.is_zero() || owned(snapshot, id, member).is_none() {
         return Ok(());
     }

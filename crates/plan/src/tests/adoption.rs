@@ -89,7 +89,7 @@ live:
 claims: {r1: other/a}
 ",
         &expect![[r#"
-            status: DNSRecord apps/a Ready=False RecordConflict: DNSRecord other/a already manages this object; change or delete one of the two resources
+            status: DNSRecord apps/a Ready=False RecordConflict: DNSRecord other/a already manages this object; change or delete this resource; to move the object here, annotate that resource and those that move with it with kflare.dev/deletion-policy: retain and delete them, then annotate this one with kflare.dev/adoption-policy: adopt
             next: DNSRecord apps/a After(60s, Drift)
         "#]],
     );
@@ -411,7 +411,7 @@ live:
 claims: {r1: team/b}
 ",
         &expect![[r#"
-            status: DNSRecord apps/a Ready=False RecordConflict: DNSRecord team/b already manages this object; change or delete one of the two resources
+            status: DNSRecord apps/a Ready=False RecordConflict: DNSRecord team/b already manages this object; change or delete this resource; to move the object here, annotate that resource and those that move with it with kflare.dev/deletion-policy: retain and delete them, then annotate this one with kflare.dev/adoption-policy: adopt
             next: DNSRecord apps/a After(60s, Drift)
         "#]],
     );

@@ -144,7 +144,7 @@ zone: missing
         &expect![[r#"
             status: DNSRecord apps/a Ready=Unknown Paused: paused by annotation kflare.dev/paused: remove it to resume reconciliation
             next: DNSRecord apps/a Resync
-            status: DNSRecord apps/b Ready=Unknown Paused: reconciliation is paused: the deletion waits until annotation kflare.dev/paused is removed
+            status: DNSRecord apps/b Ready=Unknown Paused: reconciliation is paused: the deletion waits until annotation kflare.dev/paused is removed; annotation kflare.dev/deletion-policy: "nonsense" is misspelled or misplaced; replace it with annotation kflare.dev/deletion-policy: "retain", or remove it
             next: DNSRecord apps/b Resync
         "#]],
     );

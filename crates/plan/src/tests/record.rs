@@ -116,7 +116,7 @@ live:
 - {id: r1, type: CNAME, name: www.example.com, content: other.example.net, ttl: 1, proxied: false}
 ",
         &expect![[r#"
-            status: DNSRecord apps/www Ready=False AlreadyExists: r1 already exists in Cloudflare and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it
+            status: DNSRecord apps/www Ready=False AlreadyExists: r1 already exists in Cloudflare and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
             next: DNSRecord apps/www Resync
         "#]],
     );
@@ -178,7 +178,7 @@ live:
 claims: {r1: other/www}
 ",
         &expect![[r#"
-            status: DNSRecord apps/www Ready=False RecordConflict: DNSRecord other/www already manages this object; change or delete one of the two resources
+            status: DNSRecord apps/www Ready=False RecordConflict: DNSRecord other/www already manages this object; change or delete this resource; to move the object here, annotate that resource and those that move with it with kflare.dev/deletion-policy: retain and delete them, then annotate this one with kflare.dev/adoption-policy: adopt
             next: DNSRecord apps/www After(60s, Drift)
         "#]],
     );
@@ -286,7 +286,7 @@ refuses: {POST: 81058}
             stage
               PATCH DNSRecord apps/www {"metadata":{"annotations":{"kflare.dev/creating":null},"uid":"uid-www"}}
                 DNSRecord apps/www update annotations (no ownership proof needed)
-            status: DNSRecord apps/www Ready=False AlreadyExists: a conflicting object exists that has another type or is not visible to this token; delete it, or change this resource: refused because of POST (81058)
+            status: DNSRecord apps/www Ready=False AlreadyExists: a conflicting object exists that has another type or is not visible to this token; change this resource, or delete that object once nothing depends on it: refused because of POST (81058)
             next: DNSRecord apps/www Resync
         "#]],
     );
@@ -433,7 +433,7 @@ live:
 - {id: r1, type: A, name: www.example.com, content: 192.0.2.1, ttl: 1, proxied: false}
 ",
         &expect![[r#"
-            status: DNSRecord apps/www Ready=False InvalidDeletionPolicy: annotation kflare.dev/deletion-policy is "orphan"; use "delete" or "retain", or remove it; deletion is blocked until then
+            status: DNSRecord apps/www Ready=False InvalidDeletionPolicy: annotation kflare.dev/deletion-policy is "orphan"; use "delete" or "retain", or remove it; deletion is blocked until then; annotation kflare.dev/deletion-policy: "orphan" is misspelled or misplaced; replace it with annotation kflare.dev/deletion-policy: "retain", or remove it
             next: DNSRecord apps/www Resync
         "#]],
     );

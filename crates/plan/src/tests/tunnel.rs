@@ -114,7 +114,7 @@ issued: tokenOfEdge1
 kept: {edge: {value: theirs1}}
 ",
         &expect![[r#"
-            status: Tunnel apps/edge Ready=False CredentialsSecretConflict: Secret apps/edge already exists and is not owned by this Tunnel; set spec.credentialsSecretRef to another name, or delete the Secret
+            status: Tunnel apps/edge Ready=False CredentialsSecretConflict: Secret apps/edge already exists and is not owned by this Tunnel; set spec.credentialsSecretRef to another name, or delete the Secret if nothing uses it
             next: Tunnel apps/edge Wait
         "#]],
     );
@@ -135,7 +135,7 @@ issued: tokenOfEdge1
 kept: {edge: {owner: uid-before, value: tokenOfEdge1}}
 ",
         &expect![[r#"
-            status: Tunnel apps/edge Ready=False CredentialsSecretConflict: Secret apps/edge already exists and is not owned by this Tunnel; set spec.credentialsSecretRef to another name, or delete the Secret
+            status: Tunnel apps/edge Ready=False CredentialsSecretConflict: Secret apps/edge already exists and is not owned by this Tunnel; set spec.credentialsSecretRef to another name, or delete the Secret if nothing uses it
             next: Tunnel apps/edge Wait
         "#]],
     );
@@ -317,7 +317,7 @@ live:
 - {id: t1, name: edge, config_src: cloudflare, deleted_at: null}
 ",
         &expect![[r#"
-            status: Tunnel apps/edge Ready=False AlreadyExists: t1 already exists in Cloudflare and kflare did not create it; annotate the Tunnel with kflare.dev/adoption-policy: adopt to manage it
+            status: Tunnel apps/edge Ready=False AlreadyExists: t1 already exists in Cloudflare and kflare did not create it; annotate the Tunnel with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
             next: Tunnel apps/edge Resync
         "#]],
     );

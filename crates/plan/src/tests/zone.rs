@@ -41,7 +41,7 @@ objects:
 dependents: [DNSRecord apps/a, DNSRecord apps/b, DNSRecord apps/c, DNSRecord apps/d, DNSRecord apps/e, DNSRecord apps/f]
 ",
         &expect![[r#"
-            status: Zone apps/example-com Ready=False InUse: waiting for DNSRecord apps/a, DNSRecord apps/b, DNSRecord apps/c, DNSRecord apps/d, DNSRecord apps/e and 1 more
+            status: Zone apps/example-com Ready=False InUse: waiting for DNSRecord apps/a, DNSRecord apps/b, DNSRecord apps/c, DNSRecord apps/d, DNSRecord apps/e and 1 more; the deletion continues once nothing uses this Zone; to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete them
             next: Zone apps/example-com Wait
         "#]],
     );

@@ -180,7 +180,7 @@ fn adoption_conflict_pause_and_a_missing_parent() {
                 | DNSRecord default/still  a.yaml:6
                       paused by annotation kflare.dev/paused: remove it to resume reconciliation
                 ! DNSRecord default/taken  a.yaml:11
-                      AlreadyExists: adf21c0341a4dfca3200c2668f4b0412 already exists in Cloudflare and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it
+                      AlreadyExists: adf21c0341a4dfca3200c2668f4b0412 already exists in Cloudflare and kflare did not create it; annotate the DNSRecord with kflare.dev/adoption-policy: adopt to manage it, which overwrites it with the spec
 
                 Plan: 0 to create, 1 to change, 0 to delete, 1 to adopt, 2 blocked, 1 paused.
                 kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 4 reads.
@@ -205,18 +205,15 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
         shows(
             &all,
             &expect![[r#"
-                - Zone default/example-com  a.yaml:1
-                      will delete example.com from Cloudflare
-                      Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
-                      Lost with it:
-                        - DNSRecord A kept.example.com 192.0.2.2
+                ! Zone default/example-com  a.yaml:1
+                      InUse: the deletion would also destroy DNSRecord A kept.example.com 192.0.2.2; annotate the Zone with kflare.dev/deletion-policy: retain to keep everything in Cloudflare, or with kflare.dev/deletion-policy: delete to delete it anyway
                   DNSRecord default/kept  a.yaml:11
                       will be deleted from Kubernetes and retained in Cloudflare
                 - DNSRecord default/www  a.yaml:6
                       will delete A www.example.com 192.0.2.1 from Cloudflare
 
-                Plan: 0 to create, 0 to change, 2 to delete, 1 to retain, 1 more object lost.
-                kflare would send 2 writes to Cloudflare and 4 patches to Kubernetes. Planning took 16 reads.
+                Plan: 0 to create, 0 to change, 1 to delete, 1 to retain, 1 blocked.
+                kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 16 reads.
             "#]],
         );
         let zone = ask(world, Ask::delete(&format!("{ZONE}{www}"))).await.unwrap();
@@ -224,7 +221,7 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
             &zone,
             &expect![[r#"
                 ! Zone default/example-com  a.yaml:1
-                      InUse: waiting for DNSRecord default/kept
+                      InUse: waiting for DNSRecord default/kept; the deletion continues once nothing uses this Zone; to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete them
                 ! DNSRecord default/kept
                       ZoneNotReady: Zone default/example-com is being deleted
                 - DNSRecord default/www  a.yaml:6

@@ -78,8 +78,8 @@ fn an_annotation_with_a_slip_is_noted() {
         let www = record("www", "type: A, content: 192.0.2.1")
             .replace("{name: www}", "{name: www, annotations: {kflare.dev/deletion-polcy: retain}}");
         let findings = ask(world, Ask::apply(&www)).await.unwrap();
-        let said = "a.yaml:3: DNSRecord default/www: annotation kflare.dev/deletion-polcy is unknown and has no effect \
-                    (did you mean kflare.dev/deletion-policy?)";
+        let said = "a.yaml:3: DNSRecord default/www: annotation kflare.dev/deletion-polcy: \"retain\" is misspelled or \
+                 misplaced; replace it with annotation kflare.dev/deletion-policy: \"retain\", or remove it";
         assert_eq!(findings.notes, [said]);
         assert_eq!(code(&findings), CHANGES);
     });

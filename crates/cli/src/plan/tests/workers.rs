@@ -212,7 +212,7 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
         deploy(world, &samples()).await;
         expect![[r#"
             ! KVNamespace default/sessions  a.yaml:2
-                  InUse: waiting for WorkerScript default/counter
+                  InUse: waiting for WorkerScript default/counter; the deletion continues once nothing uses this KVNamespace; to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete them
             ! WorkerScript default/counter
                   KVNamespaceNotReady: KVNamespace default/sessions is being deleted
 

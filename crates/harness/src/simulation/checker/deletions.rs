@@ -26,8 +26,11 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
         let is_deletion = change.kind == ChangeKind::Delete && change.who != OUT_OF_BAND;
         let Some(kind) = kind_of(change).filter(|_| is_deletion) else { continue };
         let since = before(change.at, unseen);
-        let versions =
-            facts.of_kind(kind).flat_map(|life| life.between(since, change.at)).map(|it| &*it.object);
+        let versions = facts
+            .of_kind(kind)
+            .filter(|life| life.ended().is_none_or(|end| end >= change.at))
+            .flat_map(|life| life.between(since, change.at))
+            .map(|it| &*it.object);
         let owners: Vec<&Value> = versions.filter(|it| is_going(it) && owns(it, change)).collect();
         let Some(owner) = owners.last().filter(|_| !owners.iter().copied().any(says_delete)) else {
             continue;

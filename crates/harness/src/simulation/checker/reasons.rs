@@ -66,6 +66,10 @@ impl Subject<'_> {
                 let tunnel = self.tunnel().map(|tunnel| text(&tunnel, "/spec/name").to_owned());
                 self.world.options().ingress.is_some() && tunnel.as_deref() == Some(crate::world::TUNNEL)
             }
+            "AwaitingSuccessor" => self.world.kubernetes.list(self.kind).iter().any(|other| {
+                let (namespace, name) = key(other);
+                message.contains(&format!(" {namespace}/{name} ")) && !is_going(other) && !is_ready(other)
+            }),
             "InUse" if message.contains("cannot replace it") => {
                 self.world.kubernetes.list(self.kind).iter().any(|other| {
                     let (namespace, name) = key(other);
