@@ -81,8 +81,10 @@ impl Successors {
         }
     }
 
-    /// Names the resources that ask for the object of a member that is being deleted, and could not recreate it. A
-    /// namespace that may not use the account cannot hold up a deletion.
+    /// Names the resources that ask for the object of a member that is being deleted, and could not recreate it.
+    ///
+    /// A namespace that may not use the account counts only if data is at stake and the resource has the member's name.
+    /// That is a move whose new namespace was not allowed first.
     #[must_use]
     pub fn wanting(&self, member: &Member) -> Vec<String> {
         let Some(external) = member.external_id().filter(|_| !self.0.is_empty()) else {
@@ -96,7 +98,10 @@ impl Successors {
             is_irreplaceable(member.kind)
                 || other.lacks_parent && other.key.namespace != member.object.metadata.namespace
         });
-        let keys: BTreeSet<&Key> = all.filter(|other| !other.is_barred).map(|other| &other.key).collect();
+        let is_move =
+            |other: &Successor| member.kind.holds_data && other.key.name == member.object.metadata.name;
+        let keys: BTreeSet<&Key> =
+            all.filter(|other| !other.is_barred || is_move(other)).map(|other| &other.key).collect();
         keys.into_iter().map(|key| format!("{} {key}", member.kind.name)).collect()
     }
 

@@ -156,7 +156,7 @@ fn depends_on(other: &Change, own: &Change) -> bool {
     }
 }
 
-/// Names the other resources that ask for the same data, and may use its account.
+/// Names the other resources that ask for the same data, and may use its account or look like a move.
 fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> Vec<String> {
     if !matches!(
         own.object,
@@ -168,6 +168,7 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
     let name = |of: &Value| Model::of_kind(kind).unwrap_or(&Model::PLAIN).key(&of["spec"]);
     let account = |of: &Value| facts.named("CloudflareAccount", "", text(of, "/spec/accountRef/name"), time);
     let account_id = |of: &Value| account(of).map(|it| &it["spec"]["accountID"]);
+    let is_move = |other: &Value| own.object != ObjectKind::Tunnel && key(other).1 == key(resource).1;
     let asks = |other: &&Value| {
         !is_going(other)
             && key(other) != key(resource)
@@ -175,7 +176,7 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
             && (named_ids(kind, other).is_empty() || owns(other, own))
             && account(other).map_or(key(other).0 == key(resource).0, |it| {
                 account_id(other) == account_id(resource)
-                    && tenants::is_allowed(facts, it, &key(other).0, time)
+                    && (is_move(other) || tenants::is_allowed(facts, it, &key(other).0, time))
             })
     };
     facts

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use kinds::names::ingress;
 use sandbox::cloudflare::{Change, OUT_OF_BAND};
 use serde_json::{Map, Value, json};
 
@@ -108,7 +107,8 @@ pub(super) fn dropped(facts: &History, object: &Value, record: &Value) -> Option
     let unset = OPTIONAL.iter().filter(|field| path(&object["spec"], &format!("/{field}")).is_none());
     unset
         .filter(|field| !is_empty(&record[**field]))
-        .filter(|field| !is_of_an_ingress(&record[**field]))
+        // A record that was taken over from another resource or an Ingress keeps what this spec has never set.
+        .filter(|field| life.versions.iter().any(|version| !version.object["spec"][**field].is_null()))
         .find(|field| {
             let wrote = |change: &&&Change| {
                 let part = |side: &Option<Value>| {
@@ -119,12 +119,6 @@ pub(super) fn dropped(facts: &History, object: &Value, record: &Value) -> Option
             changes.iter().rfind(wrote).is_some_and(|change| change.who != OUT_OF_BAND)
         })
         .map(|field| format!("its {field} is still {} although the spec dropped it", record[*field]))
-}
-
-/// The comment that a host's record has from its Ingress. A resource that takes the record over left it, and never wrote it.
-fn is_of_an_ingress(value: &Value) -> bool {
-    let comment = ingress::COMMENT_TEMPLATE.split("{{").next().unwrap_or_default();
-    value.as_str().is_some_and(|text| text.starts_with(comment))
 }
 
 pub(super) fn tunnel_mismatches(subject: &Subject<'_>) -> Option<String> {

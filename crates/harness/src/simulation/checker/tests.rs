@@ -290,18 +290,25 @@ fn a_field_that_was_dropped_and_still_stands_is_seen() {
 
 #[test]
 fn a_condition_that_nothing_explains_is_seen() {
-    let told = |status: &str, reason: &str| {
-        let condition = json!([{ "type": "Ready", "status": status, "reason": reason, "message": "why",
+    let told = |status: &str, reason: &str, message: &str| {
+        let condition = json!([{ "type": "Ready", "status": status, "reason": reason, "message": message,
             "lastTransitionTime": "2026-01-01T00:00:00Z" }]);
         let patch = json!({ "conditions": condition });
         after(&format!("{READY}crash\npatch dnsrecord/a status {patch}"), |runner| {
             reasons::unexplained(&runner.world, &History::of(&runner.world), true)
         })
     };
-    assert_eq!(told("True", "Synced"), [""; 0]);
+    assert_eq!(told("True", "Synced", "why"), [""; 0]);
     let known = kinds::Reason::ALL.iter().map(|reason| reason.name());
     for reason in known.filter(|reason| !["Synced", "Validated"].contains(reason)) {
-        assert_eq!(told("False", reason).len(), 1, "{reason}");
+        assert_eq!(told("False", reason, "why").len(), 1, "{reason}");
+    }
+    for (reason, message) in [
+        ("InUse", "annotate it with kflare.dev/deletion-policy: delete"),
+        ("InUse", "DNSRecord default/b cannot replace it"),
+        ("AwaitingSuccessor", "until DNSRecord default/b has replaced it"),
+    ] {
+        assert_eq!(told("False", reason, message).len(), 1, "{message}");
     }
 }
 
