@@ -2,7 +2,7 @@
 //! Kubernetes.
 //!
 //! For kflare's own kinds, the `plan` crate decides what to read, write and report, and this crate performs the I/O.
-//! For Ingresses, `plan::ingress` computes the desired tunnel rules and DNS records, but [`ingress`] still makes some
+//! For Ingresses, `plan::routing` computes the desired tunnel rules and DNS records, but [`ingress`] still makes some
 //! decisions itself.
 //!
 //! A *unit* is a group of resources that are reconciled together, such as the DNSRecords of one zone. A *member* is one

@@ -47,16 +47,15 @@
 //! | [`predict`](mod@predict) | Predicts API responses for `kflare plan` |
 //! | [`inventory`] | Lists all objects of a kind, for `kflare export` and for what a deletion loses |
 //! | [`protective`] | Recognizes misspelled or misplaced annotations that were meant to protect an object |
-//! | [`ingress`] | Turns Ingresses into tunnel rules and DNS records. Start here to follow an Ingress edit |
+//! | [`routing`] | Turns Ingresses into tunnel rules and DNS records. Start here to follow an Ingress edit |
 //! | [`connector`] | Plans the Kubernetes objects that run cloudflared |
 //! | [`limits`] | Limits, timeouts and retry intervals |
 //!
-//! [`ingress`] and [`connector`] have their own entry points and do not use the loop above.
+//! [`routing`] and [`connector`] have their own entry points and do not use the loop above.
 
 pub mod audit;
 pub mod connector;
 pub mod decide;
-pub mod ingress;
 pub mod inventory;
 pub mod limits;
 pub mod model;
@@ -65,6 +64,7 @@ pub mod ownership;
 pub mod predict;
 pub mod protective;
 pub mod report;
+pub mod routing;
 pub mod shape;
 pub mod unknown_annotation;
 

@@ -6,7 +6,7 @@ use std::slice;
 
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::names::ingress::CONTROLLER;
-use plan::ingress::owner_record;
+use plan::routing::dns::owner_record;
 use serde_json::Value;
 
 use super::object::{Inventory, Object, RECORD, TUNNEL};

@@ -7,9 +7,9 @@ use cf_api::token::Secret;
 use clap::Args;
 use kinds::names::ingress as names;
 use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, IngressConfig};
-use plan::ingress::comment::Template;
-use plan::ingress::domain_filter::{Domain, DomainFilter};
-use plan::ingress::host_ownership::HostOwnership;
+use plan::routing::dns::comment::Template;
+use plan::routing::domain_filter::{Domain, DomainFilter};
+use plan::routing::host_ownership::HostOwnership;
 
 use crate::flags::text::trimmed;
 

@@ -14,11 +14,11 @@ use operator::ingress::{DefaultTunnelAccess, IngressConfig, Watched, names_tunne
 use operator::preview::{Extent, IngressObjects};
 use operator::watch::scope::{self, EVERYWHERE};
 use plan::MemberId;
-use plan::ingress::class::{ClassNames, Classes, of_class};
-use plan::ingress::objects::{Ingress, IngressClass, ParseError};
-use plan::ingress::{Selection, select};
 use plan::model::snapshot::Lookup;
 use plan::predict::placeholder_id;
+use plan::routing::source::ingress::class::{ClassNames, Classes, of_class};
+use plan::routing::source::ingress::objects::{Ingress, IngressClass, ParseError};
+use plan::routing::{Selection, select};
 use serde_json::{Value, json};
 
 use super::PlanRequest;

@@ -7,12 +7,12 @@ use kinds::names::TUNNEL_TAKEN;
 use kinds::{Key, Resource};
 use operator::ingress::{Routes, TunnelRoutes};
 use operator::preview::uninstall::ConnectorObject;
-use plan::ingress::Rule;
-use plan::ingress::acts::taken;
-use plan::ingress::exposure::IngressState;
-use plan::ingress::rules::Source;
 use plan::model::act::Target;
 use plan::model::unit::Projection;
+use plan::routing::Rule;
+use plan::routing::acts::taken;
+use plan::routing::exposure::IngressState;
+use plan::routing::tunnel::rules::Source;
 use plan::{Act, MemberId, Request, Write};
 
 use crate::output::terminal;

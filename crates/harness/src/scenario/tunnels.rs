@@ -87,7 +87,7 @@ pub(super) fn rules(api: &Cloudflare, name: &str) -> Vec<String> {
 
 /// Whether a rule rejects `..` segments. Most scenarios are not about these rules, and leave them out.
 pub(super) fn is_path_guard(rule: &str) -> bool {
-    rule.contains(plan::ingress::dot_segments::EXPRESSION)
+    rule.contains(plan::routing::tunnel::dot_segments::EXPRESSION)
 }
 
 fn rule(rule: &Value) -> String {

@@ -6,9 +6,10 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 use kinds::names::ingress::{CONFIGURATION_KIND, PARAMETERS_KIND, RECORD_KIND};
 use plan::audit::Action;
-use plan::ingress::reconcile::{self as decisions, Effects};
 use plan::model::act::Target;
 use plan::model::unit::Projection;
+use plan::routing::reconcile as decisions;
+use plan::routing::reconcile::Effects;
 use plan::{Act, MemberId, Outcome, Request, Write};
 
 use super::{IngressConfig, Watched, watched_resource, zone_kind};

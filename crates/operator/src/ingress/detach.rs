@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::pin::pin;
 
-use plan::ingress::reconcile::Reconcile;
 use plan::model::unit::Projection;
+use plan::routing::reconcile::Reconcile;
 use plan::{Act, MemberId, Outcome};
 use tokio::time::{Instant, timeout};
 

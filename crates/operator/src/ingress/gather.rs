@@ -11,11 +11,11 @@ use kinds::{Key, Resource};
 use kube::Api;
 use kube::api::ListParams;
 use plan::connector::{inline_token, predecessor};
-use plan::ingress::index::{Resources, TunnelSource, account_kind};
-use plan::ingress::reconcile::{
+use plan::model::snapshot::{Claim, ReadFault};
+use plan::routing::index::{Resources, TunnelSource, account_kind};
+use plan::routing::reconcile::{
     Access, Answer, ClusterQuery, Endpoint, Flow, NO_CONFIGURATION, Observed, Query, ReconcileError, Step,
 };
-use plan::model::snapshot::{Claim, ReadFault};
 use plan::{Lookup, MemberId, Read, ReadResponse};
 use serde_json::{Value, json};
 use tokio::time::Instant;

@@ -1,6 +1,6 @@
 //! The I/O of the Ingress controller, which exposes Ingresses through Cloudflare tunnels.
 //!
-//! `plan::ingress::reconcile` decides every step. [`run`] performs them: `gather` answers the reads, and `context` sends
+//! `plan::routing::reconcile` decides every step. [`run`] performs them: `gather` answers the reads, and `context` sends
 //! the writes and publishes the results. `connector` runs cloudflared.
 
 mod connector;
@@ -15,11 +15,11 @@ mod tests;
 use cf_api::budget::Class;
 use kube::core::ApiResource;
 pub use plan::connector::ConnectorConfig;
-pub use plan::ingress::index::{Index, Watched, names_tunnels, zone_kind};
-pub use plan::ingress::preview::{LiveState, Routes, TunnelRoutes, UrlMatch};
-use plan::ingress::reconcile::{Reconcile, Step};
-pub use plan::ingress::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};
 use plan::model::unit::Projection;
+pub use plan::routing::index::{Index, Watched, names_tunnels, zone_kind};
+pub use plan::routing::preview::{LiveState, Routes, TunnelRoutes, UrlMatch};
+use plan::routing::reconcile::{Reconcile, Step};
+pub use plan::routing::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};
 use plan::{MemberId, NextCheck, UnitKey};
 
 pub(crate) use self::connector::objects::api_resource;

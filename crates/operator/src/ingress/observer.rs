@@ -1,12 +1,12 @@
 //! Compares the observed Ingresses with Cloudflare, by a dry run in which they are managed, and publishes the result as
-//! Events. `plan::ingress::observation` derives them.
+//! Events. `plan::routing::observation` derives them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::{Key, Resource};
 use kube::Client;
-use plan::ingress::observation;
+use plan::routing::observation;
 use plan::{Event, Lookup, Request};
 use tokio::sync::watch;
 use tokio::time::Instant;

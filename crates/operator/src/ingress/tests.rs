@@ -7,7 +7,7 @@ use cf_api::token::Secret;
 use kinds::names::ingress::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use plan::Lookup;
-use plan::ingress::index::{ConnectorNeed, TunnelSource, account_kind};
+use plan::routing::index::{ConnectorNeed, TunnelSource, account_kind};
 use serde_json::{Value, json};
 
 use super::*;

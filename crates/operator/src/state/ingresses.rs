@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::ingress::{CONFIGURATION_KIND, RECORD_KIND};
-use plan::ingress::index::{Index, Wakes, zone_kind};
-use plan::ingress::reconcile::{Context, Effects};
 use plan::model::unit::Projection;
+use plan::routing::index::{Index, Wakes, zone_kind};
+use plan::routing::reconcile::{Context, Effects};
 use plan::{Lookup, MemberId, UnitKey};
 use tokio::time::Instant;
 

@@ -19,7 +19,7 @@ pub struct Fields {
 
 impl Fields {
     /// Formats `(field, old, new)` triples, and omits those whose value is unchanged or empty on both sides.
-    pub(super) fn of<'v>(values: impl IntoIterator<Item = (&'v str, &'v Value, &'v Value)>) -> Self {
+    pub(crate) fn of<'v>(values: impl IntoIterator<Item = (&'v str, &'v Value, &'v Value)>) -> Self {
         let (mut names, mut changes) = (Vec::new(), Vec::new());
         for (name, from, to) in values {
             if from == to || is_empty(from) && is_empty(to) {
@@ -41,7 +41,7 @@ impl Fields {
         Self { names, text: lines.join("; ") }
     }
 
-    pub(super) fn of_diffs(diffs: &[FieldDiff]) -> Self {
+    pub(crate) fn of_diffs(diffs: &[FieldDiff]) -> Self {
         Self::of(diffs.iter().map(|diff| (diff.field, &diff.from, &diff.to)))
     }
 }
@@ -83,7 +83,7 @@ fn shown(value: &Value) -> String {
 }
 
 /// Truncates text that comes from a user or from Cloudflare.
-pub(super) fn bounded(text: &str) -> String {
+pub(crate) fn bounded(text: &str) -> String {
     shortened(text, CHANGE_VALUE_BYTES_MAX)
 }
 

@@ -3,10 +3,8 @@
 //! Every function takes the write's [`Outcome`] and returns one [`ChangeRecord`] per affected object. A write that
 //! Cloudflare rejected, or that was never sent, changed nothing and has no record.
 
-mod fields;
-pub mod hosts;
+pub(crate) mod fields;
 pub mod resources;
-pub mod tunnel;
 
 use kinds::{Key, Reason};
 use serde_json::Value;
@@ -114,7 +112,7 @@ impl ChangeRecord {
 }
 
 /// Returns whether a write is confirmed, or `None` if it definitely had no effect.
-fn confirmation(outcome: &Outcome) -> Option<bool> {
+pub(crate) fn confirmation(outcome: &Outcome) -> Option<bool> {
     match outcome {
         Outcome::Done(_) => Some(true),
         Outcome::Unknown(_) => Some(false),
@@ -124,7 +122,7 @@ fn confirmation(outcome: &Outcome) -> Option<bool> {
 }
 
 /// Returns the ID in the response to the write at `position` of a request, or an empty string without a response.
-fn created_id(outcome: &Outcome, position: usize, pointer: &str) -> String {
+pub(crate) fn created_id(outcome: &Outcome, position: usize, pointer: &str) -> String {
     let result = match outcome {
         Outcome::Done(Reply::Cloudflare(result)) => Some(result),
         Outcome::Done(Reply::Batch(results)) => results.get(position),
@@ -134,6 +132,6 @@ fn created_id(outcome: &Outcome, position: usize, pointer: &str) -> String {
     fields::bounded(id.unwrap_or_default())
 }
 
-fn ingress(key: Option<&OwnerKey>) -> MemberId {
+pub(crate) fn ingress(key: Option<&OwnerKey>) -> MemberId {
     key.map_or_else(|| OwnerKey::ingress(Key::default()).member(), OwnerKey::member)
 }

@@ -1,11 +1,11 @@
 //! Renders the Ingress part of a plan as JSON. The format is described in docs/plan.md.
 
 use operator::ingress::TunnelRoutes;
-use plan::ingress::Rule;
-use plan::ingress::dns::{HostOutcome, HostPlan};
-use plan::ingress::record::RecordWrite;
-use plan::ingress::rules::Source;
 use plan::predict::{shown, shown_value};
+use plan::routing::Rule;
+use plan::routing::dns::record::RecordWrite;
+use plan::routing::dns::{HostOutcome, HostPlan};
+use plan::routing::tunnel::rules::Source;
 use serde_json::{Value, json};
 
 use super::{Difference, IngressPlan, MatchedRule, UrlMatch, difference, refusal, rerouted};
@@ -94,8 +94,8 @@ fn reached(reached: &UrlMatch) -> Value {
 }
 
 fn told(served: &IngressPlan) -> Vec<Value> {
-    let one = |notice: &plan::ingress::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
-    let ingress = |(key, notices): (&plan::OwnerKey, &Vec<plan::ingress::Notice>)| {
+    let one = |notice: &plan::routing::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
+    let ingress = |(key, notices): (&plan::OwnerKey, &Vec<plan::routing::Notice>)| {
         let told: Vec<Value> = notices.iter().map(one).collect();
         json!({ "namespace": key.namespace, "name": key.name, "notices": told })
     };

@@ -8,12 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
 use operator::ingress::{LiveState, Routes, TunnelRoutes};
-use plan::OwnerKey;
-use plan::ingress::exposure::PathOutcome;
-use plan::ingress::migration::{RoutingChange, routing_changes};
-use plan::ingress::{ExposedIngress, Notice, Rule};
 use plan::model::request::is_placeholder_id;
-use plan::{Act, Write};
+use plan::routing::exposure::PathOutcome;
+use plan::routing::source::ingress::migration::{RoutingChange, routing_changes};
+use plan::routing::{ExposedIngress, Notice, Rule};
+use plan::{Act, OwnerKey, Write};
 use serde_json::{Value, json};
 
 use super::finding::Counts;

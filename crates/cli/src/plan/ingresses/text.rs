@@ -4,11 +4,11 @@
 use std::fmt::Write as _;
 
 use operator::ingress::{LiveState, TunnelRoutes};
-use plan::ingress::dns::{HostOutcome, HostPlan};
-use plan::ingress::record::RecordWrite;
-use plan::ingress::rules::Source;
 use plan::model::request::is_placeholder_id;
 use plan::predict::shown;
+use plan::routing::dns::record::RecordWrite;
+use plan::routing::dns::{HostOutcome, HostPlan};
+use plan::routing::tunnel::rules::Source;
 use serde_json::Value;
 
 use super::{Difference, IngressPlan, MatchedRule, difference, is_reordered, refusal, rerouted, service_in};
@@ -77,7 +77,7 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
         LiveState::Known(_) => " (no changes)",
     };
     title(out, &format!("{name}, in match order{state}"), style);
-    let row = |index: usize, rule: &plan::ingress::Rule| {
+    let row = |index: usize, rule: &plan::routing::Rule| {
         let sign = match difference(tunnel, rule) {
             Difference::New => sign("+", Tone::Good),
             Difference::Unchanged | Difference::Unknown => sign("", Tone::Plain),

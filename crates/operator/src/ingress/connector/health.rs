@@ -7,7 +7,7 @@ use std::time::Duration;
 use kinds::Reason;
 use plan::Event;
 use plan::connector::{Availability, Contention, LiveObjects, Location, Pods, Step};
-use plan::ingress::Notice;
+use plan::routing::Notice;
 use tokio::time::Instant;
 
 use super::EventTarget;

@@ -17,9 +17,9 @@ use plan::connector::{
     ConnectorConfig, Decision, Hold, Location, Owner, Settings, Target, TokenHash, decide, predecessor,
     remove,
 };
-use plan::ingress::index::{ConnectorNeed, TunnelSource, TunnelToken};
-use plan::ingress::reconcile::{Endpoint, Observed as Answers, ReconcileError};
 use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
+use plan::routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
+use plan::routing::reconcile::{Endpoint, Observed as Answers, ReconcileError};
 use plan::{Event, Lookup, NextCheck};
 use serde_json::Value;
 

@@ -13,9 +13,9 @@ use kube::api::{DeleteParams, Patch, PatchParams, Preconditions};
 use kube::core::{ApiResource, PartialObjectMeta};
 use plan::Lookup;
 use plan::connector::{Apply, LiveObjects, LiveSecret, Migration, Removal, Step, Target, TokenHash};
-use plan::ingress::index::TunnelToken;
-use plan::ingress::reconcile::ReconcileError;
 use plan::limits::CONNECTOR_POLL_INTERVAL;
+use plan::routing::index::TunnelToken;
+use plan::routing::reconcile::ReconcileError;
 use serde_json::{Value, json};
 
 use super::watch::{ConnectorWatch, WatchScope};

@@ -6,9 +6,10 @@ use expect_test::expect;
 use serde_json::Value;
 
 use super::harness::World;
-use crate::ingress::handover::RetainedRules;
-use crate::ingress::notice::Notice;
-use crate::ingress::{assemble, rules};
+use crate::routing::assemble;
+use crate::routing::notice::Notice;
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::rules;
 
 /// Renders the rule that these annotations produce, or their validation error.
 fn outcome(annotations: &str) -> String {

@@ -4,8 +4,8 @@ use kinds::cloudflared::Configuration;
 use serde_json::{Value, json};
 
 use super::harness::World;
-use crate::ingress::handover::RetainedRules;
-use crate::ingress::{Rule, assemble};
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::{Rule, assemble};
 
 /// Routes URLs through an Ingress with these rules. Each must reach the named Service or return the given status.
 #[track_caller]

@@ -3,10 +3,10 @@
 use kinds::{Key, names};
 use serde_json::{Value, json};
 
-use crate::ingress::class::{ClassNames, Classes};
-use crate::ingress::objects::{Ingress, IngressClass};
-use crate::ingress::{Selection, select};
 use crate::model::snapshot::Lookup;
+use crate::routing::source::ingress::class::{ClassNames, Classes};
+use crate::routing::source::ingress::objects::{Ingress, IngressClass};
+use crate::routing::{Selection, select};
 
 const FLAGS: ClassNames<'_> =
     ClassNames { ingress_class: "cloudflare-tunnel", controller_class: names::ingress::CONTROLLER };

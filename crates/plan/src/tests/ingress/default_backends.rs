@@ -3,8 +3,8 @@
 use expect_test::expect;
 
 use super::harness::{World, check, key, told};
-use crate::ingress::assemble;
-use crate::ingress::handover::RetainedRules;
+use crate::routing::assemble;
+use crate::routing::tunnel::handover::RetainedRules;
 
 #[test]
 fn each_host_gets_its_own_default_backend_or_404() {

@@ -3,8 +3,8 @@
 use expect_test::expect;
 
 use super::harness::{World, check};
-use crate::ingress::Notice;
-use crate::ingress::annotations::is_relevant_annotation;
+use crate::routing::Notice;
+use crate::routing::source::ingress::annotations::is_relevant_annotation;
 
 #[test]
 fn an_unknown_annotation_gets_the_nearest_known_one() {

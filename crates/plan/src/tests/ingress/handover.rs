@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use expect_test::{Expect, expect};
 
 use super::harness::World;
-use crate::ingress::desired::{TunnelName, desired_hosts};
-use crate::ingress::handover::{Handover, RetainedRules, Routes, Tunnels, routes};
-use crate::ingress::{ExposedIngress, assemble};
+use crate::routing::dns::desired::{TunnelName, desired_hosts};
+use crate::routing::tunnel::handover::{Handover, RetainedRules, Routes, Tunnels, routes};
+use crate::routing::{ExposedIngress, assemble};
 
 const BEFORE: &str = "{name: apps/web, rules: [{host: a.example.com, paths: [Prefix /api web-a:80]}]}";
 

@@ -11,12 +11,12 @@ use kinds::{Key, names};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::ingress::backend::Services;
-use crate::ingress::handover::RetainedRules;
-use crate::ingress::objects::Service;
-use crate::ingress::rules::Assembled;
-use crate::ingress::{ExposedIngress, ExposureContext, assemble, change, expose, rules};
 use crate::model::snapshot::Lookup;
+use crate::routing::backend::Services;
+use crate::routing::source::ingress::objects::Service;
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::rules::{self, Assembled};
+use crate::routing::{ExposedIngress, ExposureContext, assemble, change, expose};
 
 #[derive(Deserialize, Default)]
 #[serde(default, deny_unknown_fields)]

@@ -4,11 +4,11 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use super::harness::{compiles, told};
-use crate::ingress::backend::Services;
-use crate::ingress::exposure::{HoldReason, IngressState, PathOutcome};
-use crate::ingress::handover::RetainedRules;
-use crate::ingress::objects::{ParseError, Service};
-use crate::ingress::{ExposedIngress, ExposureContext, assemble, expose};
+use crate::routing::backend::Services;
+use crate::routing::exposure::{HoldReason, IngressState, PathOutcome};
+use crate::routing::source::ingress::objects::{ParseError, Service};
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::{ExposedIngress, ExposureContext, assemble, expose};
 
 fn exposed(object: &Value) -> ExposedIngress {
     let services = Services::new();

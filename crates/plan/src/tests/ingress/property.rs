@@ -13,16 +13,16 @@ use serde_json::{Value, json};
 
 use super::harness::compiles;
 use super::zone::{apply, assert_proven, id_of, tunnel};
-use crate::ingress::backend::Services;
-use crate::ingress::desired::desired_hosts;
-use crate::ingress::dns::{ZoneScope, plan_zone};
-use crate::ingress::handover::RetainedRules;
-use crate::ingress::objects::Service;
-use crate::ingress::record::{LiveRecord, RecordWrite, tunnel_target};
-use crate::ingress::rules::{NOT_FOUND, Rule};
-use crate::ingress::zone::Zone;
-use crate::ingress::{ExposedIngress, ExposureContext, assemble, expose, owner_record};
 use crate::model::snapshot::Lookup;
+use crate::routing::backend::Services;
+use crate::routing::dns::desired::desired_hosts;
+use crate::routing::dns::record::{LiveRecord, RecordWrite, tunnel_target};
+use crate::routing::dns::zone::Zone;
+use crate::routing::dns::{ZoneScope, owner_record, plan_zone};
+use crate::routing::source::ingress::objects::Service;
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::rules::{NOT_FOUND, Rule};
+use crate::routing::{ExposedIngress, ExposureContext, assemble, expose};
 
 const HOSTS: &[&str] = &["", "a.example.com", "b.a.example.com", "*.example.com", "*.a.example.com"];
 const PATHS: &[&str] = &["/", "/foo", "/foo/", "/foo/bar", "/Foo", "/foo.x", "/f+", "/*", "/foo/bar/"];
@@ -246,7 +246,7 @@ fn record() -> impl Strategy<Value = LiveRecord> {
         })
 }
 
-pub(super) fn plan(all: &[ExposedIngress], live: &[LiveRecord]) -> Vec<crate::ingress::dns::HostPlan> {
+pub(super) fn plan(all: &[ExposedIngress], live: &[LiveRecord]) -> Vec<crate::routing::dns::HostPlan> {
     let (edge, second) = (tunnel("edge"), tunnel("second"));
     let through: Vec<_> = all
         .iter()
@@ -266,7 +266,7 @@ pub(super) fn plan(all: &[ExposedIngress], live: &[LiveRecord]) -> Vec<crate::in
     plan_zone(&scope, live)
 }
 
-fn writes(plans: &[crate::ingress::dns::HostPlan]) -> Vec<&RecordWrite> {
+fn writes(plans: &[crate::routing::dns::HostPlan]) -> Vec<&RecordWrite> {
     plans.iter().flat_map(|plan| &plan.writes).collect()
 }
 

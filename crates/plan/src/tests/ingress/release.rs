@@ -223,9 +223,9 @@ ingresses: [{name: apps/web, rules: [{host: app.example.com, paths: [Prefix / sl
 fn while_an_ingress_cannot_be_read_nothing_of_anyone_goes() {
     use super::property::plan;
     use super::zone::apply;
-    use crate::ingress::backend::Services;
-    use crate::ingress::dns::HostOutcome;
-    use crate::ingress::{ExposureContext, expose};
+    use crate::routing::backend::Services;
+    use crate::routing::dns::HostOutcome;
+    use crate::routing::{ExposureContext, expose};
 
     let services = Services::new();
     let around = ExposureContext {

@@ -5,10 +5,10 @@ use expect_test::expect;
 use serde_json::{Value, json};
 
 use super::harness::{World, check};
-use crate::ingress::handover::RetainedRules;
-use crate::ingress::rules::{Change, derived};
-use crate::ingress::{assemble, change};
 use crate::model::snapshot::Lookup;
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::rules::{Change, derived};
+use crate::routing::{assemble, change};
 
 #[test]
 fn exact_stands_before_prefix_and_longer_before_shorter() {
@@ -200,7 +200,7 @@ fn what_goes_leaves_its_rules_to_whoever_stays() {
     );
 }
 
-fn rules_of(yaml: &str) -> Vec<crate::ingress::Rule> {
+fn rules_of(yaml: &str) -> Vec<crate::routing::Rule> {
     let world = World::read(yaml);
     assemble(&world.exposed(), &world.live, &RetainedRules::new(), "cluster.local").rules
 }
@@ -261,7 +261,7 @@ fn five_thousand_rules_are_one_list_in_one_order() {
     let backwards: Vec<String> = paths.iter().rev().cloned().collect();
     assert_eq!(rules.len(), 5_002);
     assert_eq!(rules, rules_of(&world(&backwards)));
-    let live: Vec<Value> = rules.iter().map(crate::ingress::Rule::to_json).collect();
+    let live: Vec<Value> = rules.iter().map(crate::routing::Rule::to_json).collect();
     let live = Lookup::Found(json!({ "ingress": live }));
     assert_eq!(change(&live, &rules), Change::Nothing);
     let more: Vec<String> = paths.into_iter().chain(["Prefix /more web-b:80".to_owned()]).collect();

@@ -11,17 +11,17 @@ use serde_json::{Value, json};
 
 use super::harness::compiles;
 use super::zone::{apply, assert_proven};
-use crate::ingress::class::{ClassNames, Classes};
-use crate::ingress::comment::Template;
-use crate::ingress::desired::{TunnelName, desired_hosts};
-use crate::ingress::dns::{HostPlan, ZoneScope, plan_zone};
-use crate::ingress::handover::RetainedRules;
-use crate::ingress::objects::{Ingress, IngressClass, Metadata, Service};
-use crate::ingress::record::LiveRecord;
-use crate::ingress::rules::{Change, Rule, live_rules};
-use crate::ingress::zone::Zone;
-use crate::ingress::{ExposedIngress, ExposureContext, Selection, assemble, change, expose, select};
 use crate::model::snapshot::Lookup;
+use crate::routing::dns::comment::Template;
+use crate::routing::dns::desired::{TunnelName, desired_hosts};
+use crate::routing::dns::record::LiveRecord;
+use crate::routing::dns::zone::Zone;
+use crate::routing::dns::{HostPlan, ZoneScope, plan_zone};
+use crate::routing::source::ingress::class::{ClassNames, Classes};
+use crate::routing::source::ingress::objects::{Ingress, IngressClass, Metadata, Service};
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::rules::{Change, Rule, live_rules};
+use crate::routing::{ExposedIngress, ExposureContext, Selection, assemble, change, expose, select};
 
 /// The state of the cluster and of Cloudflare after STRRL's ingress controller had settled.
 #[derive(Deserialize)]

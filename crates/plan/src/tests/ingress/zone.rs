@@ -10,14 +10,14 @@ use kinds::names::ingress as names;
 use serde::Deserialize;
 
 use super::harness::World;
-use crate::ingress::comment::Template;
-use crate::ingress::desired::{DesiredHosts, TunnelName, desired_hosts};
-use crate::ingress::dns::{HostPlan, ZoneScope, host_notices, plan_zone, unknown_tunnels};
-use crate::ingress::handover::RetainedRules;
-use crate::ingress::record::{LiveRecord, RecordWrite, tunnel_target};
-use crate::ingress::zone::Zone;
-use crate::ingress::{assemble, owner_record};
 use crate::model::host_proof::Proof;
+use crate::routing::assemble;
+use crate::routing::dns::comment::Template;
+use crate::routing::dns::desired::{DesiredHosts, TunnelName, desired_hosts};
+use crate::routing::dns::record::{LiveRecord, RecordWrite, tunnel_target};
+use crate::routing::dns::zone::Zone;
+use crate::routing::dns::{HostPlan, ZoneScope, host_notices, owner_record, plan_zone, unknown_tunnels};
+use crate::routing::tunnel::handover::RetainedRules;
 
 const TUNNELS: [(&str, &str); 4] = [
     ("edge", "11111111-1111-4111-8111-111111111111"),

@@ -16,9 +16,9 @@ use kube::runtime::watcher;
 use kube::{Api, Client};
 use plan::MemberId;
 use plan::connector::Target;
-use plan::ingress::index::TunnelSource;
 use plan::limits::CONNECTOR_POLL_INTERVAL;
 use plan::model::unit::Projection;
+use plan::routing::index::TunnelSource;
 use serde_json::json;
 use tokio::time::Instant;
 

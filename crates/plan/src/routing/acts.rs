@@ -1,0 +1,206 @@
+//! Converts planned changes to tunnel rules, DNS records and Ingresses into [`Act`]s.
+//!
+//! Each `Act` holds the exact API request and the proof that the write is allowed.
+
+use cf_api::request::{Method, PathError, Request as Call};
+use kinds::names::{TUNNEL_TAKEN, ingress as names};
+use kinds::{Key, Resource};
+use serde_json::{Map, Value, json};
+
+use super::dns::HostPlan;
+use super::dns::record::{RecordWrite, tunnel_target};
+use crate::model::act::{Act, CredId, Part, Patch, Proof, Request, Target, Verb, Write};
+use crate::model::unit::MemberId;
+
+/// The API path for all tunnels of an account.
+pub const TUNNELS: &str = "/accounts/{account_id}/cfd_tunnel";
+/// The API path for one tunnel, which may be deleted.
+pub const TUNNEL: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}";
+/// The API path for a tunnel's rules, which can only be replaced as a whole.
+pub const CONFIGURATION: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/configurations";
+/// The API path for the cloudflared processes that are connected to a tunnel.
+pub const CONNECTIONS: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/connections";
+/// The API path for the token that cloudflared runs with.
+pub const TUNNEL_TOKEN: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/token";
+/// The API path for all DNS records of a zone.
+pub const RECORDS: &str = "/zones/{zone_id}/dns_records";
+const RECORD: &str = "/zones/{zone_id}/dns_records/{dns_record_id}";
+const BATCH: &str = "/zones/{zone_id}/dns_records/batch";
+
+/// The port that clients connect to, as reported in the Ingress status.
+const PORT: u16 = 443;
+
+/// The proof that kflare owns all rules of the tunnel with this ID.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OwnedTunnel(String);
+
+impl OwnedTunnel {
+    /// Returns the proof if `annotation`, the stored value of `kflare.dev/tunnel-taken`, names the tunnel.
+    #[must_use]
+    pub fn recorded(annotation: Option<&str>, id: &str) -> Option<Self> {
+        (annotation == Some(id)).then(|| Self(id.to_owned()))
+    }
+}
+
+/// Builds Cloudflare writes for one member, using one API token.
+#[derive(Clone, Debug)]
+pub struct Writer {
+    /// The member that the writes are attributed to.
+    pub member: MemberId,
+    /// The Cloudflare account ID.
+    pub account: String,
+    /// The API token to use.
+    pub cred: CredId,
+}
+
+impl Writer {
+    fn call(&self, call: Call, parts: Vec<(Write, Proof)>) -> Act {
+        let part = |(write, proof)| Part { member: self.member.clone(), write, why: Vec::new(), proof };
+        let parts = parts.into_iter().map(part).collect();
+        Act { request: Request::Cloudflare { cred: self.cred.clone(), call }, parts, send_by: None }
+    }
+
+    /// Creates a remotely managed tunnel. Cloudflare generates its secret.
+    ///
+    /// # Errors
+    /// Fails if the account ID is not a valid URL path segment.
+    pub fn tunnel(&self, name: &str) -> Result<Act, PathError> {
+        let body = json!({"name": name, "config_src": "cloudflare"});
+        let call = Call::new(Method::Post, TUNNELS, &[&self.account])?.body(body.clone());
+        Ok(self.call(call, vec![(Write::Create(body), Proof::NotNeeded)]))
+    }
+
+    /// Replaces a tunnel's configuration.
+    ///
+    /// # Errors
+    /// Fails if an ID is not a valid URL path segment.
+    pub fn configuration(&self, OwnedTunnel(tunnel): &OwnedTunnel, config: Value) -> Result<Act, PathError> {
+        let body = json!({ "config": config });
+        let call = Call::new(Method::Put, CONFIGURATION, &[&self.account, tunnel])?.body(body.clone());
+        let write = Write::Update(tunnel.to_owned(), body);
+        Ok(self.call(call, vec![(write, Proof::ManagedTunnel(tunnel.to_owned()))]))
+    }
+
+    /// Writes the DNS records of `hosts`. Several writes are sent as one atomic batch. A single write uses its own
+    /// endpoint, so that any error is specific to that record. Returns `None` if there is nothing to write.
+    ///
+    /// # Errors
+    /// Fails if an ID is not a valid URL path segment.
+    pub fn records<'p>(
+        &self,
+        zone: &str,
+        hosts: impl IntoIterator<Item = &'p HostPlan>,
+    ) -> Result<Option<Act>, PathError> {
+        let mut writes: Vec<&RecordWrite> = hosts.into_iter().flat_map(|host| &host.writes).collect();
+        writes.sort_by_key(|write| write.batch_order());
+        let call = match writes.as_slice() {
+            [] => return Ok(None),
+            [single] => single_call(zone, single)?,
+            several => Call::new(Method::Post, BATCH, &[zone])?.body(batch_body(several)),
+        };
+        Ok(Some(self.call(call, writes.into_iter().map(part_of).collect())))
+    }
+}
+
+fn single_call(zone: &str, write: &RecordWrite) -> Result<Call, PathError> {
+    Ok(match write {
+        RecordWrite::Create(wanted) => Call::new(Method::Post, RECORDS, &[zone])?.body(wanted.to_json()),
+        RecordWrite::Update { id, fields, .. } => {
+            Call::new(Method::Patch, RECORD, &[zone, id])?.body(Value::Object(fields.clone()))
+        }
+        RecordWrite::Delete { id, .. } => Call::new(Method::Delete, RECORD, &[zone, id])?,
+    })
+}
+
+fn batch_body(writes: &[&RecordWrite]) -> Value {
+    let mut body: Map<String, Value> = Map::new();
+    for write in writes {
+        let (list, item) = match write {
+            RecordWrite::Delete { id, .. } => ("deletes", json!({ "id": id })),
+            RecordWrite::Update { id, fields, .. } => {
+                let mut fields = fields.clone();
+                fields.insert("id".to_owned(), json!(id));
+                ("patches", Value::Object(fields))
+            }
+            RecordWrite::Create(wanted) => ("posts", wanted.to_json()),
+        };
+        if let Some(items) = body.entry(list).or_insert_with(|| json!([])).as_array_mut() {
+            items.push(item);
+        }
+    }
+    Value::Object(body)
+}
+
+fn part_of(write: &RecordWrite) -> (Write, Proof) {
+    match write {
+        RecordWrite::Create(wanted) => (Write::Create(wanted.to_json()), Proof::NotNeeded),
+        RecordWrite::Update { id, fields, proof, .. } => {
+            (Write::Update(id.clone(), Value::Object(fields.clone())), Proof::Host(proof.clone()))
+        }
+        RecordWrite::Delete { id, proof, .. } => (Write::Delete(id.clone()), Proof::Host(proof.clone())),
+    }
+}
+
+/// Adds or removes kflare's finalizer on an Ingress. Returns `None` if no change is needed. The patch includes the
+/// `resourceVersion`, so it fails if `ingress` is stale.
+#[must_use]
+pub fn finalizer(member: &MemberId, ingress: &Resource, wanted: bool) -> Option<Act> {
+    let metadata = &ingress.metadata;
+    let stands = metadata.finalizers.iter().any(|name| name == names::FINALIZER);
+    if stands == wanted {
+        return None;
+    }
+    let mut finalizers = metadata.finalizers.clone();
+    finalizers.retain(|name| name != names::FINALIZER);
+    finalizers.extend(wanted.then(|| names::FINALIZER.to_owned()));
+    let write = if wanted { Write::Prepare } else { Write::Release };
+    Some(patch(member, ingress, Target::Ingress, write, json!({ "metadata": { "finalizers": finalizers } })))
+}
+
+/// Sets the tunnel's hostname in the Ingress status if `leads` is true, and removes it otherwise. Returns `None` if no
+/// change is needed.
+#[must_use]
+pub fn address(member: &MemberId, ingress: &Resource, tunnel: &str, leads: bool) -> Option<Act> {
+    let hostname = tunnel_target(tunnel);
+    let shown = ingress.status.pointer("/loadBalancer/ingress").and_then(Value::as_array);
+    let (ours, others): (Vec<&Value>, Vec<&Value>) =
+        shown.into_iter().flatten().partition(|one| one["hostname"] == hostname.as_str());
+    if ours.is_empty() != leads {
+        return None;
+    }
+    let entry = || json!({ "hostname": hostname, "ports": [{ "port": PORT, "protocol": "TCP" }] });
+    let entries = if leads { json!([entry()]) } else { json!(others) };
+    let body = json!({ "status": { "loadBalancer": { "ingress": entries } } });
+    Some(patch(member, ingress, Target::IngressStatus, Write::Claim, body))
+}
+
+/// Annotates a Tunnel resource with the ID of the Cloudflare tunnel whose whole configuration kflare manages for
+/// Ingresses. `None` removes the annotation. The patch includes the UID, so it fails if the Tunnel has been recreated.
+#[must_use]
+pub fn taken(member: &MemberId, object: &Resource, tunnel: Option<&str>) -> Act {
+    let annotations = json!({ TUNNEL_TAKEN: tunnel });
+    let body = json!({ "metadata": { "uid": object.metadata.uid, "annotations": annotations } });
+    let write = if tunnel.is_some() { Write::Claim } else { Write::UpdateAnnotations };
+    let part = Part { member: member.clone(), write, why: Vec::new(), proof: Proof::NotNeeded };
+    let patch = Patch::merge(Target::Kind(names::PARAMETERS_KIND), object.key(), body);
+    Act { request: Request::Kubernetes(patch), parts: vec![part], send_by: None }
+}
+
+/// Sets the same annotation for the default tunnel on kflare's Lease, which is created unless it `exists`.
+#[must_use]
+pub fn taken_on_lease(member: &MemberId, lease: Key, exists: bool, tunnel: Option<&str>) -> Act {
+    let body = json!({ "metadata": { "name": lease.name, "annotations": { TUNNEL_TAKEN: tunnel } } });
+    let part = Part { member: member.clone(), write: Write::Claim, why: Vec::new(), proof: Proof::NotNeeded };
+    let verb = if exists { Verb::Patch } else { Verb::Create };
+    let patch = Patch { verb, ..Patch::merge(Target::Lease, lease, body) };
+    Act { request: Request::Kubernetes(patch), parts: vec![part], send_by: None }
+}
+
+fn patch(member: &MemberId, ingress: &Resource, target: Target, write: Write, mut body: Value) -> Act {
+    body["metadata"]["uid"] = json!(ingress.metadata.uid);
+    body["metadata"]["resourceVersion"] = json!(ingress.metadata.resource_version);
+    let part = Part { member: member.clone(), write, why: Vec::new(), proof: Proof::NotNeeded };
+    let key = Key::new(ingress.metadata.namespace.clone(), ingress.metadata.name.clone());
+    let request = Request::Kubernetes(Patch::merge(target, key, body));
+    Act { request, parts: vec![part], send_by: None }
+}

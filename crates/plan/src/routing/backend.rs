@@ -1,0 +1,143 @@
+//! Resolves an Ingress backend to the hostname and port that cloudflared connects to.
+
+use std::collections::BTreeMap;
+
+use kinds::Key;
+
+use super::host::is_dns_name;
+use super::source::ingress::objects::{Backend, BackendPort, Service, ServicePort, TargetPort};
+use crate::model::snapshot::Lookup;
+
+/// The rule `service` for a path whose backend is unavailable.
+pub const UNAVAILABLE: &str = "http_status:503";
+
+/// Services by namespace and name. A key that is absent means "not looked up", which is different from
+/// [`Lookup::Missing`].
+pub type Services = BTreeMap<Key, Lookup<Service>>;
+
+/// The reason why a path returns 503.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
+pub enum Unavailable {
+    /// The backend is not a Service, for example a resource backend.
+    #[error("the backend is not a Service")]
+    NoService,
+    /// The Service does not exist.
+    #[error("Service {0} does not exist")]
+    ServiceMissing(Key),
+    /// The Service is headless and its target port is a name, which only its Pods can resolve.
+    #[error(
+        "Service {service} is headless, so cloudflared connects to its Pods directly and cannot resolve the named targetPort {port:?}; set targetPort to a number, or use a Service with a cluster IP"
+    )]
+    NamedTargetPort {
+        /// The Service.
+        service: Key,
+        /// The name of the target port.
+        port: String,
+    },
+    /// The Service has no port with this name.
+    #[error("Service {service} has no port named {port:?}")]
+    NoPortNamed {
+        /// The Service.
+        service: Key,
+        /// The port name.
+        port: String,
+    },
+    /// The Service has no port with this number.
+    #[error("Service {service} has no port {port}")]
+    NoPort {
+        /// The Service.
+        service: Key,
+        /// The port number.
+        port: i64,
+    },
+    /// The port is for UDP or SCTP.
+    #[error("port {port} of Service {service} is not a TCP port")]
+    NotTcp {
+        /// The Service.
+        service: Key,
+        /// The port number.
+        port: i64,
+    },
+    /// The Service's hostname or `externalName` is not a valid DNS name.
+    #[error("Service {0} does not resolve to a valid DNS name")]
+    NoName(Key),
+}
+
+/// The result of resolving a backend.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Resolved {
+    /// The host and port to connect to, and whether the port probably expects TLS.
+    Reached { host: String, port: i64, looks_like_tls: bool },
+    /// The path returns 503.
+    Unavailable(Unavailable),
+    /// The Service could not be read.
+    Unknown(String),
+}
+
+/// Resolves a backend of an Ingress in `namespace`.
+pub(super) fn resolve(
+    namespace: &str,
+    backend: &Backend,
+    services: &Services,
+    cluster_domain: &str,
+) -> Resolved {
+    let Some(reference) = &backend.service else { return Resolved::Unavailable(Unavailable::NoService) };
+    let key = Key::new(namespace, reference.name.clone());
+    let service = match services.get(&key) {
+        Some(Lookup::Found(service)) => service,
+        Some(Lookup::Missing) => return Resolved::Unavailable(Unavailable::ServiceMissing(key)),
+        Some(Lookup::Unknown(why)) => return Resolved::Unknown(format!("Service {key}: {why}")),
+        Some(Lookup::Unread) | None => {
+            return Resolved::Unknown(format!("Service {key} has not been read yet"));
+        }
+    };
+    let host = match service.external_name() {
+        Some(name) => name.to_ascii_lowercase(),
+        None => format!("{}.{namespace}.svc.{cluster_domain}", reference.name),
+    };
+    match port(&key, service, &reference.port) {
+        Err(why) => Resolved::Unavailable(why),
+        Ok(_) if !is_dns_name(&host) => Resolved::Unavailable(Unavailable::NoName(key)),
+        Ok((port, is_https)) => Resolved::Reached { host, port, looks_like_tls: port == 443 || is_https },
+    }
+}
+
+/// Resolves the TCP port to connect to, and whether it is declared as HTTPS. An ExternalName Service accepts any port number, even one
+/// that it does not list.
+fn port(key: &Key, service: &Service, wanted: &BackendPort) -> Result<(i64, bool), Unavailable> {
+    let is_named = !wanted.name.is_empty();
+    let is_wanted =
+        |port: &&ServicePort| if is_named { port.name == wanted.name } else { port.port == wanted.number };
+    let is_https = |port: &ServicePort| port.name == "https" || port.app_protocol.as_deref() == Some("https");
+    let is_tcp = |port: &ServicePort| port.protocol.as_deref().is_none_or(|protocol| protocol == "TCP");
+    match service
+        .spec
+        .ports
+        .iter()
+        .filter(|port| is_port(port.port))
+        .filter(is_wanted)
+        .min_by_key(|port| !is_tcp(port))
+    {
+        Some(port) if !is_tcp(port) => Err(Unavailable::NotTcp { service: key.clone(), port: port.port }),
+        Some(port) if service.is_headless() => Ok((target_port(key, port)?, is_https(port))),
+        Some(port) => Ok((port.port, is_https(port))),
+        None if is_named => Err(Unavailable::NoPortNamed { service: key.clone(), port: wanted.name.clone() }),
+        None if service.external_name().is_some() && is_port(wanted.number) => Ok((wanted.number, false)),
+        None => Err(Unavailable::NoPort { service: key.clone(), port: wanted.number }),
+    }
+}
+
+/// The name of a headless Service resolves to its Pods, so nothing maps its port to the target port.
+fn target_port(key: &Key, port: &ServicePort) -> Result<i64, Unavailable> {
+    match &port.target_port {
+        Some(TargetPort::Number(number)) if is_port(*number) => Ok(*number),
+        Some(TargetPort::Name(name)) if !name.is_empty() => {
+            Err(Unavailable::NamedTargetPort { service: key.clone(), port: name.clone() })
+        }
+        _ => Ok(port.port),
+    }
+}
+
+fn is_port(number: i64) -> bool {
+    (1..=65_535).contains(&number)
+}

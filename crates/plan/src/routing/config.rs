@@ -1,0 +1,63 @@
+//! Defines the configuration of the Ingress controller.
+
+use cf_api::token::Secret;
+
+use super::dns::comment::Template;
+use super::domain_filter::DomainFilter;
+use super::host_ownership::HostOwnership;
+use crate::connector::ConnectorConfig;
+
+/// Configuration of the Ingress controller.
+#[derive(Clone, Debug)]
+pub struct IngressConfig {
+    /// The value of the legacy `kubernetes.io/ingress.class` annotation that selects this controller.
+    pub ingress_class: String,
+    /// The value of an IngressClass's `spec.controller` that selects this controller.
+    pub controller_class: String,
+    /// The default tunnel, for Ingresses whose class references no Tunnel. If `None`, they are left to another
+    /// controller.
+    pub flags: Option<DefaultTunnel>,
+    /// The namespace of the Lease and of the default tunnel's connector.
+    pub namespace: String,
+    /// The name of kflare's Lease.
+    pub lease: &'static str,
+    /// Whether every Ingress is only observed. Only dry runs then reconcile.
+    pub observes_only: bool,
+    /// The cluster's DNS domain, used in Service addresses.
+    pub cluster_domain: String,
+    /// The template for DNS record comments. If `None`, no comments are written.
+    pub comments: Option<Template>,
+    /// Whether to replace a tunnel's rules even if kflare did not create them.
+    pub adopts_configuration: bool,
+    /// The domains whose hosts are served.
+    pub domains: DomainFilter,
+    /// Which namespaces may use a host.
+    pub host_ownership: HostOwnership,
+    /// Settings for cloudflared. If `None`, kflare does not run it.
+    pub connector: Option<ConnectorConfig>,
+}
+
+/// The default tunnel, named by `--cloudflare-tunnel-name`.
+#[derive(Clone, Debug)]
+pub struct DefaultTunnel {
+    /// The tunnel's name in Cloudflare.
+    pub name: String,
+    /// The account and API token to use.
+    pub access: DefaultTunnelAccess,
+}
+
+/// The source of the account ID and API token for the default tunnel.
+#[derive(Clone, Debug)]
+pub enum DefaultTunnelAccess {
+    /// Both are given as flags.
+    Given {
+        /// The account's ID.
+        account: String,
+        /// The API token.
+        token: Secret,
+    },
+    /// Both come from the CloudflareAccount with this name, on every reconcile.
+    Account(String),
+    /// No credentials were given, so a preview shows only the desired rules.
+    Unsaid,
+}

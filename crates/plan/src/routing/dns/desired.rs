@@ -1,0 +1,144 @@
+//! Merges all Ingresses into the desired DNS state of each host.
+//!
+//! If several Ingresses list a host, a served Ingress takes precedence over a held one (for example, a paused one),
+//! unless the held one is older and routes the host through another tunnel. An Ingress that releases the host, for
+//! example because it is being deleted, has the lowest precedence.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::record::RecordAttributes;
+use crate::OwnerKey;
+use crate::routing::exposure::{ExposedIngress, IngressState};
+use crate::routing::notice::Notice;
+
+/// The ID and name of a tunnel, as used in DNS records.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct TunnelName {
+    /// The tunnel ID, which the CNAME points at.
+    pub id: String,
+    /// The tunnel name, which the ownership TXT record contains.
+    pub name: String,
+}
+
+/// The desired state of a host's DNS records. Later variants take precedence over earlier ones.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum DesiredHost {
+    /// Delete the records, because every Ingress that lists the host is being deleted or has DNS management disabled.
+    LetGo,
+    /// Delete the ownership TXT record and keep the CNAME.
+    Retain,
+    /// Leave the records unchanged.
+    Freeze,
+    /// Point the records at a tunnel.
+    Serve {
+        /// The tunnel to point at.
+        tunnel: TunnelName,
+        /// The Ingress that allows adopting records that kflare did not create, if any.
+        adopter: Option<OwnerKey>,
+        /// The comment and tags, each from the oldest Ingress that sets it.
+        attributes: RecordAttributes,
+    },
+}
+
+/// The desired DNS state of all Ingress hosts.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DesiredHosts {
+    /// The desired state by lowercase hostname. A host that is absent is not in use.
+    pub hosts: BTreeMap<String, DesiredHost>,
+    /// The Ingresses that list each host, oldest first. They receive the Events about that host.
+    pub named_by: BTreeMap<String, Vec<OwnerKey>>,
+    /// The tunnel of each served host. The oldest Ingress determines it, even while that Ingress is held.
+    pub through: BTreeMap<String, TunnelName>,
+    /// Warnings for Ingresses that lost a hostname to an older Ingress on another tunnel.
+    pub beaten: Vec<(OwnerKey, Notice)>,
+    /// The hosts whose records are left unchanged until a new route to their Service is reachable.
+    pub handed_over: BTreeSet<String>,
+    /// Whether every Ingress could be read. If not, unused hosts are not cleaned up.
+    pub is_complete: bool,
+}
+
+/// Computes the desired state from `all` Ingresses, each paired with its tunnel, and from the hosts of kept rules.
+#[must_use]
+pub fn desired_hosts(all: &[(&ExposedIngress, &TunnelName)], kept_hosts: &BTreeSet<String>) -> DesiredHosts {
+    let mut oldest_first = all.to_vec();
+    oldest_first.sort_by(|one, other| one.0.owner.cmp(&other.0.owner));
+    let mut desired_hosts = DesiredHosts { is_complete: true, ..DesiredHosts::default() };
+    let mut winners: BTreeMap<&String, (&OwnerKey, &TunnelName)> = BTreeMap::new();
+    for (exposed, tunnel) in oldest_first {
+        let Some(hosts) = &exposed.hosts else {
+            desired_hosts.is_complete = false;
+            continue;
+        };
+        for host in hosts {
+            desired_hosts.named_by.entry(host.clone()).or_default().push(exposed.owner.key.clone());
+            let desired_host = desired_host(exposed, tunnel);
+            if keeps_its_hosts(exposed, tunnel) {
+                winners.entry(host).or_insert((&exposed.owner.key, tunnel));
+            } else if matches!(desired_host, DesiredHost::Serve { .. }) {
+                let (winner, through) = winners.entry(host).or_insert((&exposed.owner.key, tunnel));
+                desired_hosts.through.insert(host.clone(), (*through).clone());
+                if *through != tunnel {
+                    let is_held = desired_hosts.hosts.get(host) == Some(&DesiredHost::Freeze);
+                    let (host, winner) = (host.clone(), (*winner).clone());
+                    let notice = Notice::HostElsewhere { host, winner, tunnel: through.name.clone() };
+                    desired_hosts.beaten.push((exposed.owner.key.clone(), notice));
+                    if is_held {
+                        continue;
+                    }
+                }
+            }
+            desired_hosts.add(host, desired_host);
+        }
+    }
+    for host in kept_hosts {
+        // `Retain` also keeps the CNAME. Do not override it, because the retain policy is lost once the Ingress is
+        // deleted.
+        if desired_hosts.hosts.get(host) != Some(&DesiredHost::Retain) {
+            desired_hosts.add(host, DesiredHost::Freeze);
+        }
+    }
+    desired_hosts
+}
+
+/// Whether the Ingress is held and has records that point at this tunnel. Those records must be left unchanged.
+fn keeps_its_hosts(exposed: &ExposedIngress, tunnel: &TunnelName) -> bool {
+    exposed.is_held()
+        && exposed.was_served_through(&tunnel.id)
+        && exposed.options.as_ref().is_none_or(|options| options.manages_dns)
+}
+
+fn desired_host(exposed: &ExposedIngress, tunnel: &TunnelName) -> DesiredHost {
+    match &exposed.standing {
+        IngressState::Held(_) => DesiredHost::Freeze,
+        IngressState::Going if exposed.retains => DesiredHost::Retain,
+        IngressState::Going => DesiredHost::LetGo,
+        IngressState::Served => match &exposed.options {
+            Some(desired_hosts) if desired_hosts.manages_dns => DesiredHost::Serve {
+                tunnel: tunnel.clone(),
+                adopter: desired_hosts.adopts.then(|| exposed.owner.key.clone()),
+                attributes: desired_hosts.attributes.clone(),
+            },
+            Some(_) if exposed.retains => DesiredHost::Retain,
+            Some(_) => DesiredHost::LetGo,
+            None => DesiredHost::Freeze,
+        },
+    }
+}
+
+impl DesiredHosts {
+    /// Merges a desired state into a host. If two Ingresses serve it, the older one's tunnel wins, and either may allow
+    /// adoption.
+    fn add(&mut self, host: &str, desired_host: DesiredHost) {
+        let stronger = match (self.hosts.remove(host), desired_host) {
+            (
+                Some(DesiredHost::Serve { tunnel, adopter, attributes }),
+                DesiredHost::Serve { adopter: other, attributes: younger, .. },
+            ) => {
+                DesiredHost::Serve { tunnel, adopter: adopter.or(other), attributes: attributes.or(younger) }
+            }
+            (Some(standing), desired_host) => standing.max(desired_host),
+            (None, desired_host) => desired_host,
+        };
+        self.hosts.insert(host.to_owned(), stronger);
+    }
+}

@@ -1,0 +1,469 @@
+//! Plans the DNS records of Ingress hosts in one zone: a CNAME to the tunnel and an ownership TXT record for each host.
+//!
+//! Records that kflare does not manage are left unchanged unless an Ingress adopts them. Every update and deletion
+//! carries a [`Proof`] that it is allowed. Unused hosts are not cleaned up while any Ingress is unreadable.
+
+pub(crate) mod audit;
+pub mod comment;
+pub mod desired;
+pub mod owner_record;
+pub mod record;
+pub mod zone;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use kinds::names::ingress as names;
+use serde_json::{Map, Value};
+
+use self::comment::{Template, Variables, truncated};
+use self::desired::{DesiredHost, DesiredHosts, TunnelName};
+use self::owner_record::OwnerRecord;
+use self::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
+use self::zone::{Zone, is_deeper_than_certificate, zone_of};
+use super::notice::Notice;
+use crate::OwnerKey;
+use crate::model::host_proof::{CnameTarget, Ownership, Proof};
+
+/// The inputs for planning one zone, other than its live records.
+#[derive(Clone, Copy)]
+pub struct ZoneScope<'a> {
+    /// The zone to plan.
+    pub zone: &'a Zone,
+    /// Every zone of the account, this one included.
+    pub zones: &'a [Zone],
+    /// The desired state of all hosts, in any zone.
+    pub desired_hosts: &'a DesiredHosts,
+    /// The tunnels that this kflare instance serves Ingresses through.
+    pub tunnels: &'a [TunnelName],
+    /// The lowercase IDs of tunnels that Cloudflare reports as deleted.
+    pub deleted_tunnels: &'a BTreeSet<String>,
+    /// The template for record comments. With `None`, no comments are written.
+    pub comments: Option<&'a Template>,
+    /// The maximum comment length, in characters, that the zone's Cloudflare plan allows.
+    pub comment_characters_max: usize,
+    /// Whether wildcard hosts get a hashed ownership TXT record name, because Cloudflare rejected a `*` inside a name
+    /// in this zone.
+    pub hashes_wildcards: bool,
+}
+
+/// The planned outcome for the DNS records of one host.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HostOutcome {
+    /// The records are in sync once the writes are applied.
+    Served,
+    /// A record that kflare does not manage blocks the host, and is left unchanged.
+    Conflict(String),
+    /// Cloudflare rejected the writes, with this error message.
+    Rejected(String),
+    /// A DNSRecord resource manages the host, so kflare deletes its ownership TXT record.
+    Claimed {
+        /// Whether the DNSRecord points somewhere other than the tunnel that an Ingress needs.
+        is_elsewhere: bool,
+    },
+    /// The records are left unchanged.
+    Frozen,
+    /// The host is released, and the records that kflare owns are deleted. A retained host keeps its CNAME.
+    LetGo {
+        /// Whether the deletion is inferred only from the fact that no known Ingress lists the host.
+        is_derived: bool,
+    },
+    /// The host would be released, but not every Ingress could be read.
+    Waiting,
+}
+
+/// The plan for one host. Its writes must be applied together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HostPlan {
+    /// The hostname, in lower case.
+    pub host: String,
+    /// The planned outcome.
+    pub outcome: HostOutcome,
+    /// The writes to the CNAME and the ownership TXT record.
+    pub writes: Vec<RecordWrite>,
+    /// Whether the host already has a record that kflare owns.
+    pub is_owned: bool,
+}
+
+impl HostPlan {
+    /// Whether the plan deletes records only because no known Ingress lists the host.
+    #[must_use]
+    pub fn is_derived(&self) -> bool {
+        self.outcome == HostOutcome::LetGo { is_derived: true } && !self.writes.is_empty()
+    }
+}
+
+/// Whether the records prove that this tunnel has served Ingresses before: a host has both a CNAME to the tunnel and an
+/// ownership TXT record that names it, or the comment that early versions of STRRL's ingress controller wrote instead.
+#[must_use]
+pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) -> bool {
+    let leads_there = |host: &str| {
+        let id = tunnel.id.to_ascii_lowercase();
+        live.iter().any(|record| {
+            record.kind == "CNAME" && record.name == host && record.tunnel().as_ref() == Some(&id)
+        })
+    };
+    let comment = names::old_comment(&tunnel.name);
+    live.iter().any(|record| record.comment == comment && leads_there(&record.name))
+        || live.iter().filter(|record| record.kind == "TXT").any(|record| {
+            let mark = owner_record::read(&record.name, &record.content, zone);
+            mark.is_some_and(|(host, mark)| mark.tunnel == tunnel.name && leads_there(&host))
+        })
+}
+
+/// Returns the DNS warnings for each Ingress, given the planned outcome of each host.
+#[must_use]
+pub fn host_notices<'p>(
+    desired_hosts: &DesiredHosts,
+    zones: &[Zone],
+    outcome: impl Fn(&Zone, &str) -> Option<&'p HostOutcome>,
+) -> Vec<(OwnerKey, Notice)> {
+    let served = desired_hosts
+        .hosts
+        .iter()
+        .filter(|(_, desired_host)| matches!(desired_host, DesiredHost::Serve { .. }));
+    let mut notices = Vec::new();
+    for (host, _) in served {
+        let zone = zone_of(host, zones);
+        let conflict = zone.and_then(|zone| outcome(zone, host)).and_then(|outcome| match outcome {
+            HostOutcome::Conflict(why) => Some(Notice::DnsConflict { host: host.clone(), why: why.clone() }),
+            HostOutcome::Rejected(why) => Some(Notice::DnsRejected { host: host.clone(), why: why.clone() }),
+            HostOutcome::Claimed { is_elsewhere: true } => Some(Notice::HostClaimed { host: host.clone() }),
+            _ => None,
+        });
+        let host = host.clone();
+        let notice = match (zone, conflict) {
+            (None, _) => Notice::NoZone { host: host.clone() },
+            (Some(_), Some(conflict)) => conflict,
+            (Some(zone), None) if is_deeper_than_certificate(&host, zone) => {
+                Notice::CertificateDepth { host: host.clone(), zone: zone.name.clone() }
+            }
+            (Some(_), None) => continue,
+        };
+        let named_by = desired_hosts.named_by.get(&host).into_iter().flatten();
+        notices.extend(named_by.map(|key| (key.clone(), notice.clone())));
+    }
+    notices.extend(desired_hosts.beaten.iter().cloned());
+    notices
+}
+
+/// Plans every host of the zone that an Ingress lists or that has a record owned by kflare, sorted by name.
+#[must_use]
+pub fn plan_zone(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> Vec<HostPlan> {
+    let standing = LiveRecords::new(scope, live);
+    let wanted = scope.desired_hosts.hosts.keys().filter(|host| scope.is_here(host));
+    let hosts: BTreeSet<&String> = wanted.chain(&standing.owned).collect();
+    hosts.into_iter().map(|host| HostPlanner { scope, standing: &standing, host }.plan()).collect()
+}
+
+/// Returns the lowercase IDs of unknown tunnels that the CNAMEs of owned hosts point at. The caller must look them up,
+/// because kflare treats such a CNAME as its own only if the tunnel has been deleted.
+#[must_use]
+pub fn unknown_tunnels(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> BTreeSet<String> {
+    let standing = LiveRecords::new(scope, live);
+    let unknown = |host: &String| {
+        let deciding = HostPlanner { scope, standing: &standing, host };
+        let strange = deciding.addresses().iter().filter(|record| deciding.aim(record).is_none());
+        strange.filter_map(|record| record.tunnel()).collect::<Vec<String>>()
+    };
+    standing.owned.iter().flat_map(unknown).collect()
+}
+
+/// Returns the names of the CNAMEs that point at one of kflare's tunnels, but that nothing uses or is proven to own.
+#[must_use]
+pub fn orphans(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> BTreeSet<String> {
+    let owned = LiveRecords::new(scope, live).owned;
+    let is_ours = |id: String| scope.tunnels.iter().any(|tunnel| tunnel.id.eq_ignore_ascii_case(&id));
+    let leading = live.iter().filter(|record| !record.is_claimed && record.tunnel().is_some_and(is_ours));
+    let is_unused = |name: &String| !owned.contains(name) && !scope.desired_hosts.hosts.contains_key(name);
+    leading.map(|record| record.name.clone()).filter(is_unused).collect()
+}
+
+impl ZoneScope<'_> {
+    fn is_here(&self, host: &str) -> bool {
+        zone_of(host, self.zones).is_some_and(|zone| zone.id == self.zone.id)
+    }
+
+    fn is_our_name(&self, name: &str) -> bool {
+        self.tunnels.iter().any(|tunnel| tunnel.name == name)
+    }
+
+    fn has_strrl_comment(&self, record: &LiveRecord) -> bool {
+        self.tunnels.iter().any(|tunnel| record.comment == names::old_comment(&tunnel.name))
+    }
+}
+
+/// The zone's address records and ownership TXT records, indexed by host.
+struct LiveRecords<'a> {
+    addresses: BTreeMap<&'a str, Vec<&'a LiveRecord>>,
+    marks: BTreeMap<String, Vec<(&'a LiveRecord, OwnerRecord)>>,
+    owned: BTreeSet<String>,
+}
+
+impl<'a> LiveRecords<'a> {
+    fn new(scope: &ZoneScope<'_>, live: &'a [LiveRecord]) -> Self {
+        let mut standing =
+            Self { addresses: BTreeMap::new(), marks: BTreeMap::new(), owned: BTreeSet::new() };
+        let mut in_order: Vec<&LiveRecord> = live.iter().collect();
+        in_order.sort_by(|one, other| one.id.cmp(&other.id));
+        for record in in_order {
+            match record.kind.as_str() {
+                "CNAME" | "A" | "AAAA" => {
+                    let is_old = record.kind == "CNAME" && scope.has_strrl_comment(record);
+                    if is_old && !record.is_claimed {
+                        standing.owned.insert(record.name.clone());
+                    }
+                    standing.addresses.entry(&record.name).or_default().push(record);
+                }
+                "TXT" if !record.is_claimed => {
+                    let Some((host, mark)) =
+                        owner_record::read(&record.name, &record.content, &scope.zone.name)
+                    else {
+                        continue;
+                    };
+                    if scope.is_our_name(&mark.tunnel) {
+                        standing.owned.insert(host.clone());
+                    }
+                    standing.marks.entry(host).or_default().push((record, mark));
+                }
+                _ => {}
+            }
+        }
+        standing
+    }
+}
+
+struct HostPlanner<'a> {
+    scope: &'a ZoneScope<'a>,
+    standing: &'a LiveRecords<'a>,
+    host: &'a String,
+}
+
+impl<'a> HostPlanner<'a> {
+    fn plan(&self) -> HostPlan {
+        let desired_host = self.scope.desired_hosts.hosts.get(self.host);
+        let is_claimed = self.addresses().iter().any(|record| record.is_claimed);
+        let (outcome, writes) = match desired_host {
+            Some(DesiredHost::Freeze) => (HostOutcome::Frozen, Vec::new()),
+            // Never clean up a host that is in use, even if its leftover records are in a parent zone.
+            Some(DesiredHost::Serve { .. }) if !self.scope.is_here(self.host) => {
+                (HostOutcome::Frozen, Vec::new())
+            }
+            desired_host if is_claimed => {
+                let is_elsewhere =
+                    matches!(desired_host, Some(DesiredHost::Serve { tunnel, .. }) if !self.leads_to(tunnel));
+                (HostOutcome::Claimed { is_elsewhere }, self.delete_owner_records())
+            }
+            Some(DesiredHost::Serve { tunnel, adopter, .. }) => self.serve(tunnel, adopter.as_ref()),
+            _ if !self.scope.desired_hosts.is_complete => (HostOutcome::Waiting, Vec::new()),
+            Some(DesiredHost::Retain) => {
+                (HostOutcome::LetGo { is_derived: false }, self.delete_owner_records())
+            }
+            Some(DesiredHost::LetGo) => (HostOutcome::LetGo { is_derived: false }, self.let_go()),
+            None => (HostOutcome::LetGo { is_derived: true }, self.let_go()),
+        };
+        let is_owned = self.standing.owned.contains(self.host);
+        HostPlan { host: self.host.clone(), outcome, writes, is_owned }
+    }
+
+    fn addresses(&self) -> &[&'a LiveRecord] {
+        self.standing.addresses.get(self.host.as_str()).map_or(&[], Vec::as_slice)
+    }
+
+    fn leads_to(&self, tunnel: &TunnelName) -> bool {
+        let id = tunnel.id.to_ascii_lowercase();
+        self.addresses().iter().any(|record| record.tunnel().as_deref() == Some(&id))
+    }
+
+    fn marks(&self) -> &[(&'a LiveRecord, OwnerRecord)] {
+        self.standing.marks.get(self.host).map_or(&[], Vec::as_slice)
+    }
+
+    fn own_owner_records(&self) -> impl Iterator<Item = &'a LiveRecord> {
+        let own = |(_, mark): &&(&'a LiveRecord, OwnerRecord)| self.scope.is_our_name(&mark.tunnel);
+        self.marks().iter().filter(own).map(|(record, _)| *record)
+    }
+
+    fn ownership(&self, cname: &LiveRecord) -> Option<Ownership> {
+        let marked = self.own_owner_records().next().map(|mark| Ownership::Mark(mark.id.clone()));
+        marked.or_else(|| self.scope.has_strrl_comment(cname).then_some(Ownership::LegacyComment))
+    }
+
+    /// The target of a CNAME, if it is a tunnel that kflare serves or a deleted tunnel.
+    fn aim(&self, cname: &LiveRecord) -> Option<CnameTarget> {
+        let id = cname.tunnel()?;
+        if self.scope.tunnels.iter().any(|tunnel| tunnel.id.eq_ignore_ascii_case(&id)) {
+            return Some(CnameTarget::Ours(id));
+        }
+        self.scope.deleted_tunnels.contains(&id).then_some(CnameTarget::Deleted(id))
+    }
+
+    /// Returns the proof that kflare may manage the existing CNAME of a served host, or a description of the conflict.
+    fn claim(&self, cname: &LiveRecord, adopter: Option<&OwnerKey>) -> Result<Proof, String> {
+        let aim = self.aim(cname);
+        let is_foreign_tunnel = cname.tunnel().is_some() && aim.is_none();
+        let proof = match (self.ownership(cname), &aim) {
+            (Some(ownership), _) if !is_foreign_tunnel => Some(Proof::Owned(ownership)),
+            (None, Some(CnameTarget::Ours(_))) => Some(Proof::PointsAtManagedTunnel),
+            _ => None,
+        };
+        proof.or_else(|| adopter.cloned().map(Proof::Adoption)).ok_or_else(|| {
+            if is_foreign_tunnel {
+                "its CNAME points at a tunnel that kflare does not manage".to_owned()
+            } else {
+                "it has a CNAME that kflare did not create".to_owned()
+            }
+        })
+    }
+
+    fn serve(&self, tunnel: &TunnelName, adopter: Option<&OwnerKey>) -> (HostOutcome, Vec<RecordWrite>) {
+        let target = tunnel_target(&tunnel.id);
+        let wanted = DesiredRecord {
+            kind: "CNAME",
+            name: self.host.clone(),
+            content: target.clone(),
+            proxied: true,
+            comment: self.comment(tunnel, self.host),
+            tags: self.tags(),
+        };
+        let cname = self.addresses().iter().find(|record| record.kind == "CNAME");
+        let mut writes = Vec::new();
+        let proof = match cname {
+            Some(cname) => match self.claim(cname, adopter) {
+                Err(why) => return (HostOutcome::Conflict(why), Vec::new()),
+                Ok(proof) => {
+                    let points_there = cname.tunnel().as_deref() == Some(&tunnel.id.to_ascii_lowercase());
+                    let fields = wanted.difference(cname, points_there);
+                    writes.extend(update(cname, fields, &proof));
+                    proof
+                }
+            },
+            None => match self.free(adopter) {
+                Err(why) => return (HostOutcome::Conflict(why), Vec::new()),
+                Ok((proof, removals)) => {
+                    writes.extend(removals);
+                    writes.push(RecordWrite::Create(wanted));
+                    proof
+                }
+            },
+        };
+        writes.extend(self.mark(tunnel, &proof));
+        (HostOutcome::Served, writes)
+    }
+
+    /// Checks whether a CNAME may be created for a host that has none. Returns the proof and the deletions needed
+    /// first.
+    fn free(&self, adopter: Option<&OwnerKey>) -> Result<(Proof, Vec<RecordWrite>), String> {
+        let addresses = self.addresses();
+        let foreign_owner_record =
+            self.marks().iter().find(|(_, mark)| !self.scope.is_our_name(&mark.tunnel));
+        let owned =
+            self.own_owner_records().next().map(|mark| Proof::Owned(Ownership::Mark(mark.id.clone())));
+        match (adopter, addresses.first(), foreign_owner_record) {
+            (Some(key), ..) => {
+                let proof = Proof::Adoption(key.clone());
+                let removals = addresses.iter().map(|record| delete(record, proof.clone())).collect();
+                Ok((proof, removals))
+            }
+            (None, Some(address), _) => {
+                Err(format!("it has a record of type {} that kflare did not create", address.kind))
+            }
+            (None, None, Some((_, mark))) if owned.is_none() => Err(format!(
+                "its ownership TXT record names tunnel {:?}, which kflare does not manage",
+                mark.tunnel
+            )),
+            (None, None, _) => Ok((owned.unwrap_or(Proof::OwnerRecord), Vec::new())),
+        }
+    }
+
+    /// Returns the writes that leave the host with exactly one ownership TXT record of kflare's.
+    fn mark(&self, tunnel: &TunnelName, proof: &Proof) -> Vec<RecordWrite> {
+        let hashed = self.scope.hashes_wildcards && self.host.starts_with("*.");
+        let name = owner_record::name(self.host, &self.scope.zone.name, hashed);
+        let content = owner_record::content(&name, self.host, &tunnel.name);
+        let comment = self.comment(tunnel, &name);
+        let wanted = DesiredRecord { kind: "TXT", name, content, proxied: false, comment, tags: self.tags() };
+        let fields = |record: &LiveRecord, mark: &OwnerRecord| {
+            wanted.difference(record, mark.tunnel == tunnel.name && record.name == wanted.name)
+        };
+        let own = |mark: &OwnerRecord| self.scope.is_our_name(&mark.tunnel);
+        // Keep kflare's record that needs the fewest changes. If there is none, take over another owner's record
+        // together with its CNAME.
+        let best = self
+            .marks()
+            .iter()
+            .min_by_key(|(record, mark)| (!own(mark), fields(record, mark).len(), record.id.clone()));
+        let Some((kept, mark)) = best else { return vec![RecordWrite::Create(wanted)] };
+        let why = if own(mark) { &Proof::OwnerRecord } else { proof };
+        let others = self.own_owner_records().filter(|record| record.id != kept.id);
+        update(kept, fields(kept, mark), why)
+            .into_iter()
+            .chain(others.map(|record| delete(record, Proof::OwnerRecord)))
+            .collect()
+    }
+
+    fn delete_owner_records(&self) -> Vec<RecordWrite> {
+        self.own_owner_records().map(|record| delete(record, Proof::OwnerRecord)).collect()
+    }
+
+    fn let_go(&self) -> Vec<RecordWrite> {
+        let cname = self.addresses().iter().find(|record| record.kind == "CNAME");
+        let proven = cname.and_then(|cname| {
+            let proof = Proof::Unneeded(self.ownership(cname)?, self.aim(cname)?);
+            Some(delete(cname, proof))
+        });
+        proven.into_iter().chain(self.delete_owner_records()).collect()
+    }
+
+    fn attributes(&self) -> Option<&RecordAttributes> {
+        match self.scope.desired_hosts.hosts.get(self.host)? {
+            DesiredHost::Serve { attributes, .. } => Some(attributes),
+            DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
+        }
+    }
+
+    fn tags(&self) -> Option<BTreeSet<String>> {
+        self.attributes()?.tags.clone()
+    }
+
+    fn comment(&self, tunnel: &TunnelName, name: &str) -> Option<String> {
+        if let Some(own) = self.attributes().and_then(|attributes| attributes.comment.clone()) {
+            return Some(truncated(own, self.scope.comment_characters_max));
+        }
+        let variables = Variables { tunnel_name: &tunnel.name, tunnel_id: &tunnel.id, hostname: name };
+        self.scope.comments.map(|template| template.render(variables, self.scope.comment_characters_max))
+    }
+}
+
+fn update(record: &LiveRecord, fields: Map<String, Value>, proof: &Proof) -> Option<RecordWrite> {
+    let LiveRecord { id, kind, name, .. } = record.clone();
+    (!fields.is_empty()).then(|| RecordWrite::Update { id, kind, name, fields, proof: proof.clone() })
+}
+
+fn delete(record: &LiveRecord, proof: Proof) -> RecordWrite {
+    let LiveRecord { id, kind, name, .. } = record.clone();
+    RecordWrite::Delete { id, kind, name, proof }
+}
+
+impl fmt::Display for HostPlan {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.outcome {
+            HostOutcome::Served => write!(f, "{} served", self.host),
+            HostOutcome::Conflict(why) => write!(f, "{} conflict: {why}", self.host),
+            HostOutcome::Rejected(why) => write!(f, "{} rejected: {why}", self.host),
+            HostOutcome::Claimed { is_elsewhere: false } => write!(f, "{} claimed by a DNSRecord", self.host),
+            HostOutcome::Claimed { is_elsewhere: true } => {
+                write!(f, "{} claimed by a DNSRecord that points elsewhere", self.host)
+            }
+            HostOutcome::Frozen => write!(f, "{} unchanged", self.host),
+            HostOutcome::LetGo { is_derived: false } => write!(f, "{} released", self.host),
+            HostOutcome::LetGo { is_derived: true } => {
+                write!(f, "{} released, no Ingress lists it", self.host)
+            }
+            HostOutcome::Waiting => {
+                write!(f, "{} release postponed, not every Ingress could be read", self.host)
+            }
+        }?;
+        self.writes.iter().try_for_each(|one| write!(f, "\n  {one}"))
+    }
+}

@@ -1,0 +1,247 @@
+//! Defines the live and desired DNS records of Ingress hosts, and the writes that can be applied to them.
+//!
+//! An update or deletion cannot be constructed without a [`Proof`] that kflare may modify the record.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use kinds::names::ingress::TUNNEL_DOMAIN;
+use serde_json::{Map, Value, json};
+
+use crate::model::host_proof::{CnameTarget, Ownership, Proof};
+
+/// The content of a CNAME to this tunnel.
+#[must_use]
+pub fn tunnel_target(id: &str) -> String {
+    format!("{}.{TUNNEL_DOMAIN}", id.to_ascii_lowercase())
+}
+
+/// The comment and tags that an Ingress sets for the DNS records of its hosts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RecordAttributes {
+    /// The comment, which replaces the one from the comment template.
+    pub comment: Option<String>,
+    /// The tags. `None` leaves the existing tags unchanged.
+    pub tags: Option<BTreeSet<String>>,
+}
+
+impl RecordAttributes {
+    /// Takes each attribute that is not set from `other`.
+    pub(crate) fn or(self, other: Self) -> Self {
+        Self { comment: self.comment.or(other.comment), tags: self.tags.or(other.tags) }
+    }
+}
+
+/// A DNS record as listed by Cloudflare.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LiveRecord {
+    /// The record ID in Cloudflare.
+    pub id: String,
+    /// The record type, such as `CNAME` or `TXT`.
+    pub kind: String,
+    /// The fully qualified name, in lower case.
+    pub name: String,
+    /// The content as returned by Cloudflare.
+    pub content: String,
+    /// Whether traffic is proxied through Cloudflare.
+    pub proxied: bool,
+    /// The TTL in seconds, where 1 means automatic.
+    pub ttl: u64,
+    /// The comment, or an empty string.
+    pub comment: String,
+    /// The tags, each as `name:value`.
+    pub tags: BTreeSet<String>,
+    /// Whether a DNSRecord resource manages this record. If so, it is never modified for an Ingress.
+    pub is_claimed: bool,
+}
+
+impl LiveRecord {
+    /// Parses an item of a zone's record list. Returns `None` if it has no ID, type or name.
+    #[must_use]
+    pub fn read(item: &Value, is_claimed: bool) -> Option<Self> {
+        let text = |name| item.get(name).and_then(Value::as_str).map(str::to_owned);
+        let tags = item.get("tags").and_then(Value::as_array).into_iter().flatten();
+        Some(Self {
+            id: text("id")?,
+            kind: text("type")?,
+            name: text("name")?.to_ascii_lowercase(),
+            content: text("content").unwrap_or_default(),
+            proxied: item.get("proxied").and_then(Value::as_bool).unwrap_or_default(),
+            ttl: item.get("ttl").and_then(Value::as_u64).unwrap_or(1),
+            comment: text("comment").unwrap_or_default(),
+            tags: tags.filter_map(Value::as_str).map(str::to_owned).collect(),
+            is_claimed,
+        })
+    }
+
+    /// The ID of the tunnel that the record points at, if any.
+    #[must_use]
+    pub fn tunnel(&self) -> Option<String> {
+        let target = self.content.to_ascii_lowercase();
+        let target = target.strip_suffix('.').unwrap_or(&target);
+        let id = target.strip_suffix(TUNNEL_DOMAIN)?.strip_suffix('.')?;
+        Some(id.to_owned())
+    }
+}
+
+/// The desired state of a DNS record.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DesiredRecord {
+    /// `CNAME` or `TXT`.
+    pub kind: &'static str,
+    /// The fully qualified name.
+    pub name: String,
+    /// The record content.
+    pub content: String,
+    /// Whether traffic is proxied through Cloudflare.
+    pub proxied: bool,
+    /// The comment. `None` leaves the existing comment unchanged.
+    pub comment: Option<String>,
+    /// The tags. `None` leaves the existing tags unchanged.
+    pub tags: Option<BTreeSet<String>>,
+}
+
+/// The automatic TTL, used for both the CNAME and the ownership TXT record.
+const TTL: u64 = 1;
+
+impl DesiredRecord {
+    /// The body of the create request.
+    #[must_use]
+    pub fn to_json(&self) -> Value {
+        let mut body = json!({
+            "type": self.kind, "name": self.name, "content": self.content, "proxied": self.proxied, "ttl": TTL,
+        });
+        if let Some(comment) = &self.comment {
+            body["comment"] = json!(comment);
+        }
+        if let Some(tags) = &self.tags {
+            body["tags"] = json!(tags);
+        }
+        body
+    }
+
+    /// Returns the fields to patch in the live record. The caller compares the contents and passes the result as
+    /// `same_content`.
+    pub(crate) fn difference(&self, live: &LiveRecord, same_content: bool) -> Map<String, Value> {
+        let mut fields = Map::new();
+        let mut differs = |name: &str, value: Value| drop(fields.insert(name.to_owned(), value));
+        if live.name != self.name {
+            differs("name", json!(self.name));
+        }
+        if !same_content {
+            differs("content", json!(self.content));
+        }
+        if live.proxied != self.proxied {
+            differs("proxied", json!(self.proxied));
+        }
+        if live.ttl != TTL {
+            differs("ttl", json!(TTL));
+        }
+        if let Some(comment) = self.comment.as_ref().filter(|comment| **comment != live.comment) {
+            differs("comment", json!(comment));
+        }
+        if let Some(tags) = self.tags.as_ref().filter(|tags| normalized(tags) != normalized(&live.tags)) {
+            differs("tags", json!(tags));
+        }
+        fields
+    }
+}
+
+/// Tags as Cloudflare compares them: names are case-insensitive, and a missing value is empty.
+fn normalized(tags: &BTreeSet<String>) -> BTreeSet<(String, &str)> {
+    let parts = tags.iter().map(|tag| tag.split_once(':').unwrap_or((tag, "")));
+    parts.map(|(name, value)| (name.to_ascii_lowercase(), value)).collect()
+}
+
+/// One write to a record.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RecordWrite {
+    /// Creates a record.
+    Create(DesiredRecord),
+    /// Updates fields of a record.
+    Update {
+        /// The record ID.
+        id: String,
+        /// The record type.
+        kind: String,
+        /// The record name.
+        name: String,
+        /// The fields that differ from the live record.
+        fields: Map<String, Value>,
+        /// The proof that kflare may update the record.
+        proof: Proof,
+    },
+    /// Deletes a record.
+    Delete {
+        /// The record ID.
+        id: String,
+        /// The record type.
+        kind: String,
+        /// The record name.
+        name: String,
+        /// The proof that kflare may delete the record.
+        proof: Proof,
+    },
+}
+
+impl RecordWrite {
+    /// The sort key for the order in which Cloudflare executes a batch and reports its results.
+    pub(crate) const fn batch_order(&self) -> u8 {
+        match self {
+            Self::Delete { .. } => 0,
+            Self::Update { .. } => 1,
+            Self::Create(_) => 2,
+        }
+    }
+}
+
+/// Returns a predicate that checks whether the `live` list reflects a completed write, to detect stale lists.
+pub fn reflected_in(live: &[LiveRecord]) -> impl Fn(&RecordWrite) -> bool {
+    let by_id: BTreeMap<&str, &LiveRecord> = live.iter().map(|record| (record.id.as_str(), record)).collect();
+    let names: BTreeSet<&str> = live.iter().map(|record| record.name.as_str()).collect();
+    move |write| match write {
+        RecordWrite::Create(wanted) => names.contains(wanted.name.as_str()),
+        RecordWrite::Delete { id, .. } => !by_id.contains_key(id.as_str()),
+        // Compare only CNAME contents. Cloudflare reformats TXT contents, and an ownership TXT record changes only
+        // together with its CNAME.
+        RecordWrite::Update { id, kind, fields, .. } => by_id.get(id.as_str()).is_some_and(|record| {
+            kind != "CNAME" || fields.get("content").is_none_or(|content| *content == record.content)
+        }),
+    }
+}
+
+impl fmt::Display for Ownership {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Mark(id) => write!(f, "owned through TXT record {id}"),
+            Self::LegacyComment => write!(f, "has the comment of STRRL's ingress controller"),
+        }
+    }
+}
+
+impl fmt::Display for Proof {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Unneeded(ownership, CnameTarget::Ours(id)) => write!(f, "{ownership}, points at {id}"),
+            Self::Unneeded(ownership, CnameTarget::Deleted(id)) => {
+                write!(f, "{ownership}, points at deleted tunnel {id}")
+            }
+            Self::Owned(ownership) => ownership.fmt(f),
+            Self::OwnerRecord => write!(f, "names a managed tunnel"),
+            Self::PointsAtManagedTunnel => write!(f, "points at a managed tunnel"),
+            Self::Adoption(key) => write!(f, "adopted by {key}"),
+        }
+    }
+}
+
+impl fmt::Display for RecordWrite {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Create(wanted) => write!(f, "create {}", wanted.to_json()),
+            Self::Update { id, kind, name, fields, proof } => {
+                write!(f, "update {id} {kind} {name} {} ({proof})", Value::Object(fields.clone()))
+            }
+            Self::Delete { id, kind, name, proof } => write!(f, "delete {id} {kind} {name} ({proof})"),
+        }
+    }
+}

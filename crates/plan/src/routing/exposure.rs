@@ -1,0 +1,345 @@
+//! Resolves one Ingress into the hosts and paths that it exposes, and the origin URL of each.
+//!
+//! An invalid path or a missing Service affects only that path. If the desired state cannot be determined, for example
+//! because an annotation is invalid or a Service lookup failed, the Ingress is held: its existing rules are kept.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use kinds::names;
+use serde_json::Value;
+
+use super::backend::{Services, Unavailable};
+use super::dns::record::tunnel_target;
+use super::notice::Notice;
+use super::path::{Compiles, Path, PathError};
+use super::source::ingress::annotations::{IngressOptions, OriginSettings};
+use super::source::ingress::builder::ExposureBuilder;
+use super::source::ingress::foreign;
+use super::source::ingress::objects::{Ingress, Metadata};
+use super::tunnel::attribution::KnownRules;
+use crate::OwnerKey;
+use crate::connector::ConnectorConfig;
+
+/// The inputs of [`expose`] other than the Ingress itself.
+#[derive(Clone, Copy)]
+pub struct ExposureContext<'a> {
+    /// The Services that Ingresses reference.
+    pub services: &'a Services,
+    /// The cluster's DNS domain, usually `cluster.local`.
+    pub cluster_domain: &'a str,
+    /// Checks whether cloudflared accepts a regular expression.
+    pub compiles: Compiles<'a>,
+    /// The settings of cloudflared, if kflare runs it.
+    pub connector: Option<&'a ConnectorConfig>,
+}
+
+/// The Ingress that owns a rule or host. Sorts in the order in which Ingresses win a conflict: oldest first, with
+/// canaries after all others.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Owner {
+    /// Whether the Ingress is annotated as a canary.
+    pub is_canary: bool,
+    /// The creation time of the Ingress.
+    pub created: Timestamp,
+    /// The kind, namespace and name.
+    pub key: OwnerKey,
+}
+
+/// Determines whether the rules and DNS records of an Ingress are applied, deleted or left unchanged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum IngressState {
+    /// Its rules and records are applied.
+    Served,
+    /// It is being deleted or has left this tunnel, so its rules and records are removed.
+    Going,
+    /// Its existing rules and records are left unchanged.
+    Held(HoldReason),
+}
+
+/// The reason why the rules and records of an Ingress are left unchanged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HoldReason {
+    /// It is annotated with `kflare.dev/paused: "true"`, or is only observed.
+    Paused,
+    /// It has an invalid annotation.
+    BadAnnotation,
+    /// It cannot be parsed, so even its hosts are unknown.
+    Unreadable,
+    /// Its IngressClass or one of its Services could not be read, or its class currently resolves to no tunnel.
+    LookupFailed,
+    /// It does not have kflare's finalizer yet, so its deletion could be missed.
+    MissingFinalizer,
+    /// It stands for the Ingresses of a namespace that is not watched.
+    Unwatched,
+}
+
+/// One host and path of an Ingress, with the origin that serves it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exposure {
+    /// The host. `None` matches every host.
+    pub host: Option<String>,
+    /// The path as declared in the Ingress.
+    pub path: Path,
+    /// The regular expression for the tunnel rule's `path`. `None` matches every path.
+    pub expression: Option<String>,
+    /// The origin URL, or [`UNAVAILABLE`](super::backend::UNAVAILABLE).
+    pub service: String,
+    /// The rule's `originRequest` settings.
+    pub origin: OriginSettings,
+    /// Whether this is the Ingress's default backend, which serves the host's unmatched paths.
+    pub(super) is_default: bool,
+    /// The different expressions that earlier controllers wrote for this path.
+    pub(super) former: Vec<String>,
+}
+
+/// The origin for requests that match no other rule.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DefaultBackend {
+    /// The origin URL, or [`UNAVAILABLE`](super::backend::UNAVAILABLE).
+    pub service: String,
+    /// The rule's `originRequest` settings.
+    pub origin: OriginSettings,
+}
+
+/// The result of resolving one path of an Ingress.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PathOutcome {
+    /// The path is routed to this URL.
+    Leads(String),
+    /// The path returns 503.
+    Unavailable(Unavailable),
+    /// The path is invalid and reaches no backend.
+    Refused(PathError),
+    /// The Service lookup failed, so the existing rule is kept.
+    Unknown(String),
+}
+
+/// One path of an Ingress and its outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PathReport {
+    /// The host as written in the manifest.
+    pub host: String,
+    /// The path as written in the manifest.
+    pub path: String,
+    /// The result of resolving the path.
+    pub outcome: PathOutcome,
+}
+
+/// The origin hostnames of an Ingress. Used to attribute a live rule that points outside the cluster to that Ingress.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ExternalTargets {
+    /// The hostnames that its Services resolve to, including the targets of ExternalName Services.
+    Names(BTreeSet<String>),
+    /// Not all of its Services could be read.
+    Unknown,
+}
+
+/// The result of resolving one Ingress: its state, hosts, paths and notices.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExposedIngress {
+    /// The identity and age of the Ingress.
+    pub owner: Owner,
+    /// Whether its rules and records are applied, deleted or left unchanged.
+    pub standing: IngressState,
+    /// The hosts that it has paths or a default backend for. `None` if the Ingress cannot be parsed.
+    pub hosts: Option<BTreeSet<String>>,
+    /// The options from its annotations. `None` if they are invalid or the Ingress cannot be parsed.
+    pub options: Option<IngressOptions>,
+    /// Whether its CNAME records are kept when it is deleted.
+    pub retains: bool,
+    /// The hostnames of its origins.
+    pub outside: ExternalTargets,
+    /// The outcome of each path, in manifest order.
+    pub paths: Vec<PathReport>,
+    /// The notices to publish as Events on the Ingress.
+    pub notices: Vec<Notice>,
+    /// Whether it uses a different tunnel from the one being planned.
+    pub is_elsewhere: bool,
+    pub(super) exposures: Vec<Exposure>,
+    /// The hosts that it names without paths or a default backend.
+    pub(super) skipped_hosts: BTreeSet<String>,
+    /// The hosts that it names but may not use.
+    pub(super) denied_hosts: BTreeSet<String>,
+    /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
+    /// no host.
+    pub(super) catch_all: Option<DefaultBackend>,
+    /// The service of its default backend if it names hosts. Earlier versions made that the tunnel's last rule.
+    pub(super) host_default: Option<String>,
+    /// The hostname in its status.
+    pub(super) address: Option<String>,
+    /// While it is held, the live rules that are known to be its own or another's.
+    pub(super) known_rules: Option<Arc<KnownRules>>,
+}
+
+impl ExposedIngress {
+    /// An Ingress of which only the metadata is known.
+    pub(super) fn unknown(metadata: &Metadata, standing: IngressState) -> Self {
+        let is_canary = foreign::is_canary(metadata);
+        Self {
+            owner: Owner { is_canary, created: metadata.created(), key: OwnerKey::ingress(metadata.key()) },
+            standing,
+            hosts: None,
+            options: None,
+            retains: false,
+            outside: ExternalTargets::Unknown,
+            paths: Vec::new(),
+            notices: Vec::new(),
+            is_elsewhere: false,
+            exposures: Vec::new(),
+            skipped_hosts: BTreeSet::new(),
+            denied_hosts: BTreeSet::new(),
+            catch_all: None,
+            host_default: None,
+            address: None,
+            known_rules: None,
+        }
+    }
+
+    /// Whether it was last served through the tunnel with this ID. This is read from its status, so it survives a
+    /// restart.
+    #[must_use]
+    pub fn was_served_through(&self, tunnel: &str) -> bool {
+        self.address.as_ref().is_some_and(|address| *address == tunnel_target(tunnel))
+    }
+
+    /// Whether it was last served through a tunnel other than `tunnel`, even one not yet known to be managed by kflare.
+    #[must_use]
+    pub fn was_served_elsewhere(&self, tunnel: Option<&str>) -> bool {
+        self.address.as_ref().is_some_and(|address| address.ends_with(names::ingress::TUNNEL_DOMAIN))
+            && !tunnel.is_some_and(|tunnel| self.was_served_through(tunnel))
+    }
+
+    /// The exposures to apply. Empty unless the state is [`IngressState::Served`].
+    pub fn served(&self) -> &[Exposure] {
+        if self.standing == IngressState::Served { &self.exposures } else { &[] }
+    }
+
+    /// Its candidate for the tunnel's last rule. `None` unless the state is [`IngressState::Served`].
+    pub(super) fn served_catch_all(&self) -> Option<&DefaultBackend> {
+        self.catch_all.as_ref().filter(|_| self.standing == IngressState::Served)
+    }
+
+    /// Every host that its rules name, including those that are skipped.
+    pub(super) fn named_hosts(&self) -> impl Iterator<Item = &str> {
+        self.hosts.iter().flatten().chain(&self.skipped_hosts).map(String::as_str)
+    }
+
+    /// Whether it is served but nothing of it is left to serve.
+    pub(super) fn is_empty(&self) -> bool {
+        self.standing == IngressState::Served
+            && self.hosts.as_ref().is_some_and(BTreeSet::is_empty)
+            && self.exposures.is_empty()
+            && self.catch_all.is_none()
+    }
+
+    /// All exposures that the Ingress declares, regardless of its state.
+    pub(super) fn named(&self) -> &[Exposure] {
+        &self.exposures
+    }
+
+    /// Whether the Ingress declares a default backend, regardless of its state.
+    pub(super) const fn declares_default_backend(&self) -> bool {
+        self.catch_all.is_some() || self.host_default.is_some()
+    }
+
+    /// Whether its default backend is this origin.
+    pub(super) fn has_default_backend(&self, service: &str) -> bool {
+        self.catch_all.iter().map(|last| &last.service).chain(&self.host_default).any(|one| one == service)
+    }
+
+    /// Whether its existing rules and records are left unchanged.
+    pub const fn is_held(&self) -> bool {
+        matches!(self.standing, IngressState::Held(_))
+    }
+
+    /// Returns a copy that asks for no rules.
+    pub(super) fn without_rules(&self) -> Self {
+        Self { exposures: Vec::new(), catch_all: None, host_default: None, ..self.clone() }
+    }
+
+    /// Removes the denied hosts, with their paths and their share of the default backend. The default backend does not
+    /// become the tunnel's last rule, even if no host is left.
+    pub fn without_hosts(&mut self, is_denied: impl Fn(&str) -> bool) {
+        for hosts in self.hosts.iter_mut().chain([&mut self.skipped_hosts]) {
+            hosts.retain(|host| !is_denied(host));
+        }
+        self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
+    }
+
+    /// Removes the hosts for which `deny` returns a warning, and adds those warnings while the Ingress is served.
+    pub(super) fn deny_hosts(&mut self, deny: impl Fn(&str) -> Option<Notice>) {
+        let denied: BTreeMap<String, Notice> =
+            self.named_hosts().filter_map(|host| Some((host.to_owned(), deny(host)?))).collect();
+        self.without_hosts(|host| denied.contains_key(host));
+        self.paths.retain(|path| !denied.contains_key(&path.host));
+        self.denied_hosts.extend(denied.keys().cloned());
+        self.notices.extend(denied.into_values().filter(|_| self.standing == IngressState::Served));
+    }
+
+    /// Converts the Ingress for planning a tunnel that it does not use. It gets no rules there, and its leftover rules
+    /// are not attributed to a held Ingress in the same namespace.
+    #[must_use]
+    pub fn elsewhere(self) -> Self {
+        Self { standing: IngressState::Going, is_elsewhere: true, ..self }
+    }
+
+    /// Holds the Ingress until it has kflare's finalizer.
+    #[must_use]
+    pub fn without_finalizer(mut self) -> Self {
+        if self.standing == IngressState::Served {
+            self.standing = IngressState::Held(HoldReason::MissingFinalizer);
+        }
+        self
+    }
+
+    /// Holds the Ingress because its IngressClass could not be read.
+    #[must_use]
+    pub fn without_class(self, why: String) -> Self {
+        let is_news = self.standing != IngressState::Held(HoldReason::Paused);
+        let mut held = self.without_tunnel();
+        held.notices.extend(is_news.then_some(Notice::LookupFailed(why)));
+        held
+    }
+
+    /// Holds the Ingress because its IngressClass currently resolves to no tunnel.
+    #[must_use]
+    pub fn without_tunnel(mut self) -> Self {
+        if self.standing != IngressState::Held(HoldReason::Paused) {
+            self.standing = IngressState::Held(HoldReason::LookupFailed);
+        }
+        self
+    }
+}
+
+/// Resolves the Ingress in `object`. An Ingress that cannot be parsed is returned as held.
+#[must_use]
+pub fn expose(object: &Value, around: &ExposureContext<'_>) -> ExposedIngress {
+    let address = object.pointer("/status/loadBalancer/ingress/0/hostname");
+    let address = address.and_then(Value::as_str).map(str::to_owned);
+    match Ingress::read(object) {
+        Ok(ingress) => ExposedIngress { address, ..ExposureBuilder::new(&ingress, around).done() },
+        Err(error) => {
+            let standing = IngressState::Held(HoldReason::Unreadable);
+            let notices = vec![Notice::Unreadable(error.to_string())];
+            ExposedIngress {
+                notices,
+                address,
+                ..ExposedIngress::unknown(&Metadata::salvage(object), standing)
+            }
+        }
+    }
+}
+
+impl fmt::Display for PathOutcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Leads(url) => write!(f, "-> {url}"),
+            Self::Unavailable(why) => write!(f, "503: {why}"),
+            Self::Refused(why) => write!(f, "skipped: {why}"),
+            Self::Unknown(why) => write!(f, "unknown, existing rules are kept: {why}"),
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! Decides which namespaces may use a host, for `--host-ownership`.
+//!
+//! The oldest Ingress decides. An old Ingress can be edited, though, so one that adds a host may not take it from a
+//! namespace that is already being served.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::exposure::IngressState;
+use super::tunnel::dot_segments;
+use super::tunnel::retained::{LiveRule, namespace_of};
+use super::tunnel::rules::NOT_FOUND;
+use super::{ExposedIngress, Notice};
+use crate::OwnerKey;
+
+/// The hosts that a tunnel serves, each with an Ingress that it serves there.
+pub(crate) type Served = BTreeSet<(String, OwnerKey)>;
+
+/// Which namespaces may use a host.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum HostOwnership {
+    /// Every namespace may add paths to every host.
+    #[default]
+    Shared,
+    /// A host belongs to the namespace of the oldest Ingress that names it, or a wildcard that covers it.
+    Namespace,
+}
+
+/// Removes from each Ingress the hosts that belong to another namespace, with a warning for each. `grants` has the value of
+/// `kflare.dev/allowed-namespaces` for the Ingresses that set it.
+pub(super) fn restrict(
+    all: &mut [&mut ExposedIngress],
+    grants: &BTreeMap<OwnerKey, String>,
+    tunnels: &[&Served],
+) {
+    let mut claims = Vec::new();
+    for exposed in all.iter().filter(|exposed| exposed.standing != IngressState::Going) {
+        let (created, key) = (exposed.owner.created, &exposed.owner.key);
+        for claim in exposed.named_hosts().map(|host| (host.to_owned(), key.clone())) {
+            claims.push((!tunnels.iter().any(|served| served.contains(&claim)), created, claim.1, claim.0));
+        }
+    }
+    claims.sort();
+    let mut owners: BTreeMap<&str, (usize, &OwnerKey)> = BTreeMap::new();
+    let mut granted: BTreeMap<(String, &str), Vec<&str>> = BTreeMap::new();
+    let mut too_late: BTreeMap<(&OwnerKey, &str), &OwnerKey> = BTreeMap::new();
+    for (rank, (is_new, created, key, host)) in claims.iter().enumerate() {
+        // Once it is served, the older Ingress would own the host and everything that it covers.
+        let is_ours =
+            |host: &str| owner_of(host, &owners).is_some_and(|owner| owner.namespace == key.namespace);
+        let mut served = claims.iter().take_while(|(is_other_new, ..)| *is_new && !is_other_new);
+        if let Some((.., evicted, _)) = served.find(|(_, since, other, theirs)| {
+            let is_covered =
+                || theirs == host || host.strip_prefix('*').is_some_and(|suffix| theirs.ends_with(suffix));
+            (since, other) > (created, key)
+                && other.namespace != key.namespace
+                && is_covered()
+                && !is_ours(theirs)
+        }) {
+            too_late.insert((key, host), evicted);
+            continue;
+        }
+        owners.entry(host).or_insert((rank, key));
+        let listed = grants.get(key).into_iter().flat_map(|list| list.split(',').map(str::trim));
+        granted.entry((host.clone(), &key.namespace)).or_default().extend(listed);
+    }
+    for exposed in all {
+        let key = exposed.owner.key.clone();
+        exposed.deny_hosts(|host| {
+            if let Some(other) = too_late.get(&(&key, host)) {
+                return Some(Notice::HostAddedTooLate { host: host.to_owned(), other: (*other).clone() });
+            }
+            let owner = owner_of(host, &owners)?;
+            let mut allowed =
+                covering(host).filter_map(|name| granted.get(&(name, &owner.namespace))).flatten();
+            let is_allowed =
+                owner.namespace == key.namespace || allowed.any(|one| *one == "*" || *one == key.namespace);
+            (!is_allowed).then(|| Notice::HostNotAllowed { host: host.to_owned(), owner: owner.clone() })
+        });
+    }
+}
+
+/// The first of the Ingresses that name a host or a wildcard above it.
+fn owner_of<'k>(host: &str, owners: &BTreeMap<&str, (usize, &'k OwnerKey)>) -> Option<&'k OwnerKey> {
+    covering(host).filter_map(|name| owners.get(&*name)).min().map(|(_, owner)| *owner)
+}
+
+/// Attributes the `live` rules to `all` Ingresses. Used after a restart, until the rules have been in sync.
+pub(super) fn served_by_rules<'e>(
+    live: &[Value],
+    all: impl Iterator<Item = &'e ExposedIngress>,
+    cluster_domain: &str,
+) -> Served {
+    let mut naming: BTreeMap<&str, Vec<&ExposedIngress>> = BTreeMap::new();
+    all.for_each(|one| one.named_hosts().for_each(|host| naming.entry(host).or_default().push(one)));
+    let mut served = Served::new();
+    for rule in live
+        .iter()
+        .map(LiveRule::read)
+        .filter(|rule| rule.service != NOT_FOUND && !dot_segments::is_guard(rule))
+    {
+        let Some((host, naming)) = rule.host.and_then(|host| naming.get_key_value(host)) else { continue };
+        let oldest = || naming.iter().map(|one| &one.owner).min().map(|owner| &*owner.key.namespace);
+        let namespace = namespace_of(rule.service, cluster_domain).or_else(oldest);
+        let mut its: Vec<_> =
+            naming.iter().filter(|one| Some(&*one.owner.key.namespace) == namespace).collect();
+        if host.starts_with("*.") {
+            // Of two Ingresses with the same rule, the older may have added it later to gain the hosts below it.
+            let has_rule = |one: &ExposedIngress| one.named().iter().any(|exposure| rule.is_by(exposure));
+            its = its
+                .into_iter()
+                .max_by_key(|one| (has_rule(one), !one.owner.is_canary, &one.owner))
+                .into_iter()
+                .collect();
+        }
+        served.extend(its.into_iter().map(|one| ((*host).to_owned(), one.owner.key.clone())));
+    }
+    served
+}
+
+/// The hosts that a tunnel serves once its rules are in sync with these Ingresses.
+pub(super) fn served_by(all: &[ExposedIngress]) -> Served {
+    let all = all.iter().filter(|one| one.standing != IngressState::Going || one.is_elsewhere);
+    all.flat_map(|one| one.named_hosts().map(|host| (host.to_owned(), one.owner.key.clone()))).collect()
+}
+
+/// The host itself, then the wildcards that cover it, most specific first.
+pub(super) fn covering(host: &str) -> impl Iterator<Item = String> {
+    let above = host.match_indices('.').map(|(dot, _)| format!("*{}", &host[dot..]));
+    std::iter::once(host.to_owned()).chain(above)
+}
+
+/// The warnings about hosts of other namespaces, each with its Ingress.
+pub(super) fn notices(all: &[ExposedIngress]) -> impl Iterator<Item = (OwnerKey, Notice)> {
+    all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| {
+        let denied = one.notices.iter().filter(|notice| notice.reason() == kinds::Reason::HostNotAllowed);
+        denied.map(|notice| (one.owner.key.clone(), notice.clone()))
+    })
+}

@@ -1,0 +1,117 @@
+//! Decides which tunnels need a connector, and caches the tokens that the connectors run with.
+
+use std::fmt;
+
+use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::{Key, Resource};
+
+use super::tunnels::tunnel_id;
+use super::view::json;
+use super::{Index, Moment, Resources, TunnelSource, Wakes};
+use crate::routing::source::ingress::class::of_class;
+use crate::routing::source::ingress::objects::IngressClass;
+use crate::routing::{Notice, Selection};
+use crate::{Lookup, MemberId};
+
+/// The token that cloudflared runs with. Its `Debug` output omits the value.
+#[derive(Clone)]
+pub struct TunnelToken(pub String);
+
+impl fmt::Debug for TunnelToken {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("TunnelToken")
+    }
+}
+
+/// A tunnel's token if Cloudflare has returned one, and when it was last requested.
+pub type CachedToken = (Option<TunnelToken>, Moment);
+
+/// Whether a tunnel needs a connector.
+#[derive(Debug)]
+pub enum ConnectorNeed {
+    /// Run a connector for this tunnel.
+    Run(TunnelSource),
+    /// kflare does not own the tunnel, or has not written its first configuration yet.
+    Untaken,
+    /// Delete the connector of this Tunnel.
+    End(Box<Resource>),
+    /// Change nothing and check again later, for example because the managed tunnels are not known yet.
+    Later,
+    /// There is no connector to manage.
+    None,
+}
+
+impl Index {
+    /// Whether the tunnel with this ID needs a connector. `labelled` is the Tunnel whose connector objects carry that ID,
+    /// and `exists` is whether the connector has a Deployment.
+    #[must_use]
+    pub fn connector_need(
+        &self,
+        id: &str,
+        labelled: Option<Key>,
+        exists: bool,
+        cache: &dyn Resources,
+    ) -> ConnectorNeed {
+        let key = match (self.source_of(id), labelled) {
+            (Some(TunnelSource::Tunnel(key)), _) if !self.needs_connector(key, cache) => key.clone(),
+            (Some(source), _) => {
+                // cloudflared that starts without a configuration may never load a later one.
+                let served = self.of(source).filter(|served| {
+                    exists
+                        || served.rules.routes.as_ref().is_some_and(|routes| !routes.is_empty())
+                        || served.rules.at.is_some()
+                });
+                let is_owned = served.is_some_and(|served| served.ours().is_some());
+                return if is_owned { ConnectorNeed::Run(source.clone()) } else { ConnectorNeed::Untaken };
+            }
+            (None, Some(_)) if self.leads.is_none() => return ConnectorNeed::Later,
+            (None, Some(key)) => key,
+            (None, None) => return ConnectorNeed::None,
+        };
+        // If the Tunnel is already deleted, garbage collection removes its connector.
+        let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { return ConnectorNeed::None };
+        if tunnel_id(&object) != Some(id) || self.needs_connector(&key, cache) {
+            return ConnectorNeed::None;
+        }
+        // Hosts that are moving away still point to this tunnel. Keep the existing objects, but create no new ones.
+        let waits = object.is_deleting()
+            && !self.dependents(&MemberId { kind: PARAMETERS_KIND, key }, cache).is_empty();
+        if waits || object.annotation(kinds::names::PAUSED) == Some("true") {
+            return ConnectorNeed::Later;
+        }
+        ConnectorNeed::End(Box::new(object))
+    }
+
+    /// Whether a Tunnel needs its connector, which it does if any IngressClass references it, whatever the controller.
+    /// A Tunnel that is being deleted needs it only while Ingresses use it, because a running connector blocks the
+    /// deletion.
+    fn needs_connector(&self, key: &Key, cache: &dyn Resources) -> bool {
+        let is_named = |(name, class): (&Key, Resource)| {
+            let controller = class.spec_str("/controller").unwrap_or_default();
+            let Ok(read) = IngressClass::read(&json(&class)) else { return true };
+            of_class(&name.name, &read, controller) == Selection::Tunnel(key.clone())
+        };
+        let source = TunnelSource::Tunnel(key.clone());
+        let is_going = cache.get(PARAMETERS_KIND, key).found().is_some_and(Resource::is_deleting);
+        if !self.classes().any(is_named) {
+            // The class may be recreated shortly. Keep the connector for as long as hosts may point to the tunnel.
+            return !is_going && self.of(&source).is_some_and(|served| served.ours().is_some());
+        }
+        let view = is_going.then(|| self.view()).flatten();
+        view.is_none_or(|view| view.exposed.iter().any(|one| self.may_use(&view, one, &source)))
+    }
+
+    /// Stores the warning about a tunnel's connector for its Ingresses, and returns whether it changed.
+    pub fn set_connector_notice(&mut self, id: &str, notice: Option<Notice>, wakes: &mut Wakes) -> bool {
+        let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
+        let Some(served) = served.filter(|served| served.connector != notice) else { return false };
+        served.connector = notice;
+        self.wake_every_ingress(wakes);
+        true
+    }
+
+    /// The cached token of a managed tunnel.
+    pub fn token(&mut self, source: &TunnelSource) -> Option<&mut Option<CachedToken>> {
+        self.served.get_mut(source).map(|served| &mut served.token)
+    }
+}

@@ -1,0 +1,157 @@
+//! Finds the Ingresses that block the deletion of a Tunnel, CloudflareAccount or Zone.
+//!
+//! The reconciles of those kinds read these lists and do the waiting.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::last_sync::ZoneInfo;
+use super::tunnels::{ManagedTunnel, TunnelSource};
+use super::view::{Routed, RoutingView};
+use super::{Index, Resources, account_kind, zone_kind};
+use crate::model::unit::MemberId;
+use crate::routing::DefaultTunnelAccess;
+use crate::routing::dns::zone::{Zone, is_below, zone_of};
+use kinds::Key;
+use kinds::hooks::domain_name::canonical;
+use kinds::names::ingress::PARAMETERS_KIND;
+
+/// The placeholder dependent that blocks a deletion until the Ingresses have been listed.
+const UNLISTED: &str = "the Ingresses, which have not been listed yet";
+
+impl Index {
+    /// The Ingresses that must stop using a resource before it is deleted. Applies to Tunnels and to the default
+    /// tunnel's CloudflareAccount.
+    #[must_use]
+    pub fn dependents(&self, member: &MemberId, cache: &dyn Resources) -> Vec<String> {
+        let source = match self.default_account() {
+            _ if member.kind == PARAMETERS_KIND => TunnelSource::Tunnel(member.key.clone()),
+            Some(account) if account == *member => TunnelSource::Default,
+            _ => return Vec::new(),
+        };
+        let (Some(view), Some(leads)) = (self.view(), &self.leads) else { return vec![UNLISTED.to_owned()] };
+        // A Tunnel can refer to the default tunnel whether or not a class references it.
+        let id = cache.external_id(member.kind, &member.key);
+        let is_of_flags = || id.is_some_and(|id| self.is_default_tunnel_id(id, cache));
+        let source = match leads.get(&member.key) {
+            Some(leads) if source != TunnelSource::Default => leads.clone(),
+            None if is_of_flags() => TunnelSource::Default,
+            _ => source,
+        };
+        let Some(served) = self.of(&source) else { return Vec::new() };
+        let is_its = |one: &&Routed| {
+            self.may_use(&view, one, &source)
+                || self.previous_tunnel(&one.exposed, one.source.as_ref()) == Some(&source)
+        };
+        let exposed = view.exposed.iter().filter(is_its).filter(|one| one.is_prepared());
+        // A released Ingress may still have rules or records there.
+        let released = view.released.keys().filter(|_| !served.was_never_ours());
+        let all = exposed.map(|one| &one.exposed.owner.key).chain(released);
+        let all: Vec<String> = all.map(|key| key.member().to_string()).collect();
+        let has_more = || self.is_handing_over(&view, served) || self.may_have_records(served, &view);
+        if all.is_empty() && source != TunnelSource::Default && has_more() {
+            return vec!["the rules and DNS records of hosts that used this tunnel".to_owned()];
+        }
+        all
+    }
+
+    /// Whether an Ingress uses or may use a tunnel. An Ingress whose tunnel is unknown counts for every tunnel, except
+    /// a Tunnel that is unrelated to its class, its status address and its hosts.
+    pub(crate) fn may_use(
+        &self,
+        view: &RoutingView,
+        Routed { source: its, exposed }: &Routed,
+        source: &TunnelSource,
+    ) -> bool {
+        let is_unrelated = || {
+            let (TunnelSource::Tunnel(key), served) = (source, self.of(source)?) else { return None };
+            let (routes, hosts) = (served.rules.routes.as_ref()?, exposed.hosts.as_ref()?);
+            Some(
+                view.class_tunnels.get(&exposed.owner.key) != Some(key)
+                    && !exposed.was_served_through(&served.tunnel.as_ref()?.id)
+                    && !routes.keys().any(|(host, _)| hosts.contains(host)),
+            )
+        };
+        its.as_ref().map_or_else(|| is_unrelated() != Some(true), |its| its == source)
+    }
+
+    /// Whether DNS records may still point to a tunnel and need moving. Their ownership TXT records name that tunnel,
+    /// so they stop proving ownership once kflare stops managing it.
+    fn may_have_records(&self, served: &ManagedTunnel, view: &RoutingView) -> bool {
+        let (Some(tunnel), Some(account)) = (served.ours(), &served.account) else { return false };
+        let desired_hosts = self.desired_hosts(view, account).unwrap_or_default();
+        let Some(listed) = self.zones.get(account) else { return !view.exposed.is_empty() };
+        listed.zones.iter().any(|ZoneInfo { zone, .. }| {
+            let seen = self.records.get(&zone.id);
+            let may_lead_there = match seen.filter(|seen| seen.at.is_some()) {
+                Some(seen) => seen.tunnels.contains(&tunnel.id),
+                None => desired_hosts.hosts.keys().any(|host| is_below(host, &zone.name)),
+            };
+            may_lead_there
+                && seen.and_then(|seen| seen.desired_digest)
+                    != Some(self.digest(&desired_hosts, account, zone))
+        })
+    }
+
+    /// The resources that are being deleted and may be waiting for Ingresses.
+    pub(crate) fn waiting(&self, cache: &dyn Resources) -> BTreeSet<MemberId> {
+        let all = [PARAMETERS_KIND, zone_kind()].into_iter().flat_map(|kind| cache.all(kind));
+        all.chain(self.default_account()).filter(|member| cache.is_going(member)).collect()
+    }
+
+    /// The CloudflareAccount that supplies the default tunnel's token.
+    fn default_account(&self) -> Option<MemberId> {
+        let DefaultTunnelAccess::Account(name) = &self.config.flags.as_ref()?.access else { return None };
+        Some(MemberId { kind: account_kind(), key: Key::new("", name) })
+    }
+
+    /// The Ingresses or connectors that would break if this resource's Cloudflare object were deleted.
+    #[must_use]
+    pub fn tenants(&self, member: &MemberId, cache: &dyn Resources) -> Vec<String> {
+        if member.kind == zone_kind() {
+            return self.tenants_of_zone(member, cache);
+        }
+        // The default connector runs for as long as the flags configure it, and reconnects if its connections are
+        // removed.
+        let runs = self.config.connector.is_some()
+            && !self.of(&TunnelSource::Default).is_some_and(ManagedTunnel::was_never_ours);
+        let id = cache.external_id(member.kind, &member.key).filter(|_| member.kind == PARAMETERS_KIND);
+        let is_held = runs && id.is_some_and(|id| self.is_default_tunnel_id(id, cache));
+        is_held.then(|| "the connectors of --cloudflare-tunnel-name".to_owned()).into_iter().collect()
+    }
+
+    /// The Ingresses whose records would be deleted with a zone. When in doubt, an Ingress is included.
+    fn tenants_of_zone(&self, zone: &MemberId, cache: &dyn Resources) -> Vec<String> {
+        let Some(id) = cache.external_id(zone.kind, &zone.key) else { return Vec::new() };
+        let Some(view) = self.view() else { return vec![UNLISTED.to_owned()] };
+        let object = cache.get(zone.kind, &zone.key);
+        let name = object.found().and_then(|object| object.spec_str("/name")).map(canonical);
+        let name = name.as_deref();
+        let zones: BTreeMap<&String, Vec<Zone>> =
+            self.zones.keys().map(|account| (account, self.zone_names(account))).collect();
+        let is_elsewhere = |one: &Routed, host: &String| {
+            let account = one.source.as_ref().and_then(|source| self.of(source)?.account.as_ref());
+            let listed = account.and_then(|account| zones.get(account));
+            listed.is_some_and(|zones| zone_of(host, zones).is_none_or(|zone| zone.id != id))
+        };
+        let is_here = |one: &&Routed| {
+            let may_be =
+                |host: &String| name.is_none_or(|name| is_below(host, name)) && !is_elsewhere(one, host);
+            one.exposed.options.as_ref().is_none_or(|options| options.manages_dns)
+                && one.exposed.hosts.as_ref().is_none_or(|hosts| hosts.iter().any(may_be))
+        };
+        let is_served = |one: &&Routed| {
+            let served = one.source.as_ref().and_then(|source| self.of(source));
+            one.is_prepared() && !served.is_some_and(ManagedTunnel::was_never_ours)
+        };
+        let exposed = view.exposed.iter().filter(is_served).filter(is_here);
+        // A released Ingress counts until the deletion of its records is confirmed.
+        let is_below =
+            |hosts: &BTreeSet<String>| hosts.iter().any(|host| name.is_none_or(|name| is_below(host, name)));
+        let released = view.released.iter().filter(|(_, hosts)| is_below(hosts)).map(|(key, _)| key);
+        exposed
+            .map(|one| &one.exposed.owner.key)
+            .chain(released)
+            .map(|key| key.member().to_string())
+            .collect()
+    }
+}

@@ -1,0 +1,270 @@
+//! Computes the desired DNS hosts of a Cloudflare account from its Ingresses, and queues the zones where they changed.
+//!
+//! Also tracks changes in tunnel ownership, including the search of each zone for DNS records that prove it.
+
+use std::collections::BTreeSet;
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use super::last_sync::{TunnelOwnership, ZoneInfo};
+use super::tunnels::TunnelSource;
+use super::view::{Routed, RoutingView};
+use super::{Index, Wakes};
+use crate::OwnerKey;
+use crate::model::unit::Projection;
+use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
+use crate::routing::dns::zone::{Zone, is_below, zone_of};
+use crate::routing::{ExposedIngress, Notice};
+use kinds::Key;
+
+impl Index {
+    /// Changes the ownership of a tunnel's rules, and queues the reconciles that depend on it.
+    pub(crate) fn set_ownership(&mut self, source: &TunnelSource, now: TunnelOwnership, wakes: &mut Wakes) {
+        // The cache can show a new annotation before the reconcile that wrote it gets here, so `Yes` always counts.
+        let is_owned = matches!(now, TunnelOwnership::Yes(_));
+        let Some(served) = self.served.get_mut(source).filter(|served| is_owned || served.taken != now)
+        else {
+            return;
+        };
+        let before = std::mem::replace(&mut served.taken, now.clone());
+        if is_owned {
+            self.changes += 1;
+            served.since = self.changes;
+        }
+        let reads_records = |one| matches!(one, &TunnelOwnership::Yes(_) | &TunnelOwnership::Asked { .. });
+        let was_owned = matches!(before, TunnelOwnership::Yes(_));
+        if let Some(account) = served.account.clone().filter(|_| was_owned || reads_records(&now)) {
+            self.wake_records(&account, wakes);
+        }
+        match now {
+            TunnelOwnership::Yes(_) => {
+                self.wake_rules_of(source, wakes);
+                self.wake_retaining_tunnels(wakes);
+                self.wake_connector(source, wakes);
+            }
+            TunnelOwnership::Proven => self.wake_rules_of(source, wakes),
+            _ => self.wake_ingresses([], wakes),
+        }
+    }
+
+    /// Notes whether a zone has DNS records that prove ownership of a tunnel. The search ends with the first that has.
+    pub(crate) fn searched(&mut self, source: &TunnelSource, zone: &str, has_proof: bool, wakes: &mut Wakes) {
+        let Some(TunnelOwnership::Asked { zones, refusal }) =
+            self.served.get_mut(source).map(|one| &mut one.taken)
+        else {
+            return;
+        };
+        zones.remove(zone);
+        if has_proof || zones.is_empty() {
+            let now = if has_proof { TunnelOwnership::Proven } else { TunnelOwnership::No(refusal.clone()) };
+            self.set_ownership(source, now, wakes);
+        }
+    }
+
+    /// Whether no Ingress uses a tunnel and reconciles have confirmed that its rules and records are removed.
+    pub(crate) fn is_unused_and_empty(&self, source: &TunnelSource, view: &RoutingView) -> bool {
+        let Some(served) = self.of(source) else { return false };
+        let is_used = view.exposed.iter().any(|one| self.may_use(view, one, source));
+        let is_seen = |account: &String| {
+            let zones = self.zones.get(account).map(|index| &index.zones);
+            let desired_hosts = self.desired_hosts(view, account).unwrap_or_default();
+            // A reconcile that ran while rules were retained left their records in place, so the digest must match too.
+            let looked_at = |facts: &ZoneInfo| {
+                let desired_digest = Some(self.digest(&desired_hosts, account, &facts.zone));
+                let seen = self.records.get(&facts.zone.id);
+                seen.is_some_and(|seen| seen.at >= Some(view.at) && seen.desired_digest == desired_digest)
+            };
+            zones.is_some_and(|zones| zones.iter().all(looked_at))
+        };
+        let is_empty = served.rules.at >= Some(view.at)
+            && served.rules.kept_hosts.is_empty()
+            && !self.may_have_stray_records(served)
+            && served.account.as_ref().is_some_and(is_seen);
+        !is_used && !view.left_for_other_controller.contains(source) && (served.was_never_ours() || is_empty)
+    }
+
+    /// Queues the tunnels that no class references, to check whether they can be released.
+    pub(crate) fn wake_unreferenced_tunnels(&self, wakes: &mut Wakes) {
+        let left = self.served.iter().filter(|(_, served)| !served.is_named);
+        left.for_each(|(source, _)| self.wake_tunnel(source, wakes));
+    }
+
+    /// Queues a listing of the account's zones.
+    pub(crate) fn wake_zones(&self, account: &str, wakes: &mut Wakes) {
+        wakes.push(Projection::HostZones.member(Key::new("", account)));
+    }
+
+    /// Lists the zones again when a Zone resource gets an ID that is in no list yet, because the zone may contain
+    /// hosts.
+    pub fn zone_appears(&self, id: &str, wakes: &mut Wakes) {
+        if self.zone(id).is_none() {
+            self.zones.keys().for_each(|account| self.wake_zones(account, wakes));
+        }
+    }
+
+    /// Queues the zone in which the record with this ID is at an Ingress's host, because a DNSRecord has claimed,
+    /// changed or released it.
+    pub fn record_changed(&self, id: &str, wakes: &mut Wakes) {
+        let zones = self.records.iter().filter(|(_, seen)| seen.addresses.contains(id));
+        wakes.extend(zones.map(|(zone, _)| Projection::HostRecords.member(Key::new("", zone))));
+    }
+
+    pub(crate) fn wake_records(&self, account: &str, wakes: &mut Wakes) {
+        for facts in self.zones_of(account) {
+            wakes.push(Projection::HostRecords.member(Key::new("", facts.zone.id.clone())));
+        }
+    }
+
+    /// The zones of an account. Empty until they are listed.
+    pub(crate) fn zones_of(&self, account: &str) -> &[ZoneInfo] {
+        self.zones.get(account).map_or(&[], |index| &index.zones)
+    }
+
+    /// The reason why Cloudflare does not proxy the zone of a host, if it does not.
+    pub(crate) fn inactive_zone(&self, account: &str, host: &str) -> Option<&String> {
+        let zones = self.zones_of(account).iter().filter(|facts| is_below(host, &facts.zone.name));
+        zones.max_by_key(|facts| facts.zone.name.len())?.inactive.as_ref()
+    }
+
+    /// Finds a zone by ID, and returns it with its account ID.
+    pub(crate) fn zone(&self, id: &str) -> Option<(&String, &ZoneInfo)> {
+        self.zones.iter().find_map(|(account, index)| {
+            index.zones.iter().find(|facts| facts.zone.id == id).map(|facts| (account, facts))
+        })
+    }
+
+    /// The IDs and names of an account's zones.
+    pub(crate) fn zone_names(&self, account: &str) -> Vec<Zone> {
+        self.zones_of(account).iter().map(|facts| facts.zone.clone()).collect()
+    }
+
+    /// The tunnels that kflare owns in an account.
+    pub(crate) fn tunnels(&self, account: &str) -> Vec<TunnelName> {
+        self.within(account).filter_map(|(_, served)| served.ours().cloned()).collect()
+    }
+
+    /// The current desired hosts of an account: the declared hosts, with those that wait for a handover frozen.
+    pub(crate) fn desired_hosts(&self, view: &RoutingView, account: &str) -> Option<DesiredHosts> {
+        let mut desired_hosts = self.declared(view, account)?;
+        desired_hosts.handed_over = self.frozen(view, account, &desired_hosts);
+        desired_hosts
+            .hosts
+            .extend(desired_hosts.handed_over.iter().map(|host| (host.clone(), DesiredHost::Freeze)));
+        Some(desired_hosts)
+    }
+
+    /// The hosts that the Ingresses in `view` declare in an account. `None` if kflare owns no tunnel there.
+    pub(crate) fn declared(&self, view: &RoutingView, account: &str) -> Option<DesiredHosts> {
+        let ours = || self.within(account).filter(|(_, served)| served.ours().is_some());
+        // An Ingress whose tunnel is unknown is held. Count it for the tunnel that it last used.
+        let (_, first) = ours().next()?;
+        let any = first.ours()?;
+        let tunnel = |one: &Routed| match &one.source {
+            None => {
+                let mut tunnels = ours().filter_map(|(_, served)| served.ours());
+                tunnels.find(|tunnel| one.exposed.was_served_through(&tunnel.id)).or(Some(any))
+            }
+            Some(source) => self.within(account).find(|(one, _)| *one == source)?.1.ours(),
+        };
+        let all: Vec<(&ExposedIngress, &TunnelName)> =
+            view.exposed.iter().filter_map(|one| Some((&one.exposed, tunnel(one)?))).collect();
+        let is_seen = ours().all(|(_, served)| served.rules.at.is_some());
+        let kept: BTreeSet<String> =
+            ours().flat_map(|(_, served)| served.rules.kept_hosts.iter().cloned()).collect();
+        let mut desired_hosts = desired_hosts(&all, &kept);
+        for host in &view.retained {
+            if !desired_hosts.named_by.contains_key(host)
+                || desired_hosts.hosts.get(host) == Some(&DesiredHost::LetGo)
+            {
+                desired_hosts.hosts.insert(host.clone(), DesiredHost::Retain);
+            }
+        }
+        // Until all rules are read, the hosts retained for held Ingresses are unknown, so the set is incomplete.
+        desired_hosts.is_complete &=
+            is_seen || !(self.keeps_unwatched() || all.iter().any(|(exposed, _)| exposed.is_held()));
+        desired_hosts.is_complete &= !self.is_partial;
+        Some(desired_hosts)
+    }
+
+    /// Chooses the tunnel whose API token writes a zone's records: the first usable one with a host in the zone, or
+    /// else the first usable one.
+    pub(crate) fn writer(
+        &self,
+        desired_hosts: &DesiredHosts,
+        view: &RoutingView,
+        account: &str,
+        zone: &Zone,
+    ) -> Option<TunnelSource> {
+        let zones = self.zone_names(account);
+        let is_here = |host: &&String| zone_of(host, &zones).is_some_and(|one| one.id == zone.id);
+        let here: BTreeSet<&OwnerKey> = desired_hosts
+            .hosts
+            .keys()
+            .filter(is_here)
+            .filter_map(|host| desired_hosts.named_by.get(host))
+            .flatten()
+            .collect();
+        let wants = |source: &TunnelSource| {
+            view.exposed
+                .iter()
+                .any(|one| one.source.as_ref() == Some(source) && here.contains(&one.exposed.owner.key))
+        };
+        let sources =
+            || self.within(account).filter(|(_, served)| served.failure.is_none()).map(|(source, _)| source);
+        sources().find(|source| wants(source)).or_else(|| sources().next()).cloned()
+    }
+
+    /// Queues the zones whose desired hosts changed since their last reconcile. Counts the others as in sync with
+    /// `view`.
+    pub(crate) fn compare_desired(&mut self, view: &RoutingView, wakes: &mut Wakes) {
+        let accounts: Vec<String> = self.zones.keys().cloned().collect();
+        accounts.iter().for_each(|account| self.compare_within(account, view, wakes));
+    }
+
+    fn compare_within(&mut self, account: &str, view: &RoutingView, wakes: &mut Wakes) {
+        let Some(desired_hosts) = self.desired_hosts(view, account) else { return };
+        let zones = self.zone_names(account);
+        let is_outside = desired_hosts.hosts.keys().any(|host| zone_of(host, &zones).is_none());
+        // A zone may have become active since it was listed.
+        let is_inactive = !self.is_preview()
+            && desired_hosts.hosts.keys().any(|host| self.inactive_zone(account, host).is_some());
+        if (is_outside || is_inactive) && self.zones.get(account).is_some_and(|index| index.at < view.at) {
+            self.wake_zones(account, wakes);
+        }
+        for facts in self.zones_of(account).to_vec() {
+            let desired_digest = self.digest(&desired_hosts, account, &facts.zone);
+            let may_depart = self.may_depart(account, &facts.zone.id);
+            let seen = self.records.entry(facts.zone.id.clone()).or_default();
+            seen.desired_digest = seen.desired_digest.filter(|_| !may_depart);
+            if seen.desired_digest == Some(desired_digest) && seen.at.is_some() && seen.failure.is_none() {
+                seen.at = seen.at.max(Some(view.at));
+            } else if seen.due_for != Some(desired_digest) {
+                seen.due_for = Some(desired_digest);
+                wakes.push(Projection::HostRecords.member(Key::new("", facts.zone.id)));
+            }
+        }
+    }
+
+    /// Hashes the desired hosts under a zone's name, and the other inputs that its records are planned from.
+    pub(crate) fn digest(&self, desired_hosts: &DesiredHosts, account: &str, zone: &Zone) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        let is_below = |host: &&String| host.ends_with(zone.name.as_str());
+        for host in desired_hosts.hosts.keys().filter(is_below) {
+            (host, format!("{:?}", desired_hosts.hosts.get(host))).hash(&mut hasher);
+        }
+        // An Ingress that loses a host to another tunnel changes no record, but needs a reconcile to get its warning.
+        for (key, notice) in &desired_hosts.beaten {
+            let Notice::HostElsewhere { host, .. } = notice else { continue };
+            if is_below(&host) {
+                (key, notice.to_string()).hash(&mut hasher);
+            }
+        }
+        for served in self.within(account).map(|(_, served)| served).filter(|served| served.ours().is_some())
+        {
+            (served.ours().map(|tunnel| &tunnel.id), &served.deleted_tunnels).hash(&mut hasher);
+        }
+        let zones = self.zones_of(account).iter().map(|facts| &facts.zone.name);
+        let zones: BTreeSet<&String> = zones.filter(|name| name.ends_with(zone.name.as_str())).collect();
+        (desired_hosts.is_complete, zones).hash(&mut hasher);
+        hasher.finish()
+    }
+}

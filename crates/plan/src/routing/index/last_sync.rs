@@ -1,0 +1,261 @@
+//! The results of the latest zone, rule, record and status reconciles, which other Ingress reconciles read.
+//!
+//! This state is held only in memory. After a restart it is rebuilt by reading Cloudflare again.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::Moment;
+use crate::routing::acts::OwnedTunnel;
+use crate::routing::dns::audit::SyncedHosts;
+use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
+use crate::routing::dns::record::RecordWrite;
+use crate::routing::dns::zone::Zone;
+use crate::routing::dns::{HostOutcome, HostPlan};
+use crate::routing::host_ownership::Served;
+use crate::routing::tunnel::handover::{LeavingHost, PendingHost, Routes, Url};
+use crate::routing::{Notice, Rule};
+use crate::{MemberId, OwnerKey};
+
+/// A Cloudflare zone and its plan.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ZoneInfo {
+    pub(crate) zone: Zone,
+    /// The zone's Cloudflare plan, which limits batch size and comment length.
+    pub(crate) plan: String,
+    /// The warning for its hosts if Cloudflare does not proxy it.
+    pub(crate) inactive: Option<String>,
+}
+
+impl ZoneInfo {
+    /// Whether records can have tags. Cloudflare rejects a tagged record in a Free zone.
+    pub(crate) fn allows_tags(&self) -> bool {
+        self.plan != "free"
+    }
+}
+
+/// The zones of an account.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct AccountZones {
+    /// Sorted by status and then by ID, with active zones last.
+    pub(crate) zones: Vec<ZoneInfo>,
+    /// The change counter when the list was requested.
+    pub(crate) at: u64,
+}
+
+/// Whether kflare's Ingress controller owns a tunnel's entire configuration.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum TunnelOwnership {
+    /// The tunnel's rules have not been read yet.
+    #[default]
+    Unknown,
+    /// The tunnel already has rules. kflare is searching for DNS records that prove that it may replace them.
+    Asked {
+        /// The zones that remain to be searched.
+        zones: BTreeSet<String>,
+        /// The warning for the Ingresses if no zone has such records.
+        refusal: Notice,
+    },
+    /// A host has a CNAME to the tunnel and an ownership TXT record that names it.
+    Proven,
+    /// kflare owns the tunnel and has recorded that in an annotation.
+    Yes(OwnedTunnel),
+    /// The tunnel has rules that kflare may not replace, as this warning explains.
+    No(Notice),
+    /// This TunnelConfiguration manages all of the tunnel's rules.
+    Held(MemberId),
+    /// Rules would have no effect in this tunnel, so kflare has written none.
+    Useless,
+}
+
+/// The result of the last reconcile of a tunnel's rules.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct LastRulesSync {
+    /// The change counter up to which the rules are in sync.
+    pub(crate) at: Option<u64>,
+    /// The hosts of rules that are retained for held Ingresses or for a handover.
+    pub(crate) kept_hosts: BTreeSet<String>,
+    /// The live routes, except those about to be removed. `None` until the rules have been read.
+    pub(crate) routes: Option<Routes>,
+    /// The hosts that the tunnel serves, with `--host-ownership=namespace`. `None` until the rules have been read.
+    pub(crate) served_hosts: Option<Served>,
+    /// The routes about to be removed, kept so that their owners are still known if the write fails.
+    pub(crate) going: Routes,
+    /// The hosts whose handovers the retained rules are waiting for.
+    pub(crate) awaited: Vec<PendingHost>,
+    /// For each retained rule that no Ingress declares, when its retention began.
+    pub(crate) unwanted_since: BTreeMap<Url, Moment>,
+    /// Warnings for each Ingress, such as conflicts with other Ingresses.
+    pub(crate) notices: BTreeMap<OwnerKey, Vec<Notice>>,
+    /// Ingresses that have no rule, because older Ingresses hold all their paths or the tunnel is full.
+    pub(crate) outdone: BTreeSet<OwnerKey>,
+    /// The error of the last reconcile, if it failed.
+    pub(crate) failure: Option<Notice>,
+    /// Whether that error was a missing or rejected API token.
+    pub(crate) is_locked_out: bool,
+    /// Whether Cloudflare reports the tunnel as deleted. It then has no rules and accepts none.
+    pub(crate) is_deleted: bool,
+    /// The versions with which another writer replaced the rules, since a drift check last found them intact.
+    pub(crate) overwrites: BTreeSet<i64>,
+    /// The configuration version last written or confirmed. A response with a lower version is stale.
+    pub(crate) version: i64,
+    /// The rules that were last in sync, used to tell drift from an edit.
+    pub(crate) synced: Option<Arc<[Rule]>>,
+    /// The Ingresses that were held then.
+    pub(crate) held: BTreeSet<OwnerKey>,
+}
+
+/// The result of the last reconcile of a zone's DNS records.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct LastRecordsSync {
+    /// The change counter up to which the records are in sync.
+    pub(crate) at: Option<u64>,
+    /// A later change counter that applies to all hosts except these, which were being written.
+    partly_at: Option<(u64, BTreeSet<String>)>,
+    /// The reconciles that wait for a slow write, each with the plans in that write.
+    pub(crate) detached: BTreeMap<MemberId, Vec<HostPlan>>,
+    /// The digest of the desired hosts that the records are in sync with.
+    pub(crate) desired_digest: Option<u64>,
+    /// The digest of the desired hosts for the queued or running reconcile.
+    pub(crate) due_for: Option<u64>,
+    /// The IDs of the tunnels that the records may point to.
+    pub(crate) tunnels: BTreeSet<String>,
+    /// For each host, the ID of the tunnel that its records were pointed to, as far as kflare could change them.
+    led: BTreeMap<String, String>,
+    /// The tunnels that kflare owned when `led` was updated. Records for any other tunnel were treated as foreign.
+    led_among: Vec<TunnelName>,
+    /// Hosts whose records differ from the declared state because they wait for a handover or a slow write.
+    pub(crate) frozen: BTreeSet<String>,
+    /// The frozen hosts that are waiting for a tunnel's rules to be read.
+    pub(crate) postponed: Vec<LeavingHost>,
+    /// A write sent by the previous kflare process may still take effect in this zone.
+    pub(crate) may_inherit_a_write: bool,
+    /// Hosts that are not served, each with the conflict that blocks it.
+    pub(crate) conflicts: BTreeMap<String, HostOutcome>,
+    /// The IDs of the records at the hosts of Ingresses.
+    pub(crate) addresses: BTreeSet<String>,
+    /// The names of the CNAMEs that have been reported as left behind.
+    pub(crate) orphans: BTreeSet<String>,
+    /// Hosts whose records Cloudflare refused to delete, with the error.
+    pub(crate) not_removed: BTreeMap<String, String>,
+    /// Hosts whose records were left unchanged, for any reason, by the last complete reconcile.
+    pub(crate) untouched: BTreeSet<String>,
+    /// The time and content of the last write for each host, kept for as long as a list may not show it.
+    pub(crate) written: BTreeMap<String, (Moment, Vec<RecordWrite>)>,
+    /// Warnings for Ingresses that have a host on another tunnel than their own.
+    pub(crate) beaten: BTreeMap<OwnerKey, Vec<Notice>>,
+    /// The hosts that have been in sync, used to tell drift from an edit.
+    pub(crate) synced: SyncedHosts,
+    /// The error of the last reconcile, if it failed.
+    pub(crate) failure: Option<Notice>,
+    /// Cloudflare rejected a `*` inside a record name here, so the TXT records of wildcard hosts use hashed names.
+    pub(crate) hashes_wildcards: bool,
+    /// For each host, the hash of writes that Cloudflare rejected in a way that suggests the record list was stale. If
+    /// the same writes are rejected again, the host moves to `refused`.
+    pub(crate) doubted: BTreeMap<String, u64>,
+    /// For each host whose last batch hung, the number of writes in that batch.
+    pub(crate) hung: BTreeMap<String, usize>,
+    /// Hosts whose writes Cloudflare rejected. They are skipped until their writes change or a retry is due.
+    pub(crate) refused: BTreeMap<String, HostRejection>,
+    /// When Cloudflare last rejected a host's writes.
+    pub(crate) refused_at: Option<Moment>,
+}
+
+impl LastRecordsSync {
+    /// Starts a reconcile towards `desired_hosts`. Invalidates the results for any other desired state, so that
+    /// reverting an edit does not make half-written records count as in sync.
+    pub(crate) fn begin(
+        &mut self,
+        desired_hosts: &DesiredHosts,
+        desired_digest: u64,
+        tunnels: BTreeSet<String>,
+    ) {
+        self.led.retain(|host, led| match desired_hosts.hosts.get(host) {
+            Some(DesiredHost::Serve { tunnel, .. }) => tunnel.id == *led,
+            desired_host => desired_host == Some(&DesiredHost::Freeze),
+        });
+        self.tunnels.extend(tunnels);
+        self.desired_digest = self.desired_digest.filter(|before| *before == desired_digest);
+        self.due_for = self.due_for.and(Some(desired_digest));
+    }
+
+    /// Notes that all hosts but `skipped` are in sync up to the change counter `at`.
+    pub(crate) fn in_sync_except(&mut self, skipped: &BTreeSet<String>, at: u64) {
+        self.at = self.at.max(skipped.is_empty().then_some(at));
+        self.partly_at = (!skipped.is_empty()).then(|| (at, skipped.clone()));
+    }
+
+    /// Whether the records of these hosts are in sync with the change `since`.
+    pub(crate) fn is_in_sync(&self, hosts: &BTreeSet<String>, since: u64) -> bool {
+        self.at >= Some(since)
+            || self.partly_at.as_ref().is_some_and(|(at, skipped)| *at >= since && skipped.is_disjoint(hosts))
+    }
+
+    /// Whether records of these hosts still need deleting: Cloudflare rejected the delete, or they were kept for rules
+    /// that have since been removed.
+    pub(crate) fn may_keep(&self, hosts: &BTreeSet<String>) -> bool {
+        let is_due = self.desired_digest.is_none() || self.due_for.is_some();
+        hosts
+            .iter()
+            .any(|host| self.not_removed.contains_key(host) || is_due && self.untouched.contains(host))
+    }
+
+    /// Records which tunnel each host points to after these plans were applied.
+    pub(crate) fn lead<'p>(
+        &mut self,
+        plans: impl Iterator<Item = &'p HostPlan>,
+        desired_hosts: &DesiredHosts,
+        ours: &[TunnelName],
+    ) {
+        if ours.iter().any(|one| !self.led_among.contains(one)) {
+            // A host missing from the plans may have been skipped for a record that only looked foreign.
+            self.led.clear();
+        }
+        self.led.extend(plans.filter_map(|plan| match desired_hosts.hosts.get(&plan.host)? {
+            DesiredHost::Serve { tunnel, .. } => Some((plan.host.clone(), tunnel.id.clone())),
+            DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
+        }));
+        self.led_among = ours.to_vec();
+    }
+
+    /// Whether a reconcile that knew every tunnel in `ours` pointed the host to this tunnel, as far as it could.
+    pub(crate) fn has_led(&self, host: &str, tunnel: &str, ours: &[TunnelName]) -> bool {
+        self.led.get(host).is_some_and(|led| led == tunnel)
+            && ours.iter().all(|one| self.led_among.contains(one))
+    }
+}
+
+/// Cloudflare's rejection of the writes for one host.
+#[derive(Clone, Debug)]
+pub(crate) struct HostRejection {
+    /// The hash of the rejected writes.
+    pub(crate) writes: u64,
+    pub(crate) why: String,
+    /// Whether the zone's record quota was exceeded.
+    pub(crate) is_full: bool,
+}
+
+/// The Events already published for an Ingress, used to avoid duplicates.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Reported {
+    /// The Ingress's UID. A recreated Ingress starts with no history.
+    pub(crate) uid: String,
+    /// The reason and message of each published Event that still applies.
+    pub(crate) notices: BTreeSet<(&'static str, String)>,
+    /// Whether this process last served the Ingress or last released it. `None` if it has done neither.
+    pub(crate) is_ours: Option<bool>,
+    /// The recent writes of its address. More than one means that another writer undid them.
+    pub(crate) address: Option<AddressWrites>,
+    /// The change counter of the Ingress's last change, if its rules and records were in sync with that change.
+    pub(crate) settled: Option<u64>,
+}
+
+/// Consecutive writes of one tunnel's address to the status of an Ingress.
+#[derive(Clone, Debug)]
+pub(crate) struct AddressWrites {
+    pub(crate) tunnel: String,
+    pub(crate) count: u32,
+    pub(crate) last: Moment,
+    /// The warning about the other writer, once there is one.
+    pub(crate) notice: Option<Notice>,
+}

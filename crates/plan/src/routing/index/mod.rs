@@ -1,0 +1,388 @@
+//! The in-memory state of the Ingress controller, and the mapping from a watch event to the reconciles it queues.
+//!
+//! The index caches Ingresses, IngressClasses and Services, and holds the managed tunnels and the results of the latest
+//! reconciles. Every relevant change increments a *change counter*. A reconcile stores the counter value that it
+//! started from, so comparing two values shows whether its result covers a given edit.
+
+mod connector;
+mod dependents;
+mod desired;
+mod handover;
+pub(crate) mod last_sync;
+mod resources;
+pub(crate) mod store;
+pub(crate) mod tunnels;
+pub(crate) mod view;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::{Key, Resource};
+
+pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
+use self::last_sync::{AccountZones, LastRecordsSync, Reported, TunnelOwnership};
+pub use self::resources::{Resources, account_kind, names_tunnels, zone_kind};
+pub use self::store::Watched;
+use self::store::{Store, StoreChange};
+use self::tunnels::ManagedTunnel;
+pub use self::tunnels::TunnelSource;
+use super::mass_removal::PendingRemovals;
+use super::preview::Predicted;
+use super::source::ingress::protection;
+use super::tunnel::attribution::{KnownRules, WatchScope};
+use super::{IngressConfig, Notice};
+use crate::model::unit::Projection;
+use crate::model::version::Source;
+use crate::protective::{Attempt, on_namespace};
+use crate::{MemberId, OwnerKey};
+
+/// A point in time, as the time since the process started. Unlike the wall clock, it never goes back.
+pub type Moment = Duration;
+
+/// The units and resources to reconcile because of a change, in order.
+pub type Wakes = Vec<MemberId>;
+
+/// The state shared by all reconciles of the Ingress controller.
+#[derive(Debug)]
+pub struct Index {
+    /// The configuration of the controller.
+    pub config: Arc<IngressConfig>,
+    /// Other Ingresses may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
+    /// removed merely because no cached Ingress declares it.
+    pub is_partial: bool,
+    /// The part of the cluster that the cached objects come from.
+    pub scope: WatchScope,
+    /// The value of `--deletion-guards`.
+    pub deletion_guards: bool,
+    /// The details that `kflare plan` shows. Set only in a preview.
+    pub(crate) predicted: Option<Predicted>,
+    /// In a preview, the rules of the Ingresses as they are without the manifests.
+    pub(super) replaced_rules: Option<Arc<KnownRules>>,
+    pub(crate) ingresses: Store,
+    classes: Store,
+    services: Store,
+    /// The protective annotations that are misplaced on Namespaces.
+    namespaces: BTreeMap<String, Vec<Attempt>>,
+    /// The change counter.
+    changes: u64,
+    /// The change counter at the last change to an IngressClass.
+    classes_changed: u64,
+    /// The change counter at the last change to an Ingress.
+    ingresses_changed: u64,
+    /// The change counter when the initial lists completed. Ingresses unchanged since then get no Event for being in
+    /// sync.
+    first: u64,
+    /// The tunnels that Ingresses are routed through.
+    pub(crate) served: BTreeMap<TunnelSource, ManagedTunnel>,
+    /// The tunnel source for each Tunnel that Ingresses can use. `None` until the Tunnels have been listed.
+    pub(crate) leads: Option<BTreeMap<Key, TunnelSource>>,
+    /// The Tunnel resources that refer to the default tunnel.
+    pub(crate) default_tunnel: BTreeSet<Key>,
+    /// The Deployment that runs STRRL's ingress controller. Nothing is written while this is set.
+    pub(crate) rival: Option<String>,
+    /// The listed zones, by account ID.
+    pub(crate) zones: BTreeMap<String, AccountZones>,
+    /// The error for each account whose zones could not be listed.
+    pub(crate) unlisted: BTreeMap<String, Notice>,
+    pub(crate) records: BTreeMap<String, LastRecordsSync>,
+    pub(crate) told: BTreeMap<OwnerKey, Reported>,
+    pub(crate) pending_removals: PendingRemovals,
+    /// When each member last sent a write whose outcome is unknown.
+    pub(crate) unanswered: BTreeMap<MemberId, Moment>,
+    /// When this process first reconciled rules or records.
+    pub(crate) first_reconcile: Option<Moment>,
+}
+
+impl Index {
+    /// Creates an empty index.
+    #[must_use]
+    pub fn new(config: IngressConfig) -> Self {
+        Self {
+            config: Arc::new(config),
+            is_partial: false,
+            scope: WatchScope::default(),
+            deletion_guards: true,
+            predicted: None,
+            replaced_rules: None,
+            ingresses: Store::new(Watched::Ingress),
+            classes: Store::new(Watched::Class),
+            services: Store::new(Watched::Service),
+            namespaces: BTreeMap::new(),
+            changes: 0,
+            classes_changed: 0,
+            ingresses_changed: 0,
+            first: 0,
+            served: BTreeMap::new(),
+            leads: None,
+            default_tunnel: BTreeSet::new(),
+            rival: None,
+            zones: BTreeMap::new(),
+            unlisted: BTreeMap::new(),
+            records: BTreeMap::new(),
+            told: BTreeMap::new(),
+            pending_removals: PendingRemovals::default(),
+            unanswered: BTreeMap::new(),
+            first_reconcile: None,
+        }
+    }
+
+    /// Creates an empty index for a preview. `is_complete` means that it will be given every Ingress of the cluster.
+    #[must_use]
+    pub fn for_preview(mut config: IngressConfig, is_complete: bool) -> Self {
+        // A plan does not show the in-cluster objects for cloudflared.
+        config.connector = None;
+        // Without the cluster, the owner of existing tunnel rules is unknown. Assume that kflare manages them, as is
+        // assumed for other existing objects.
+        config.adopts_configuration |= !is_complete;
+        Self { is_partial: !is_complete, predicted: Some(Predicted::default()), ..Self::new(config) }
+    }
+
+    pub(crate) const fn is_preview(&self) -> bool {
+        self.predicted.is_some()
+    }
+
+    /// Whether Ingresses, IngressClasses and Services have each been listed once.
+    #[must_use]
+    pub fn is_synced(&self) -> bool {
+        Watched::ALL.into_iter().all(|of| self.store(of).is_synced)
+    }
+
+    /// Whether every kind that Ingress reconciles read has been listed, including Tunnels.
+    #[must_use]
+    pub fn is_ready_to_reconcile(&self, cache: &dyn Resources) -> bool {
+        let knows_tunnels = !cache.has_kinds() || cache.is_ready_for(PARAMETERS_KIND);
+        self.is_synced() && knows_tunnels
+    }
+
+    /// Runs `change`, then queues the resources whose deletion may be waiting for the Ingresses that it changed.
+    pub fn update<T>(
+        &mut self,
+        cache: &dyn Resources,
+        wakes: &mut Wakes,
+        change: impl FnOnce(&mut Self, &mut Wakes) -> T,
+    ) -> T {
+        let (changes, classes) = (self.changes, (self.classes_changed, self.is_synced()));
+        let result = change(self, wakes);
+        if classes != (self.classes_changed, self.is_synced()) {
+            self.survey(cache, wakes);
+        }
+        if changes != self.changes {
+            wakes.extend(self.waiting(cache));
+        }
+        result
+    }
+
+    fn store(&self, of: Watched) -> &Store {
+        match of {
+            Watched::Ingress => &self.ingresses,
+            Watched::Class => &self.classes,
+            Watched::Service => &self.services,
+        }
+    }
+
+    fn store_mut(&mut self, of: Watched) -> &mut Store {
+        match of {
+            Watched::Ingress => &mut self.ingresses,
+            Watched::Class => &mut self.classes,
+            Watched::Service => &mut self.services,
+        }
+    }
+
+    /// The cached IngressClasses.
+    pub(crate) fn classes(&self) -> impl Iterator<Item = (&Key, Resource)> {
+        self.classes.rows.iter().map(|(key, row)| (key, row.object()))
+    }
+
+    /// The cached objects of a kind.
+    pub(crate) fn objects(&self, of: Watched) -> impl Iterator<Item = Resource> {
+        self.store(of).rows.values().map(|row| row.object())
+    }
+
+    /// The cached Ingress with this key.
+    #[must_use]
+    pub fn ingress(&self, key: &Key) -> Option<Resource> {
+        self.ingresses.rows.get(key).map(|row| row.object())
+    }
+
+    /// Whether an Ingress is deleted or being deleted.
+    pub(crate) fn is_deleted(&self, key: &OwnerKey) -> bool {
+        self.ingress(&key.key()).is_none_or(|ingress| ingress.is_deleting())
+    }
+
+    /// The `resourceVersion` of every cached object of a kind.
+    #[must_use]
+    pub fn versions(&self, of: Watched) -> BTreeMap<Key, String> {
+        let rows = &self.store(of).rows;
+        rows.iter().map(|(key, row)| (key.clone(), row.version.to_string())).collect()
+    }
+
+    /// The current value of the change counter.
+    #[must_use]
+    pub const fn changes(&self) -> u64 {
+        self.changes
+    }
+
+    /// The change counter at the last change to any Ingress or IngressClass.
+    #[must_use]
+    pub fn objects_changed(&self) -> u64 {
+        self.ingresses_changed.max(self.classes_changed)
+    }
+
+    /// The change counter at the last change to this Ingress or to any IngressClass.
+    pub(crate) fn since(&self, key: &Key) -> u64 {
+        self.ingresses.rows.get(key).map_or(0, |row| row.changed).max(self.classes_changed)
+    }
+
+    /// Whether an Ingress is unchanged since the initial lists completed.
+    pub(crate) fn is_unchanged_since_start(&self, key: &Key) -> bool {
+        self.ingresses.rows.get(key).is_some_and(|row| row.changed <= self.first)
+    }
+
+    /// Caches a version of an object and queues the reconciles that it affects.
+    pub fn take(&mut self, of: Watched, mut object: Resource, source: Source, wakes: &mut Wakes) {
+        if of == Watched::Ingress {
+            protection::correct(&mut object.metadata, self.deletion_guards);
+        }
+        let key = object.key();
+        let count = self.changes + 1;
+        match self.store_mut(of).apply(object, source, count) {
+            StoreChange::Nothing => {}
+            StoreChange::Aside if of == Watched::Ingress && !matches!(source, Source::Own(_)) => {
+                wakes.push(Projection::IngressObject.member(key));
+                // Any edit retries a tunnel that could not be taken, since its rules may have been removed by hand.
+                let refused =
+                    self.served.iter().filter(|(_, one)| matches!(one.taken, TunnelOwnership::No(_)));
+                refused.for_each(|(source, _)| self.wake_rules_of(source, wakes));
+            }
+            StoreChange::Aside => {}
+            StoreChange::Content => self.changed(of, &key, wakes),
+        }
+    }
+
+    /// Notes a Namespace's labels, or its deletion. Like an IngressClass, it can affect many Ingresses.
+    pub fn take_namespace(
+        &mut self,
+        name: &str,
+        labels: Option<&BTreeMap<String, String>>,
+        wakes: &mut Wakes,
+    ) {
+        let attempts: Vec<Attempt> =
+            labels.into_iter().flat_map(|labels| on_namespace(name, labels)).collect();
+        if self.namespaces.remove(name).unwrap_or_default() != attempts {
+            self.changed(Watched::Class, &Key::new("", name), wakes);
+        }
+        self.namespaces.extend((!attempts.is_empty()).then(|| (name.to_owned(), attempts)));
+    }
+
+    /// Removes a deleted object and queues the reconciles that it affects.
+    pub fn take_deletion(&mut self, of: Watched, key: &Key, uid: Option<&str>, wakes: &mut Wakes) {
+        if self.store_mut(of).delete(key, uid) {
+            self.changed(of, key, wakes);
+        }
+    }
+
+    /// Records that a list request is about to be sent.
+    pub fn list_begins(&mut self, of: Watched) {
+        let count = self.changes;
+        self.store_mut(of).list_begins(count);
+    }
+
+    /// Completes a list. Cached objects whose keys are not in `held` are treated as deleted.
+    pub fn take_list(&mut self, of: Watched, held: &BTreeSet<Key>, wakes: &mut Wakes) {
+        let was_synced = self.is_synced();
+        for key in self.store_mut(of).listed(held) {
+            self.changed(of, &key, wakes);
+        }
+        if !was_synced && self.is_synced() {
+            self.first = self.changes;
+        }
+    }
+
+    fn changed(&mut self, of: Watched, key: &Key, wakes: &mut Wakes) {
+        self.changes += 1;
+        match of {
+            Watched::Ingress => {
+                self.ingresses_changed = self.changes;
+                wakes.push(Projection::IngressObject.member(key.clone()));
+                if self.ingresses.rows.get(key).is_some_and(|row| !row.is_prepared) {
+                    // An Ingress is not served until it has the finalizer. Adding it is another change, which queues
+                    // the rules.
+                    return;
+                }
+            }
+            Watched::Class => {
+                self.classes_changed = self.changes;
+                self.wake_every_ingress(wakes);
+            }
+            Watched::Service => {
+                let naming = self.ingresses.rows.iter().filter(|(_, row)| row.services.contains(key));
+                let naming: Wakes =
+                    naming.map(|(key, _)| Projection::IngressObject.member(key.clone())).collect();
+                if naming.is_empty() {
+                    return;
+                }
+                wakes.extend(naming);
+            }
+        }
+        if self.is_synced() {
+            self.wake_rules(wakes);
+        }
+    }
+
+    /// Queues every tunnel. Its reconcile in turn queues its zones, rules and connector.
+    pub fn wake_tunnels(&self, wakes: &mut Wakes) {
+        // Nothing can be reconciled before the caches are synced, and the sync queues all tunnels anyway.
+        if self.is_synced() {
+            self.served.keys().for_each(|source| self.wake_tunnel(source, wakes));
+        }
+    }
+
+    /// Queues the rules of all tunnels.
+    pub fn wake_rules(&self, wakes: &mut Wakes) {
+        self.served.keys().for_each(|source| self.wake_rules_of(source, wakes));
+    }
+
+    /// Queues the tunnels that may retain rules for Ingresses waiting on another tunnel, which may have become usable.
+    pub(crate) fn wake_retaining_tunnels(&self, wakes: &mut Wakes) {
+        let holding = self.served.iter().filter(|(_, served)| served.may_hold);
+        holding.for_each(|(source, _)| self.wake_rules_of(source, wakes));
+    }
+
+    pub(crate) fn wake_rules_of(&self, source: &TunnelSource, wakes: &mut Wakes) {
+        if let Some(tunnel) = self.of(source).and_then(|served| served.tunnel.as_ref()) {
+            wakes.push(Projection::TunnelRules.member(Key::new("", tunnel.id.clone())));
+        }
+    }
+
+    /// Queues a tunnel's connector, if kflare owns the tunnel and runs cloudflared.
+    pub fn wake_connector(&self, source: &TunnelSource, wakes: &mut Wakes) {
+        let ours = self.of(source).and_then(ManagedTunnel::ours);
+        if let (Some(tunnel), Some(_)) = (ours, &self.config.connector) {
+            wakes.push(Projection::Connector.member(Key::new("", tunnel.id.clone())));
+        }
+    }
+
+    /// Queues every Ingress that is not known to be in sync, plus those in `others`.
+    pub(crate) fn wake_ingresses(&self, others: impl IntoIterator<Item = OwnerKey>, wakes: &mut Wakes) {
+        let open = |key: &&Key| {
+            let settled = self.told.get(&OwnerKey::ingress((*key).clone())).and_then(|told| told.settled);
+            settled.is_none_or(|settled| settled < self.since(key))
+        };
+        let open: BTreeSet<Key> = self
+            .ingresses
+            .rows
+            .keys()
+            .filter(open)
+            .cloned()
+            .chain(others.into_iter().map(|owner| owner.key()))
+            .collect();
+        wakes.extend(open.into_iter().map(|key| Projection::IngressObject.member(key)));
+    }
+
+    /// Queues every Ingress, for changes that can affect all of them, such as the set of tunnels.
+    pub(crate) fn wake_every_ingress(&self, wakes: &mut Wakes) {
+        wakes.extend(self.ingresses.rows.keys().map(|key| Projection::IngressObject.member(key.clone())));
+    }
+}

@@ -1,0 +1,399 @@
+//! Tracks the tunnels that Ingresses are routed through: the default tunnel and the Tunnels that IngressClasses
+//! reference.
+//!
+//! The set is derived from the watch caches. Each tunnel has its own state in a [`ManagedTunnel`].
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::last_sync::{LastRulesSync, TunnelOwnership};
+use super::view::json;
+use super::{CachedToken, Index, Resources, Wakes, account_kind};
+use crate::MemberId;
+use crate::model::snapshot::{Claim, Lookup};
+use crate::model::unit::Projection;
+use crate::routing::acts::OwnedTunnel;
+use crate::routing::dns::desired::TunnelName;
+use crate::routing::source::ingress::class::of_class;
+use crate::routing::source::ingress::objects::IngressClass;
+use crate::routing::{DefaultTunnel, DefaultTunnelAccess, Notice, Selection};
+use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::{Key, Resource, names};
+
+/// Identifies a tunnel by how it is configured.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TunnelSource {
+    /// The default tunnel, named by `--cloudflare-tunnel-name`.
+    Default,
+    /// A Tunnel resource that an IngressClass references.
+    Tunnel(Key),
+}
+
+impl TunnelSource {
+    /// The source for the key of an `IngressTunnel` unit. Only the default tunnel's key has no namespace.
+    pub(crate) fn at(place: &Key) -> Self {
+        if place.namespace.is_empty() { Self::Default } else { Self::Tunnel(place.clone()) }
+    }
+}
+
+/// The state of a tunnel that Ingresses are routed through.
+#[derive(Debug, Default)]
+pub(crate) struct ManagedTunnel {
+    /// The Cloudflare account ID, or `None` while it cannot be resolved.
+    pub(crate) account: Option<String>,
+    /// The tunnel's ID and name, or `None` until it is found or created.
+    pub(crate) tunnel: Option<TunnelName>,
+    /// Why the tunnel does not exist, or why no API call can be made for it.
+    pub(crate) failure: Option<Notice>,
+    /// The Tunnel or CloudflareAccount has no condition yet. Until it has one, `failure` is not reported to Ingresses.
+    pub(crate) is_awaited: bool,
+    /// The IDs of deleted Cloudflare tunnels with the same name.
+    pub(crate) deleted_tunnels: BTreeSet<String>,
+    pub(crate) taken: TunnelOwnership,
+    /// The change counter when kflare took ownership. Earlier record reconciles did not include this tunnel's hosts.
+    pub(crate) since: u64,
+    pub(crate) rules: LastRulesSync,
+    /// Whether the last or running rules reconcile may retain rules for a held Ingress or a handover.
+    pub(crate) may_hold: bool,
+    pub(crate) token: Option<CachedToken>,
+    /// The warning for the tunnel's Ingresses while its connector has no available Pod.
+    pub(crate) connector: Option<Notice>,
+    /// Whether the caches suggest that kflare may already own the tunnel.
+    pub(crate) may_be_ours: bool,
+    /// Whether the flags or a class reference the tunnel. If not, it is released once its rules and records are
+    /// removed.
+    pub(crate) is_named: bool,
+    /// Whether the Tunnel resource is being deleted.
+    pub(crate) is_going: bool,
+}
+
+/// The state of a Tunnel resource according to the watch caches.
+struct CachedTunnel {
+    account: Option<String>,
+    tunnel: Option<TunnelName>,
+    recorded: Option<String>,
+    failure: Option<String>,
+    is_awaited: bool,
+}
+
+impl ManagedTunnel {
+    /// The tunnel, if kflare owns its entire configuration.
+    pub(crate) fn ours(&self) -> Option<&TunnelName> {
+        self.tunnel.as_ref().filter(|_| matches!(self.taken, TunnelOwnership::Yes(_)))
+    }
+
+    /// Whether kflare owns the tunnel and an earlier process took that ownership.
+    pub(crate) fn is_inherited(&self) -> bool {
+        self.ours().is_some() && self.since == 0
+    }
+
+    /// The warning that explains to Ingresses why nothing is written to this tunnel.
+    pub(crate) fn blocking_notice(&self) -> Option<Notice> {
+        match &self.taken {
+            TunnelOwnership::No(why) => Some(why.clone()),
+            TunnelOwnership::Held(holder) => Some(Notice::TunnelHeld(holder.clone())),
+            TunnelOwnership::Unknown
+            | TunnelOwnership::Asked { .. }
+            | TunnelOwnership::Proven
+            | TunnelOwnership::Yes(_)
+            | TunnelOwnership::Useless => self.failure.clone().filter(|_| !self.is_awaited),
+        }
+    }
+
+    /// Whether kflare's Ingress controller has no rules or records to clean up here, because it does not own the
+    /// tunnel.
+    pub(crate) fn was_never_ours(&self) -> bool {
+        match &self.taken {
+            TunnelOwnership::No(_) | TunnelOwnership::Held(_) | TunnelOwnership::Useless => true,
+            TunnelOwnership::Unknown => self.tunnel.is_none() && !self.may_be_ours,
+            TunnelOwnership::Asked { .. } | TunnelOwnership::Proven | TunnelOwnership::Yes(_) => false,
+        }
+    }
+
+    /// Switches to another Cloudflare tunnel, and resets the ownership, token and rule state.
+    pub(crate) fn replace(&mut self, tunnel: Option<TunnelName>, recorded: Option<&str>) {
+        let owned = tunnel.as_ref().and_then(|tunnel| OwnedTunnel::recorded(recorded, &tunnel.id));
+        self.taken = owned.map_or(TunnelOwnership::Unknown, TunnelOwnership::Yes);
+        (self.token, self.rules) = (None, LastRulesSync::default());
+        self.tunnel = tunnel;
+    }
+
+    /// Updates the state from the caches. Returns whether the tunnel needs a reconcile.
+    fn learn(&mut self, facts: CachedTunnel) -> bool {
+        let failure = facts.failure.map(|why| Notice::NotWritten(format!("nothing is written: {why}")));
+        let is_news =
+            (&self.account, &self.failure, self.is_awaited) != (&facts.account, &failure, facts.is_awaited);
+        (self.account, self.failure, self.is_awaited) = (facts.account, failure, facts.is_awaited);
+        let is_stripped = self.may_be_ours && facts.recorded.is_none();
+        self.may_be_ours = facts.recorded.is_some();
+        let recorded = facts.recorded.as_deref();
+        if self.tunnel != facts.tunnel {
+            self.replace(facts.tunnel, recorded);
+            return true;
+        }
+        if let Some(owned) =
+            self.tunnel.as_ref().and_then(|tunnel| OwnedTunnel::recorded(recorded, &tunnel.id))
+            && !matches!(self.taken, TunnelOwnership::Yes(_) | TunnelOwnership::Held(_))
+        {
+            self.taken = TunnelOwnership::Yes(owned);
+            return true;
+        }
+        is_news || is_stripped
+    }
+}
+
+impl Index {
+    /// Recomputes the set of managed tunnels from the caches, and queues the reconciles that a change affects.
+    pub fn survey(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
+        if !self.is_synced() {
+            return;
+        }
+        let mut woken = self.refresh_default_tunnel(cache);
+        let has_kinds = cache.has_kinds();
+        if !has_kinds || !cache.is_ready_for(PARAMETERS_KIND) {
+            self.leads = (!has_kinds).then(BTreeMap::new);
+            woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
+            return;
+        }
+        let named = self.named();
+        let (mut leads, mut served) = (BTreeMap::new(), BTreeSet::from([TunnelSource::Default]));
+        let mut default_tunnel = BTreeSet::new();
+        for MemberId { key, .. } in cache.all(PARAMETERS_KIND) {
+            let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { continue };
+            if object.is_deleting() && !object.has_finalizer() {
+                // Without its finalizer the Tunnel cannot wait for Ingresses, so anything routed to it would be
+                // orphaned.
+                continue;
+            }
+            let facts = facts(cache, &key, &object);
+            let is_named = named.contains(&key);
+            if self.is_of_flags(&object, &facts) {
+                default_tunnel.insert(key.clone());
+                leads.extend(is_named.then_some((key, TunnelSource::Default)));
+                continue;
+            }
+            let is_recorded = facts.recorded.is_some()
+                && facts.recorded.as_ref() == facts.tunnel.as_ref().map(|tunnel| &tunnel.id);
+            if !is_named && !is_recorded {
+                continue;
+            }
+            let source = TunnelSource::Tunnel(key.clone());
+            let is_new = !self.served.contains_key(&source);
+            let index = self.served.entry(source.clone()).or_default();
+            let was_named = std::mem::replace(&mut index.is_named, is_named);
+            let was_going = std::mem::replace(&mut index.is_going, object.is_deleting());
+            if index.learn(facts) || is_new || (was_named, was_going) != (is_named, index.is_going) {
+                woken.insert(source.clone());
+            }
+            leads.insert(key, source.clone());
+            served.insert(source);
+        }
+        if !self.default_tunnel.is_subset(&default_tunnel) {
+            // Deleting a Tunnel resource may have deleted the default tunnel, which must then be recreated.
+            woken.insert(TunnelSource::Default);
+        }
+        self.default_tunnel = default_tunnel;
+        let before = self.served.len();
+        self.served.retain(|source, _| served.contains(source));
+        let is_news = before != self.served.len() || self.leads.as_ref() != Some(&leads) || !woken.is_empty();
+        self.leads = Some(leads);
+        woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
+        if is_news {
+            self.wake_retaining_tunnels(wakes);
+            self.wake_every_ingress(wakes);
+        }
+    }
+
+    /// Updates the default tunnel's account from the flags or a CloudflareAccount. Its reconcile finds the tunnel
+    /// itself.
+    fn refresh_default_tunnel(&mut self, cache: &dyn Resources) -> BTreeSet<TunnelSource> {
+        let Some(flags) = &self.config.flags else { return BTreeSet::new() };
+        let (account, failure) = match &flags.access {
+            DefaultTunnelAccess::Given { account, .. } => (Some(account.clone()), None),
+            DefaultTunnelAccess::Account(name) => match cache.account_id(account_kind(), &Key::new("", name))
+            {
+                Ok(account) => (Some(account), None),
+                Err(why) => (None, Some(Notice::NotWritten(format!("nothing is written: {why}")))),
+            },
+            DefaultTunnelAccess::Unsaid => (None, None),
+        };
+        let is_new = !self.served.contains_key(&TunnelSource::Default);
+        let served = self.served.entry(TunnelSource::Default).or_default();
+        // The ownership annotation is on the Lease, which only the tunnel's reconcile reads.
+        (served.is_named, served.may_be_ours) = (true, !matches!(flags.access, DefaultTunnelAccess::Unsaid));
+        // Keep an error from the last reconcile until the next one.
+        let is_awaited = is_awaited(cache, &flags.access);
+        let is_told = (failure.is_none() || served.failure == failure) && served.is_awaited == is_awaited;
+        served.is_awaited = is_awaited;
+        if !is_new && served.account == account && is_told {
+            return BTreeSet::new();
+        }
+        if served.account != account && served.tunnel.is_some() {
+            served.replace(None, None);
+        }
+        (served.account, served.failure) = (account, failure);
+        BTreeSet::from([TunnelSource::Default])
+    }
+
+    /// The Tunnels referenced by this controller's IngressClasses.
+    fn named(&self) -> BTreeSet<Key> {
+        let tunnel = |(key, class): (&Key, Resource)| {
+            let class = IngressClass::read(&json(&class)).ok()?;
+            match of_class(&key.name, &class, &self.config.controller_class) {
+                Selection::Tunnel(tunnel) => Some(tunnel),
+                _ => None,
+            }
+        };
+        self.classes().filter_map(tunnel).collect()
+    }
+
+    /// Whether a Tunnel resource refers to the default tunnel. Until the default tunnel's ID is known, a matching name
+    /// is enough, because two reconcilers for one tunnel would overwrite each other's rules.
+    fn is_of_flags(&self, object: &Resource, facts: &CachedTunnel) -> bool {
+        let (Some(flags), Some(served)) = (&self.config.flags, self.served.get(&TunnelSource::Default))
+        else {
+            return false;
+        };
+        match &served.tunnel {
+            Some(tunnel) => facts.tunnel.as_ref().is_some_and(|one| one.id == tunnel.id),
+            None => {
+                let is_elsewhere =
+                    served.account.is_some() && facts.account.is_some() && served.account != facts.account;
+                !is_elsewhere && object.spec_str("/name") == Some(&flags.name)
+            }
+        }
+    }
+
+    /// The source of the tunnel with this ID.
+    #[must_use]
+    pub fn source_of(&self, tunnel: &str) -> Option<&TunnelSource> {
+        let is_it = |served: &ManagedTunnel| served.tunnel.as_ref().is_some_and(|one| one.id == tunnel);
+        self.served.iter().find(|(_, served)| is_it(served)).map(|(source, _)| source)
+    }
+
+    /// The state of a managed tunnel.
+    pub(crate) fn of(&self, source: &TunnelSource) -> Option<&ManagedTunnel> {
+        self.served.get(source)
+    }
+
+    /// The managed tunnels in an account.
+    pub(crate) fn within<'k>(
+        &'k self,
+        account: &'k str,
+    ) -> impl Iterator<Item = (&'k TunnelSource, &'k ManagedTunnel)> {
+        self.served.iter().filter(move |(_, served)| served.account.as_deref() == Some(account))
+    }
+
+    /// If Ingresses use the tunnel with this ID, returns a message that says so.
+    #[must_use]
+    pub fn owner(&self, tunnel: &str, cache: &dyn Resources) -> Lookup<String> {
+        let default_tunnel =
+            |name: &str| Lookup::Found(format!("Ingresses use tunnel {name}, which is the default tunnel"));
+        match (self.source_of(tunnel), &self.config.flags) {
+            (Some(TunnelSource::Tunnel(key)), _) => {
+                Lookup::Found(format!("Ingresses use Tunnel {key}, which an IngressClass references"))
+            }
+            (Some(TunnelSource::Default), Some(flags)) => default_tunnel(&flags.name),
+            (None, Some(flags)) if self.is_claimed_by_name(tunnel, &flags.name, cache) => {
+                default_tunnel(&flags.name)
+            }
+            // The Tunnels that classes reference are unknown until the caches are synced.
+            (None, _) if self.leads.is_none() && cache.has_kinds() => {
+                Lookup::Unknown("the IngressClasses have not been listed yet".to_owned())
+            }
+            (Some(TunnelSource::Default) | None, _) => Lookup::Missing,
+        }
+    }
+
+    /// Whether this ID is, or may be, the default tunnel's.
+    pub(crate) fn is_default_tunnel_id(&self, tunnel: &str, cache: &dyn Resources) -> bool {
+        let is_named = |flags: &DefaultTunnel| self.is_claimed_by_name(tunnel, &flags.name, cache);
+        self.source_of(tunnel) == Some(&TunnelSource::Default)
+            || self.config.flags.as_ref().is_some_and(is_named)
+    }
+
+    /// Whether the default tunnel's ID is still unknown and a Tunnel with its name has this ID. Tunnels known to be in
+    /// another account do not count.
+    fn is_claimed_by_name(&self, tunnel: &str, name: &str, cache: &dyn Resources) -> bool {
+        let account = self.of(&TunnelSource::Default).and_then(|served| served.account.as_ref());
+        let is_named = |claim: Claim| {
+            let of_claim = cache.get(PARAMETERS_KIND, &claim.member.key);
+            let Some(object) = of_claim.found() else { return false };
+            let elsewhere = facts(cache, &claim.member.key, object).account;
+            let is_elsewhere = account.is_some() && elsewhere.is_some() && account != elsewhere.as_ref();
+            object.spec_str("/name") == Some(name) && !is_elsewhere
+        };
+        let is_known = self.of(&TunnelSource::Default).is_some_and(|served| served.tunnel.is_some());
+        !is_known && cache.claims(PARAMETERS_KIND, &[tunnel]).into_values().flatten().any(is_named)
+    }
+
+    /// Queues a tunnel. Its reconcile in turn queues its zones, rules and connector.
+    pub(crate) fn wake_tunnel(&self, source: &TunnelSource, wakes: &mut Wakes) {
+        let place = match (source, &self.config.flags) {
+            (TunnelSource::Tunnel(key), _) => key.clone(),
+            (TunnelSource::Default, Some(flags)) => Key::new("", flags.name.clone()),
+            (TunnelSource::Default, None) => return,
+        };
+        wakes.push(Projection::IngressTunnel.member(place));
+    }
+
+    /// Queues the reconcile that recreates a tunnel which is missing in Cloudflare.
+    pub fn tunnel_is_missing(&self, source: &TunnelSource, wakes: &mut Wakes) {
+        match source {
+            TunnelSource::Default => self.wake_tunnel(source, wakes),
+            TunnelSource::Tunnel(key) => wakes.push(MemberId { kind: PARAMETERS_KIND, key: key.clone() }),
+        }
+    }
+
+    /// Queues the tunnels and zones that use an account's token, so that failures are retried with the new token.
+    pub fn token_changed(&mut self, account: &MemberId, cache: &dyn Resources, wakes: &mut Wakes) {
+        let uses =
+            |source: &TunnelSource| match (source, self.config.flags.as_ref().map(|flags| &flags.access)) {
+                (TunnelSource::Default, Some(DefaultTunnelAccess::Account(name))) => {
+                    account.key == Key::new("", name.clone())
+                }
+                (TunnelSource::Default, _) => false,
+                (TunnelSource::Tunnel(key), _) => {
+                    let tunnel = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
+                    cache.references(&tunnel).contains(&(account.kind, account.key.clone()))
+                }
+            };
+        let sources: Vec<TunnelSource> = self.served.keys().filter(|source| uses(source)).cloned().collect();
+        for source in &sources {
+            if let Some(served) = self.served.get_mut(source) {
+                served.token = None;
+            }
+            self.wake_tunnel(source, wakes);
+            if let Some(account) = self.of(source).and_then(|served| served.account.clone()) {
+                self.wake_records(&account, wakes);
+            }
+        }
+    }
+}
+
+fn facts(cache: &dyn Resources, key: &Key, object: &Resource) -> CachedTunnel {
+    let name = object.spec_str("/name").unwrap_or_default().to_owned();
+    let tunnel = tunnel_id(object).map(|id| TunnelName { id: id.to_owned(), name });
+    let recorded = object.annotation(names::TUNNEL_TAKEN).map(str::to_owned);
+    let (account, failure) = match cache.account_id(PARAMETERS_KIND, key) {
+        Ok(account) => (Some(account), None),
+        Err(why) => (None, Some(why)),
+    };
+    let not_there =
+        || format!("{PARAMETERS_KIND} {key} has no tunnel in Cloudflare yet; see its Ready condition");
+    let failure = failure.or_else(|| tunnel.is_none().then(not_there));
+    CachedTunnel { account, tunnel, recorded, failure, is_awaited: object.condition().is_none() }
+}
+
+/// Whether the default tunnel uses a CloudflareAccount that has not been reconciled yet.
+fn is_awaited(cache: &dyn Resources, access: &DefaultTunnelAccess) -> bool {
+    let DefaultTunnelAccess::Account(name) = access else { return false };
+    cache
+        .get(account_kind(), &Key::new("", name.clone()))
+        .found()
+        .is_some_and(|one| one.condition().is_none())
+}
+
+/// The ID of the Cloudflare tunnel in a Tunnel's status.
+pub(super) fn tunnel_id(object: &Resource) -> Option<&str> {
+    object.status_str(kinds::kind(PARAMETERS_KIND)?.identity.status)
+}

@@ -1,0 +1,39 @@
+//! Computes the tunnel rules and DNS records that serve Kubernetes Ingresses through a Cloudflare Tunnel.
+//!
+//! All functions are pure. [`index`] holds what the controller knows, and [`reconcile`] decides each read and write from
+//! it. Start there to follow an Ingress edit. They are built from these steps:
+//!
+//! ```text
+//! select         Ingress + IngressClasses       -> whether it is served, and through which tunnel
+//! expose         Ingress + Services             -> its hosts, paths and origins
+//! assemble       all Ingresses + live rules     -> the tunnel's ordered rule list
+//! change         live configuration + rule list -> the configuration to write
+//! desired_hosts  all Ingresses                  -> the desired DNS state of each host
+//! Handover       hosts being renamed or moved   -> the old rules and records to keep for now
+//! plan_zone      live records + desired hosts   -> the DNS writes, each with its proof of ownership
+//! ```
+
+pub mod acts;
+pub mod backend;
+mod config;
+pub mod dns;
+pub mod domain_filter;
+pub mod exposure;
+mod host;
+pub mod host_ownership;
+pub mod index;
+mod mass_removal;
+pub mod notice;
+pub mod observation;
+pub mod path;
+pub mod preview;
+pub mod reconcile;
+pub mod source;
+pub mod tunnel;
+
+pub use self::config::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};
+pub use self::exposure::{ExposedIngress, ExposureContext, expose};
+pub use self::index::Index;
+pub use self::notice::Notice;
+pub use self::source::ingress::class::{Selection, select};
+pub use self::tunnel::rules::{Change, Rule, assemble, change};

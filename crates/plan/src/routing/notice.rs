@@ -1,0 +1,394 @@
+//! Defines the messages that kflare publishes as Events on an Ingress.
+//!
+//! The Event reasons include those of STRRL's ingress controller. Notices are plain comparable values, so the caller
+//! can skip those that it has already published.
+
+use kinds::Reason;
+use kinds::names::ingress as key;
+
+use super::backend::Unavailable;
+use super::path::{PathError, PathNote};
+use super::source::ingress::annotations::AnnotationError;
+use super::source::ingress::foreign::Unenforced;
+use crate::OwnerKey;
+use crate::model::unit::MemberId;
+use crate::unknown_annotation::UnknownAnnotation;
+
+/// A message about an Ingress, published as an Event.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Notice {
+    /// The Ingress has a `tls` section, which is ignored.
+    #[error(
+        "spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate"
+    )]
+    TlsIgnored,
+    /// The Ingress sets tags, but this zone's plan allows none.
+    #[error("annotation {key} is ignored in zone {0:?} because the Free plan allows no tags; remove it, or upgrade the zone", key = key::DNS_TAGS)]
+    TagsIgnored(String),
+    /// A rule has no `http` section, and the Ingress has no default backend.
+    #[error("the rule for host {host:?} has no paths and is skipped; add http.paths or spec.defaultBackend")]
+    RuleSkipped {
+        /// The host of the rule.
+        host: String,
+    },
+    /// The host of a rule is not a valid DNS name.
+    #[error(
+        "the rule for host {host:?} is skipped: the host must be a DNS name, optionally prefixed with \"*.\""
+    )]
+    InvalidHost {
+        /// The host as written in the manifest.
+        host: String,
+    },
+    /// An annotation is invalid. The existing rules are kept.
+    #[error("{0}; the existing tunnel rules are kept")]
+    BadAnnotation(AnnotationError),
+    /// An annotation looks like one of kflare's but does not exist.
+    #[error("{0}")]
+    UnknownAnnotation(UnknownAnnotation),
+    /// A protective annotation is misspelled or misplaced.
+    #[error("{0}")]
+    Misplaced(String),
+    /// Annotations of other ingress controllers restrict access or change routing, and kflare ignores them.
+    #[error("{0}")]
+    NotEnforced(Unenforced),
+    /// The Ingress cannot be parsed. The existing rules are kept.
+    #[error("{0}; the existing tunnel rules are kept")]
+    Unreadable(String),
+    /// A referenced Service or IngressClass could not be read. The existing rules are kept.
+    #[error("{0}; the existing tunnel rules are kept until it can be read")]
+    LookupFailed(String),
+    /// A path returns 503 because its backend is unavailable.
+    #[error("path {path:?} of host {host:?} returns 503: {why}")]
+    PathUnavailable {
+        /// The host of the rule.
+        host: String,
+        /// The path as written in the manifest.
+        path: String,
+        /// The reason why the backend is unavailable.
+        why: Unavailable,
+    },
+    /// The default backend returns 503.
+    #[error("the default backend returns 503: {0}")]
+    DefaultUnavailable(Unavailable),
+    /// A path is invalid and reaches no backend.
+    #[error("path {path:?} of host {host:?} is skipped: {why}{}", closed_text(closed.as_deref()))]
+    PathRefused {
+        /// The host of the rule.
+        host: String,
+        /// The path as written in the manifest.
+        path: String,
+        /// The validation error.
+        why: PathError,
+        /// The start of the request paths that return 503 instead.
+        closed: Option<String>,
+    },
+    /// A path is not interpreted literally, or may not match what its author intended.
+    #[error("path {path:?} of host {host:?} {}", note_text(*note))]
+    PathNote {
+        /// The host of the rule.
+        host: String,
+        /// The path as written in the manifest.
+        path: String,
+        /// The remark about the path.
+        note: PathNote,
+    },
+    /// An older Ingress has the same host and path.
+    #[error("path {path:?} of host {host:?} is ignored because the older {} {winner} already uses it", .winner.kind)]
+    PathConflict {
+        /// The host of the rule.
+        host: String,
+        /// The path of the rule.
+        path: String,
+        /// The Ingress whose rule is applied.
+        winner: OwnerKey,
+    },
+    /// The Ingress declares the same host and path more than once.
+    #[error("path {path:?} of host {host:?} appears more than once in this Ingress; only one entry is used")]
+    DuplicatePath {
+        /// The host of the rule.
+        host: String,
+        /// The path of the rule.
+        path: String,
+        /// Whether the entries have different backends.
+        differs: bool,
+    },
+    /// The Ingress is a canary for a host that another Ingress serves.
+    #[error("this canary Ingress gets no requests for host {host:?} because a tunnel cannot split traffic; {} {stable} serves that host", .stable.kind
+    )]
+    CanaryIgnored {
+        /// The host of the rule.
+        host: String,
+        /// The oldest Ingress for the host that is not a canary.
+        stable: OwnerKey,
+    },
+    /// An older Ingress has a different default backend for the same host.
+    #[error("the default backend is ignored for host {host:?} because the older {} {winner} already has one", .winner.kind
+    )]
+    HostDefaultConflict {
+        /// The host that both Ingresses name.
+        host: String,
+        /// The Ingress whose default backend is applied.
+        winner: OwnerKey,
+    },
+    /// An older Ingress without hosts also has a default backend.
+    #[error("the default backend is ignored because the older {} {winner} already has one", .winner.kind)]
+    DefaultConflict {
+        /// The Ingress whose default backend is applied.
+        winner: OwnerKey,
+    },
+    /// Plain HTTP is sent to a port that usually expects TLS.
+    #[error(
+        "port {port} of Service {service:?} is accessed over plain HTTP; if it expects TLS, set annotation {} to \"https\"",
+        key::BACKEND_PROTOCOL
+    )]
+    PlainHttp {
+        /// The name of the Service.
+        service: String,
+        /// The port of the Service.
+        port: i64,
+    },
+    /// A host is in none of the zones that the API token can access.
+    #[error("host {host:?} is not in any zone that the API token can access, so no DNS record is created")]
+    NoZone {
+        /// The host of the rule.
+        host: String,
+    },
+    /// The host has a DNS record that kflare does not manage.
+    #[error(
+        "cannot create the DNS record for host {host:?}: {why}; use another host, or, if the record is no longer needed, set annotation {} to \"adopt\", which replaces it for good",
+        kinds::names::ADOPTION_POLICY
+    )]
+    DnsConflict {
+        /// The host of the rule.
+        host: String,
+        /// A description of the conflict.
+        why: String,
+    },
+    /// Cloudflare rejected the records of the host.
+    #[error(
+        "Cloudflare rejected the DNS records for host {host:?}; correct the cause and kflare will retry: {why}"
+    )]
+    DnsRejected {
+        /// The host of the rule.
+        host: String,
+        /// Cloudflare's error message.
+        why: String,
+    },
+    /// A DNSRecord resource manages the host and takes precedence.
+    #[error(
+        "a DNSRecord points host {host:?} elsewhere; traffic will not reach this Ingress until that DNSRecord points at the tunnel"
+    )]
+    HostClaimed {
+        /// The host of the rule.
+        host: String,
+    },
+    /// An older Ingress routes the host through another tunnel.
+    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; traffic will not reach this Ingress", .winner.kind
+    )]
+    HostElsewhere {
+        /// The host of the rule.
+        host: String,
+        /// The Ingress that determines the DNS record.
+        winner: OwnerKey,
+        /// The name of that Ingress's tunnel.
+        tunnel: String,
+    },
+    /// The host is too many levels below its zone for the zone's universal certificate.
+    #[error(
+        "host {host:?} is more than one level below zone {zone:?}, so the zone's universal certificate does not cover it; add an edge certificate for this host"
+    )]
+    CertificateDepth {
+        /// The host of the rule.
+        host: String,
+        /// The name of the host's zone.
+        zone: String,
+    },
+    /// The tunnel already has rules, and kflare has not taken ownership of it.
+    #[error(
+        "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no Ingress declares, in every tunnel for Ingresses"
+    )]
+    ForeignRules(String),
+    /// The tunnel has rules for hosts that no Ingress here names, and a connector is serving them.
+    #[error(
+        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no Ingress here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
+    )]
+    TunnelInUse(String),
+    /// Another writer keeps replacing the rules of a tunnel that kflare owns.
+    #[error(
+        "another writer keeps replacing the tunnel's rules, and kflare keeps restoring them; stop editing them elsewhere, and give each cluster its own tunnel name"
+    )]
+    RulesOverwritten,
+    /// The tunnel with this name was deleted in Cloudflare.
+    #[error("tunnel {0:?} was deleted in Cloudflare, so no request arrives until it is created again")]
+    TunnelDeleted(String),
+    /// Another controller keeps replacing the address in the status.
+    #[error(
+        "field manager {manager:?} keeps changing the address in the status to {address:?}; if that is another kflare installation, give each its own --controller-class and --ingress-class"
+    )]
+    AddressContested {
+        /// The field manager of the latest write to the status.
+        manager: String,
+        /// The address that it wrote.
+        address: String,
+    },
+    /// The host belongs to another namespace.
+    #[error("host {host:?} is not served because it belongs to the namespace of {} {owner}; use another host, or ask for this namespace to be added to that Ingress's annotation {}", .owner.kind,
+        key::ALLOWED_NAMESPACES
+    )]
+    HostNotAllowed {
+        /// The host of the rule.
+        host: String,
+        /// The Ingress that the host belongs to.
+        owner: OwnerKey,
+    },
+    /// A host was added to an Ingress that is older than the one that already serves it, or a host below it.
+    #[error("host {host:?} is not served because this older Ingress would take over from {} {other}; put the host into a new Ingress", .other.kind)]
+    HostAddedTooLate {
+        /// The host of the rule.
+        host: String,
+        /// An Ingress of another namespace that would lose a host.
+        other: OwnerKey,
+    },
+    /// The host is outside the domains that kflare serves.
+    #[error(
+        "host {host:?} is not served because it is outside --domain-filter; use another host, or add its domain to the flag"
+    )]
+    HostFiltered {
+        /// The host of the rule.
+        host: String,
+    },
+    /// Another resource, such as a TunnelConfiguration, manages all rules of the tunnel.
+    #[error(
+        "cannot configure the tunnel: it is managed by {0}; use another tunnel for Ingresses, or delete that resource, which takes its hosts offline"
+    )]
+    TunnelHeld(MemberId),
+    /// A read or write in Cloudflare failed.
+    #[error("{0}")]
+    NotWritten(String),
+    /// Cloudflare rejected the deletion of records that kflare manages.
+    #[error(
+        "Cloudflare rejected the deletion of the DNS records for host {host:?}; kflare will retry, or you can delete them manually: {why}"
+    )]
+    NotRemoved {
+        /// The host of the rule.
+        host: String,
+        /// Cloudflare's error message.
+        why: String,
+    },
+    /// The Ingress is being deleted, but this annotation or flag forbids writes.
+    #[error("the deletion waits, and the hosts stay public, because {0} forbids writes; remove it to delete the tunnel rules and DNS records, after setting annotation {key} to \"retain\" if the CNAMEs should stay", key = kinds::names::DELETION_POLICY)]
+    DeletionFrozen(String),
+    /// The Ingress is being deleted or released, but kflare cannot remove what still serves it.
+    #[error("the finalizer stays because {0}; to leave everything in Cloudflare instead, set annotation {key} to \"retain\"", key = kinds::names::DELETION_POLICY)]
+    StillPublic(String),
+    /// Cloudflare does not proxy the zone of a host.
+    #[error("{0}")]
+    ZoneInactive(String),
+    /// This host moves to a tunnel that cannot serve it yet.
+    #[error(
+        "host {0:?} stays on its previous tunnel until a cloudflared connects to the new one; start cloudflared, or change the class back"
+    )]
+    MoveWaits(String),
+    /// The Ingress was served, but its class is no longer one that kflare serves.
+    #[error(
+        "kflare no longer serves this Ingress's class and has removed its tunnel rules and DNS records; if this is unintended, check spec.ingressClassName and the IngressClass"
+    )]
+    Released,
+    /// STRRL's ingress controller is still running in this Deployment.
+    #[error("kflare makes no changes while Deployment {0:?} runs STRRL's ingress controller; scale it to 0")]
+    Rival(String),
+    /// The IngressClass does not resolve to a usable tunnel.
+    #[error("cannot serve this Ingress, so any existing tunnel rules and DNS records are kept: {0}")]
+    NoTunnel(String),
+    /// The tunnel's connector has no available Pod.
+    #[error("{0}")]
+    ConnectorUnavailable(String),
+    /// The tunnel rules and DNS records of the Ingress are up to date.
+    #[error("Tunnel rules and DNS records are up to date")]
+    Synced,
+}
+
+impl Notice {
+    /// The Event's reason.
+    #[must_use]
+    pub const fn reason(&self) -> Reason {
+        match self {
+            Self::TlsIgnored => Reason::TLSIgnored,
+            Self::RuleSkipped { .. } | Self::InvalidHost { .. } => Reason::RuleSkipped,
+            Self::BadAnnotation(_) | Self::Unreadable(_) => Reason::TransformFailed,
+            Self::UnknownAnnotation(_) | Self::Misplaced(_) => Reason::UnknownAnnotation,
+            Self::NotEnforced(_) | Self::TagsIgnored(_) => Reason::AnnotationNotEnforced,
+            Self::LookupFailed(_) => Reason::LookupFailed,
+            Self::PathUnavailable { .. } | Self::DefaultUnavailable(_) => Reason::BackendUnavailable,
+            Self::PathRefused { .. } => Reason::PathRefused,
+            Self::PathNote { .. } => Reason::PathNoted,
+            Self::PathConflict { .. } | Self::DuplicatePath { .. } | Self::CanaryIgnored { .. } => {
+                Reason::PathConflict
+            }
+            Self::DefaultConflict { .. } | Self::HostDefaultConflict { .. } => Reason::DefaultBackendConflict,
+            Self::PlainHttp { .. } => Reason::PlainHTTP,
+            Self::NoZone { .. } => Reason::ZoneNotFound,
+            Self::DnsConflict { .. }
+            | Self::DnsRejected { .. }
+            | Self::HostClaimed { .. }
+            | Self::HostElsewhere { .. } => Reason::DNSRecordConflict,
+            Self::CertificateDepth { .. } => Reason::CertificateNotCovering,
+            Self::ForeignRules(_) | Self::TunnelInUse(_) | Self::RulesOverwritten => {
+                Reason::TunnelConfigurationConflict
+            }
+            Self::AddressContested { .. } => Reason::FieldConflict,
+            Self::HostNotAllowed { .. } | Self::HostAddedTooLate { .. } => Reason::HostNotAllowed,
+            Self::HostFiltered { .. } => Reason::HostFiltered,
+            Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
+            Self::Released => Reason::Released,
+            Self::DeletionFrozen(_) | Self::StillPublic(_) => Reason::DeletionBlocked,
+            Self::ZoneInactive(_) => Reason::ZoneNotActive,
+            Self::MoveWaits(_) | Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
+            Self::NotWritten(_)
+            | Self::NotRemoved { .. }
+            | Self::Rival(_)
+            | Self::NoTunnel(_)
+            | Self::TunnelDeleted(_) => Reason::CloudflareSyncFailed,
+            Self::Synced => Reason::CloudflareSynced,
+        }
+    }
+
+    /// Whether the notice means that visitors do not get what the manifest asks for. Notices that are only a
+    /// suspicion, such as a port that may expect TLS, do not.
+    #[must_use]
+    pub const fn blocks_sync(&self) -> bool {
+        !self.is_normal()
+            && !matches!(
+                self,
+                Self::TlsIgnored
+                    | Self::TagsIgnored(_)
+                    | Self::RulesOverwritten
+                    | Self::ZoneInactive(_)
+                    | Self::DuplicatePath { differs: false, .. }
+                    | Self::PlainHttp { .. }
+                    | Self::CertificateDepth { .. }
+            )
+    }
+
+    /// Whether the Event has type `Normal` rather than `Warning`.
+    #[must_use]
+    pub const fn is_normal(&self) -> bool {
+        matches!(self, Self::Synced | Self::Released | Self::PathNote { note: PathNote::StarDropped, .. })
+    }
+}
+
+fn closed_text(start: Option<&str>) -> String {
+    let text = |start| {
+        format!("; until it is corrected, requests below {start:?} return 503 unless a longer path matches")
+    };
+    start.map(text).unwrap_or_default()
+}
+
+const fn note_text(note: PathNote) -> &'static str {
+    match note {
+        PathNote::StarDropped => "is treated as a prefix without the final \"*\"",
+        PathNote::LooksLikeExpression => {
+            "looks like a regular expression but is matched literally; for a regular expression, use pathType ImplementationSpecific"
+        }
+    }
+}

@@ -1,0 +1,168 @@
+//! Reports on Ingresses that are only observed.
+//!
+//! The Ingress controller leaves their rules and records as they are, as for a paused Ingress. A dry run in which they
+//! are managed shows what would change, and this module turns its result into Events.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cf_api::sanitize::one_line;
+use kinds::{Key, Reason, Resource, names};
+use serde_json::{Value, json};
+
+use super::index::store::is_prepared;
+use super::index::{Index, Watched};
+use super::preview::{LiveState, Routes, TunnelRoutes};
+use super::tunnel::rules::Source;
+use super::{Change, ExposedIngress, Notice, Rule, change};
+use crate::decide::deletion::listed;
+use crate::limits::NOTE_BYTES_MAX;
+use crate::model::policy;
+use crate::{Event, Lookup, OwnerKey};
+
+/// Whether the annotations of an Ingress keep its rules and records as they are.
+pub(crate) fn is_frozen<'a>(annotation: impl Fn(&'static str) -> Option<&'a str>) -> bool {
+    annotation(names::PAUSED) == Some("true") || policy::forbids_writes(annotation(names::MANAGEMENT_POLICY))
+}
+
+/// Whether an Ingress has a management policy that forbids writes.
+pub(crate) fn is_observed(ingress: &Resource) -> bool {
+    policy::forbids_writes(ingress.annotation(names::MANAGEMENT_POLICY))
+}
+
+impl Index {
+    /// Whether this is the operator's own index under `--observe-only`, which only holds the watched objects.
+    #[must_use]
+    pub fn is_passive(&self) -> bool {
+        self.config.observes_only && !self.is_preview()
+    }
+
+    /// Returns a number that changes with every Ingress, IngressClass or Service, or `None` if no Ingress is observed.
+    #[must_use]
+    pub fn observed_version(&self) -> Option<u64> {
+        let has_any = self.ingresses.rows.values().any(|row| row.is_observed || self.config.observes_only);
+        (has_any && self.is_synced()).then(|| self.changes())
+    }
+
+    /// Returns the watched objects as if all were managed, and the observed Ingresses as they are.
+    #[must_use]
+    pub fn as_managed(&self) -> (Vec<(Watched, Resource)>, BTreeMap<Key, Resource>) {
+        let (mut objects, mut observed) = (Vec::new(), BTreeMap::new());
+        for of in Watched::ALL {
+            for mut object in self.objects(of) {
+                if of == Watched::Ingress && (self.config.observes_only || is_observed(&object)) {
+                    observed.insert(object.key(), object.clone());
+                    object.metadata.annotations.remove(names::MANAGEMENT_POLICY);
+                }
+                objects.push((of, object));
+            }
+        }
+        (objects, observed)
+    }
+}
+
+/// Returns the Events for each observed Ingress that kflare would serve: the Warnings that it would get, and whether
+/// Cloudflare matches it.
+#[must_use]
+pub fn events(
+    routes: &Routes,
+    observed: &BTreeMap<Key, Resource>,
+    observes_only: bool,
+) -> BTreeMap<Key, Vec<Event>> {
+    let mut events: BTreeMap<Key, Vec<Event>> = BTreeMap::new();
+    let mut add = |key: Key, normal, reason, note: &str| {
+        if observed.contains_key(&key) {
+            events.entry(key).or_default().push(Event {
+                normal,
+                reason,
+                note: one_line(note, NOTE_BYTES_MAX),
+            });
+        }
+    };
+    for (key, notice) in routes.notices.iter().flat_map(|(key, all)| all.iter().map(move |one| (key, one))) {
+        // The reconcile of an Ingress that has the finalizer reports its mistakes.
+        let is_reported = matches!(notice, Notice::Misplaced(_))
+            && !observes_only
+            && observed.get(&key.key()).is_some_and(is_prepared);
+        if !notice.is_normal() && !is_reported {
+            add(key.key(), false, notice.reason(), &notice.to_string());
+        }
+    }
+    let plans = routes.zones.values().flatten().filter(|plan| !plan.writes.is_empty());
+    let records: BTreeSet<&str> = plans.map(|plan| plan.host.as_str()).collect();
+    for tunnel in routes.tunnels.iter().filter(|tunnel| !tunnel.is_others) {
+        let Some(rules) = changed_hosts(tunnel) else { continue };
+        for one in tunnel.exposed.iter().filter(|one| !one.is_held()) {
+            let key = &one.owner.key;
+            let is_blocked = routes.notices.get(key).into_iter().flatten().any(Notice::blocks_sync);
+            match differences(one, tunnel, &rules, &records) {
+                Some(parts) => {
+                    let note = format!(
+                        "Cloudflare differs in {parts}; nothing is written while the Ingress is observed"
+                    );
+                    add(key.key(), false, Reason::DriftDetected, &note);
+                }
+                None if is_blocked || !routes.unread.is_empty() => {}
+                None => {
+                    let note = "the tunnel rules and DNS records match the Ingress, which is only observed";
+                    add(key.key(), true, Reason::InSync, note);
+                }
+            }
+        }
+    }
+    for (key, ingress) in observed.iter().filter(|(_, ingress)| is_observed(ingress)) {
+        if let Some(value) =
+            ingress.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != policy::OBSERVE)
+        {
+            add(key.clone(), false, Reason::InvalidManagementPolicy, &policy::invalid_management(value));
+        }
+    }
+    // Without the flag, the reconcile of the Ingress reports this.
+    for (key, ingress) in observed.iter().filter(|(_, ingress)| observes_only && ingress.is_deleting()) {
+        if is_prepared(ingress) && !routes.foreign.contains(&OwnerKey::ingress(key.clone())) {
+            let notice = Notice::DeletionFrozen("--observe-only".to_owned());
+            add(key.clone(), false, notice.reason(), &notice.to_string());
+        }
+    }
+    events
+}
+
+/// Returns the hosts whose rules would change, with `""` for the rules without a host. `None` if they were not read.
+fn changed_hosts(tunnel: &TunnelRoutes) -> Option<BTreeSet<&str>> {
+    let LiveState::Known(live) = &tunnel.live else { return None };
+    let mut by_host: BTreeMap<&str, (Vec<&Value>, Vec<Rule>)> = BTreeMap::new();
+    for rule in live {
+        by_host.entry(rule["hostname"].as_str().unwrap_or_default()).or_default().0.push(rule);
+    }
+    for rule in &tunnel.rules {
+        by_host.entry(rule.host.as_deref().unwrap_or_default()).or_default().1.push(rule.clone());
+    }
+    by_host.retain(|_, (live, wanted)| {
+        change(&Lookup::Found(json!({ "ingress": live })), wanted) != Change::Nothing
+    });
+    Some(by_host.into_keys().collect())
+}
+
+fn differences(
+    one: &ExposedIngress,
+    tunnel: &TunnelRoutes,
+    rules: &BTreeSet<&str>,
+    records: &BTreeSet<&str>,
+) -> Option<String> {
+    let among = |changed: &BTreeSet<&str>| -> Vec<String> {
+        one.hosts.iter().flatten().filter(|host| changed.contains(host.as_str())).cloned().collect()
+    };
+    let is_its = |rule: &Rule| {
+        rule.host.is_none()
+            && matches!(&rule.source, Source::Ingress(key) | Source::Last(Some(key)) if *key == one.owner.key)
+    };
+    let mut routed = among(rules);
+    routed.extend(
+        (rules.contains("") && tunnel.rules.iter().any(is_its)).then(|| "all other hosts".to_owned()),
+    );
+    let parts = [("the tunnel rules", routed), ("the DNS records", among(records))].into_iter();
+    let parts: Vec<String> = parts
+        .filter(|(_, hosts)| !hosts.is_empty())
+        .map(|(what, hosts)| format!("{what} of {}", listed(&hosts)))
+        .collect();
+    (!parts.is_empty()).then(|| parts.join(" and "))
+}

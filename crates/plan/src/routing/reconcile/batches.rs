@@ -1,0 +1,121 @@
+//! Sends the planned DNS changes of a zone in batches, and isolates the hosts that Cloudflare rejects.
+//!
+//! A host's CNAME and its ownership TXT record are always in the same batch. A rejected host is skipped in later
+//! reconciles until its writes change or a retry is due.
+
+use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use cf_api::error::Class as ErrorClass;
+
+use super::ReconcileError;
+use crate::Outcome;
+use crate::decide::batch;
+use crate::routing::dns::record::RecordWrite;
+use crate::routing::dns::{HostOutcome, HostPlan};
+use crate::routing::index::last_sync::HostRejection;
+
+/// The writes of one zone: those still to send, and the results so far.
+#[derive(Default)]
+pub(super) struct Batches {
+    /// The groups of plans to send, last first. Each may have a number of writes, of which a batch takes half.
+    open: Vec<(Vec<HostPlan>, Option<usize>)>,
+    /// The plans in the request that is being sent.
+    pub(super) sending: Vec<HostPlan>,
+    /// The hosts whose writes Cloudflare rejected.
+    pub(super) refused: BTreeMap<String, HostRejection>,
+    /// For each host, the hash of writes that were rejected in a way that suggests the record list was stale.
+    pub(super) doubted: BTreeMap<String, u64>,
+    /// Whether Cloudflare rejected a host during this reconcile, as opposed to an earlier one.
+    pub(super) is_asked: bool,
+    /// Whether Cloudflare rejected a wildcard host, possibly for the `*` inside the name of its TXT record.
+    pub(super) star_refused: bool,
+    /// For each host whose last batch hung, the number of writes in that batch.
+    pub(super) hung: BTreeMap<String, usize>,
+    pub(super) failure: Option<ReconcileError>,
+}
+
+impl Batches {
+    /// Selects the plans to send: those not rejected before, then those rejected for quota if a delete may free space.
+    pub(super) fn select<'p>(&mut self, plans: impl Iterator<Item = &'p HostPlan>) {
+        let before = std::mem::take(&mut self.refused);
+        let rejection =
+            |plan: &HostPlan| before.get(&plan.host).filter(|rejection| rejection.writes == hash_of(plan));
+        let (refused, mut open): (Vec<_>, Vec<_>) =
+            plans.filter(|plan| !plan.writes.is_empty()).cloned().partition(|plan| rejection(plan).is_some());
+        let makes_room = open.iter().any(deletes);
+        for plan in refused {
+            match rejection(&plan).filter(|rejection| !(rejection.is_full && makes_room)) {
+                Some(rejection) => drop(self.refused.insert(plan.host, rejection.clone())),
+                None => open.push(plan),
+            }
+        }
+        // Hosts whose batch hung go last and in smaller batches, so that one of them cannot block the others forever.
+        let hung = std::mem::take(&mut self.hung);
+        let mut groups: BTreeMap<usize, Vec<HostPlan>> = BTreeMap::new();
+        for plan in open {
+            let size = hung.get(&plan.host).copied();
+            self.hung.extend(size.map(|size| (plan.host.clone(), size)));
+            groups.entry(size.map_or(usize::MAX, usize::isqrt)).or_default().push(plan);
+        }
+        self.open.extend(groups.into_iter().map(|(most, plans)| (plans, most.checked_mul(2))));
+    }
+
+    /// Returns the plans for the next request, which has at most `most` writes. Empty if there are none.
+    pub(super) fn next(&mut self, most: usize) -> &[HostPlan] {
+        self.open.retain(|(plans, _)| !plans.is_empty());
+        let take = |(plans, rejected): &mut (Vec<HostPlan>, _)| {
+            batch::take(plans, batch::limit(most, *rejected), |plan| plan.writes.len())
+        };
+        self.sending = self.open.last_mut().map(take).unwrap_or_default();
+        &self.sending
+    }
+
+    /// Leaves every host that is not in the current request to another reconcile.
+    pub(super) fn keep_only_sending(&mut self) {
+        self.open.clear();
+        self.failure = None;
+    }
+
+    /// Applies the outcome of a request that failed with `error`.
+    pub(super) fn failed(&mut self, outcome: &Outcome, error: ReconcileError) {
+        let plans = std::mem::take(&mut self.sending);
+        let (refusal, plan) = match (outcome, plans.as_slice()) {
+            (Outcome::Refused(refusal), [plan]) if batch::may_concern_one_part(refusal) => (refusal, plan),
+            (Outcome::Refused(refusal), _) if batch::may_concern_one_part(refusal) => {
+                let writes = plans.iter().map(|plan| plan.writes.len()).sum();
+                return self.open.push((plans, Some(writes)));
+            }
+            _ => {
+                let writes = plans.iter().map(|plan| plan.writes.len()).sum();
+                let hosts = plans.iter().filter(|_| batch::has_hung(outcome)).map(|plan| plan.host.clone());
+                self.hung.extend(hosts.map(|host| (host, writes)));
+                self.failure = Some(error);
+                return self.open.clear();
+            }
+        };
+        let (writes, is_full) = (hash_of(plan), refusal.exceeds_quota());
+        self.is_asked = true;
+        if refusal.class() != ErrorClass::Invalid
+            && self.doubted.insert(plan.host.clone(), writes) != Some(writes)
+        {
+            // The list was probably stale. Retry with a fresh one.
+            self.failure = Some(error);
+            return;
+        }
+        let is_removal = matches!(plan.outcome, HostOutcome::LetGo { .. });
+        self.star_refused |= !is_removal && !is_full && plan.host.starts_with("*.");
+        self.refused.insert(plan.host.clone(), HostRejection { writes, why: refusal.text(), is_full });
+    }
+}
+
+/// Whether a plan deletes a record.
+pub(super) fn deletes(plan: &HostPlan) -> bool {
+    plan.writes.iter().any(|write| matches!(write, RecordWrite::Delete { .. }))
+}
+
+fn hash_of(plan: &HostPlan) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    plan.writes.iter().for_each(|write| write.to_string().hash(&mut hasher));
+    hasher.finish()
+}

@@ -1,0 +1,99 @@
+//! Turns a failed call into the message for the affected Ingresses and the time of the retry.
+
+use std::time::Duration;
+
+use cf_api::budget::Class;
+use cf_api::error::{ApiError, Class as ErrorClass};
+use cf_api::request::PathError;
+use kinds::reason::Retry;
+
+use crate::limits::REJECTED_TOKEN_RECHECK;
+use crate::routing::Notice;
+use crate::{Hold, NextCheck, Outcome};
+
+/// The reason why a reconcile failed, and when to retry it.
+#[derive(Clone, Debug)]
+pub struct ReconcileError {
+    /// The message for the user.
+    pub message: String,
+    /// When to retry.
+    pub again: NextCheck,
+    /// The class of Cloudflare's error, if it returned one.
+    pub class: Option<ErrorClass>,
+}
+
+impl ReconcileError {
+    /// An error that is retried with backoff.
+    pub fn fault(message: impl Into<String>) -> Self {
+        Self { message: message.into(), again: NextCheck::Fault(None), class: None }
+    }
+
+    /// An error that a change in the cluster will fix. The retry waits for a watch event.
+    pub fn waits(message: impl Into<String>) -> Self {
+        Self { again: NextCheck::Wait, ..Self::fault(message) }
+    }
+
+    /// An error that is retried after a fixed delay, without backoff.
+    pub fn until(message: impl Into<String>, pause: Duration) -> Self {
+        Self { again: NextCheck::After(pause, Class::Retry), ..Self::fault(message) }
+    }
+
+    /// Converts a Cloudflare API error. `whose` describes the token that was used.
+    pub(super) fn refused(error: &ApiError, doing: &str, whose: &str) -> Self {
+        let (text, class) = (error.text(), error.class());
+        let failure = match class {
+            ErrorClass::Unauthorized | ErrorClass::Forbidden => {
+                Self::until(format!("cannot {doing} with {whose}: {text}"), REJECTED_TOKEN_RECHECK)
+            }
+            ErrorClass::RateLimited | ErrorClass::Transient => Self {
+                again: NextCheck::Fault(error.retry_after),
+                ..Self::fault(format!("cannot {doing}: {text}"))
+            },
+            ErrorClass::NotFound | ErrorClass::AlreadyExists | ErrorClass::Invalid => {
+                Self::fault(format!("cannot {doing}: {text}"))
+            }
+        };
+        Self { class: Some(class), ..failure }
+    }
+
+    /// Converts the outcome of a write that failed, or may have failed.
+    pub(super) fn failed(outcome: &Outcome, doing: &str, whose: &str) -> Self {
+        match outcome {
+            Outcome::Refused(error) => Self::refused(error, doing, whose),
+            Outcome::NotSent(cause) | Outcome::Unknown(cause) => {
+                Self::fault(format!("cannot {doing}: {cause}"))
+            }
+            Outcome::KubernetesFailed(why) => Self::fault(format!("cannot {doing}: {why}")),
+            Outcome::Stale | Outcome::Gone | Outcome::Done(_) => Self::fault(format!("cannot {doing}")),
+        }
+    }
+
+    /// Whether the API token is missing or was rejected, which only the user can fix.
+    #[must_use]
+    pub fn is_about_credentials(&self) -> bool {
+        self.again == NextCheck::Wait
+            || matches!(self.class, Some(ErrorClass::Unauthorized | ErrorClass::Forbidden))
+    }
+
+    /// The warning to publish on affected Ingresses.
+    pub(super) fn notice(&self) -> Notice {
+        Notice::NotWritten(format!("{}; will retry", self.message))
+    }
+}
+
+impl From<PathError> for ReconcileError {
+    fn from(error: PathError) -> Self {
+        Self::fault(format!("{error}; check the account ID"))
+    }
+}
+
+impl From<Hold> for ReconcileError {
+    fn from(hold: Hold) -> Self {
+        // A problem with the token's Secret is fixed by editing it, which triggers a watch event.
+        if hold.reason.retry() == Retry::Fault {
+            Self::fault(hold.message)
+        } else {
+            Self::waits(hold.message)
+        }
+    }
+}

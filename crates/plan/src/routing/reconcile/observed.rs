@@ -1,0 +1,214 @@
+//! Defines the reads of an Ingress reconcile, and holds their answers.
+//!
+//! Each accessor returns the answer, the read to perform first, or the error that ends the reconcile. A failed read is
+//! therefore never mistaken for an absent object.
+
+use std::collections::BTreeMap;
+
+use cf_api::budget::Class;
+use cf_api::error::Class as ErrorClass;
+use cf_api::items::Items;
+use cf_api::request::{Method, Request};
+use kinds::table::Paging;
+use serde_json::Value;
+
+use super::{Flow, ReconcileError, Step};
+use crate::model::read::ReadTarget;
+use crate::model::snapshot::ReadFault;
+use crate::routing::acts::{self, Writer};
+use crate::routing::index::TunnelSource;
+use crate::{CredId, MemberId, Outcome, Read, ReadResponse};
+
+/// Cloudflare's error code for a tunnel that has never had a configuration.
+pub const NO_CONFIGURATION: i64 = 1055;
+
+/// The page size for tunnels and zones, which is the API's maximum for zones.
+const PAGE: u32 = 50;
+
+/// The page size for DNS records, so that nearly every zone takes one request.
+const RECORDS_PAGE: u32 = 5_000;
+
+/// Something that a reconcile needs to read.
+#[derive(Debug)]
+pub enum Query {
+    /// The credentials of a tunnel. There is no fallback to another tunnel's token.
+    Access(TunnelSource),
+    /// Something in Cloudflare, with the request that reads it.
+    Cloudflare(Endpoint, Box<Read>),
+    /// Something in Kubernetes that is not cached.
+    Cluster(ClusterQuery),
+}
+
+/// A Cloudflare endpoint within the account.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Endpoint {
+    /// The tunnels with this name, including deleted ones.
+    Tunnels(String),
+    /// The tunnel with this ID.
+    Tunnel(String),
+    /// The configuration of the tunnel with this ID.
+    Configuration(String),
+    /// The cloudflared processes that are connected to the tunnel with this ID.
+    Connections(String),
+    /// The token of the tunnel with this ID.
+    Token(String),
+    /// All zones.
+    Zones,
+    /// The DNS records of the zone with this ID.
+    Records(String),
+}
+
+/// A read from Kubernetes. Its answer is null if the object does not exist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ClusterQuery {
+    /// The name of a Deployment that runs STRRL's ingress controller.
+    Predecessor,
+    /// The annotations of kflare's Lease.
+    Lease,
+    /// The ID of the tunnel whose token is in the connector Secret or Deployment of STRRL's ingress controller.
+    StrrlTunnel,
+    /// Whether uncached lists of Ingresses and IngressClasses match the cache as it was at this change counter.
+    IsCacheCurrent(u64),
+    /// The `managedFields` of the Ingress being reconciled.
+    ManagedFields,
+}
+
+/// The answer to a [`Query`].
+#[derive(Debug)]
+pub enum Answer {
+    /// The answer to [`Query::Access`].
+    Access(Result<Access, ReconcileError>),
+    /// The answer to [`Query::Cloudflare`].
+    Cloudflare(Endpoint, ReadResponse),
+    /// The answer to [`Query::Cluster`].
+    Cluster(ClusterQuery, Result<Value, ReconcileError>),
+}
+
+/// The account and API token that a reconcile uses.
+#[derive(Clone, Debug)]
+pub struct Access {
+    /// The Cloudflare account ID.
+    pub account: String,
+    /// Identifies the token without revealing it.
+    pub cred: CredId,
+    /// Describes the token in error messages.
+    pub whose: String,
+}
+
+/// The answers that one reconcile has got.
+#[derive(Debug)]
+pub struct Observed {
+    pub(super) member: MemberId,
+    pub(super) class: Class,
+    access: Option<Result<Access, ReconcileError>>,
+    cloudflare: BTreeMap<Endpoint, ReadResponse>,
+    cluster: BTreeMap<ClusterQuery, Result<Value, ReconcileError>>,
+}
+
+impl Observed {
+    /// Starts without answers. Reads are charged to `class` of the API call budget.
+    #[must_use]
+    pub const fn new(member: MemberId, class: Class) -> Self {
+        Self { member, class, access: None, cloudflare: BTreeMap::new(), cluster: BTreeMap::new() }
+    }
+
+    /// Adds an answer.
+    pub fn fold(&mut self, answer: Answer) {
+        match answer {
+            Answer::Access(access) => self.access = Some(access),
+            Answer::Cloudflare(endpoint, response) => drop(self.cloudflare.insert(endpoint, response)),
+            Answer::Cluster(query, value) => drop(self.cluster.insert(query, value)),
+        }
+    }
+
+    /// The credentials of a tunnel.
+    pub fn access(&self, source: &TunnelSource) -> Flow<&Access> {
+        let access = self.access.as_ref().ok_or_else(|| Step::Read(Query::Access(source.clone())))?;
+        Ok(access.as_ref().map_err(Clone::clone)?)
+    }
+
+    pub(super) fn writer(&self, source: &TunnelSource) -> Flow<Writer> {
+        let Access { account, cred, .. } = self.access(source)?.clone();
+        Ok(Writer { member: self.member.clone(), account, cred })
+    }
+
+    pub(super) fn cluster(&self, query: ClusterQuery) -> Flow<&Value> {
+        let value = self.cluster.get(&query).ok_or(Step::Read(Query::Cluster(query)))?;
+        Ok(value.as_ref().map_err(Clone::clone)?)
+    }
+
+    /// One object in Cloudflare, or `None` if it does not exist. A tunnel without a configuration has a null one.
+    pub fn get(&self, source: &TunnelSource, endpoint: Endpoint, doing: &str) -> Flow<Option<&Value>> {
+        match self.response(source, endpoint)? {
+            ReadResponse::One(value) => Ok(Some(value)),
+            ReadResponse::Failed(ReadFault::Api(error)) if error.class() == ErrorClass::NotFound => {
+                Ok(error.has_code(NO_CONFIGURATION).then_some(&Value::Null))
+            }
+            other => Err(self.unread(other, doing).into()),
+        }
+    }
+
+    /// All pages of a Cloudflare list.
+    pub(super) fn list(&self, source: &TunnelSource, endpoint: Endpoint, doing: &str) -> Flow<&Items> {
+        match self.response(source, endpoint)? {
+            ReadResponse::Many { items, .. } => Ok(items),
+            other => Err(self.unread(other, doing).into()),
+        }
+    }
+
+    /// Whether Cloudflare reports the tunnel with this ID as deleted. One that is not in this account may be in another.
+    pub(super) fn is_deleted(&self, source: &TunnelSource, id: &str) -> Flow<bool> {
+        let tunnel =
+            self.get(source, Endpoint::Tunnel(id.to_owned()), "check whether a tunnel is deleted")?;
+        Ok(tunnel.is_some_and(|tunnel| !tunnel["deleted_at"].is_null()))
+    }
+
+    fn response(&self, source: &TunnelSource, endpoint: Endpoint) -> Flow<&ReadResponse> {
+        let Access { account, cred, .. } = self.access(source)?;
+        if let Some(response) = self.cloudflare.get(&endpoint) {
+            return Ok(response);
+        }
+        let get = |path, ids: &[&str]| Request::new(Method::Get, path, ids);
+        let (request, page) = match &endpoint {
+            Endpoint::Tunnels(name) => (get(acts::TUNNELS, &[account])?.query("name", name), Some(PAGE)),
+            Endpoint::Tunnel(id) => (get(acts::TUNNEL, &[account, id])?, None),
+            Endpoint::Configuration(id) => (get(acts::CONFIGURATION, &[account, id])?, None),
+            Endpoint::Connections(id) => (get(acts::CONNECTIONS, &[account, id])?, None),
+            Endpoint::Token(id) => (get(acts::TUNNEL_TOKEN, &[account, id])?, None),
+            Endpoint::Zones => (get("/zones", &[])?.query("account.id", account), Some(PAGE)),
+            Endpoint::Records(zone) => (get(acts::RECORDS, &[zone])?, Some(RECORDS_PAGE)),
+        };
+        let read = Read {
+            cred: cred.clone(),
+            members: vec![self.member.clone()],
+            what: if page.is_some() { ReadTarget::List } else { ReadTarget::Item },
+            request,
+            paging: page.map(Paging::Pages),
+            class: self.class,
+        };
+        Err(Step::Read(Query::Cloudflare(endpoint, Box::new(read))))
+    }
+
+    fn unread(&self, response: &ReadResponse, doing: &str) -> ReconcileError {
+        match response {
+            ReadResponse::Failed(ReadFault::Api(error)) => {
+                ReconcileError::refused(error, doing, self.whose())
+            }
+            ReadResponse::Failed(ReadFault::Cause(cause)) => {
+                ReconcileError::fault(format!("cannot {doing}: {cause}"))
+            }
+            ReadResponse::One(_) | ReadResponse::Many { .. } => {
+                ReconcileError::fault(format!("cannot {doing}"))
+            }
+        }
+    }
+
+    /// Converts the outcome of a write that failed, or may have failed.
+    pub(super) fn failed(&self, outcome: &Outcome, doing: &str) -> ReconcileError {
+        ReconcileError::failed(outcome, doing, self.whose())
+    }
+
+    fn whose(&self) -> &str {
+        self.access.iter().flatten().next().map_or("no token", |access| &access.whose)
+    }
+}

@@ -1,0 +1,162 @@
+//! Derives the progress of one Ingress from the latest reconciles of its tunnel and zones: whether its rules and
+//! records are written or removed, and which warnings apply.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::routing::dns::host_notices;
+use crate::routing::dns::zone::{Zone, is_below, zone_of};
+use crate::routing::exposure::IngressState;
+use crate::routing::index::last_sync::AccountZones;
+use crate::routing::index::tunnels::ManagedTunnel;
+use crate::routing::index::view::RoutingView;
+use crate::routing::index::{Index, TunnelSource};
+use crate::routing::{ExposedIngress, Notice};
+
+/// The keys whose values differ between two maps.
+pub(super) fn changed<K: Ord + Clone, V: PartialEq>(
+    before: &BTreeMap<K, V>,
+    after: &BTreeMap<K, V>,
+) -> BTreeSet<K> {
+    before.keys().chain(after.keys()).filter(|key| before.get(*key) != after.get(*key)).cloned().collect()
+}
+
+impl Index {
+    /// Whether the rules and records of these hosts are confirmed removed, or kflare never owned the tunnel. Checks
+    /// every tunnel if `source` is `None`.
+    pub(super) fn is_gone(
+        &self,
+        source: Option<&TunnelSource>,
+        hosts: &BTreeSet<String>,
+        since: u64,
+    ) -> bool {
+        let is_gone = |served: &ManagedTunnel| {
+            let is_seen = served.rules.at >= Some(since) && self.records_in_sync(served, hosts, since);
+            served.was_never_ours() || is_seen && !self.records.values().any(|seen| seen.may_keep(hosts))
+        };
+        match source {
+            Some(source) => self.of(source).is_none_or(is_gone),
+            None => self.served.values().all(is_gone),
+        }
+    }
+
+    /// Whether `notices` show that older Ingresses keep all of these hosts on the tunnel `source`.
+    pub(super) fn is_kept_at(
+        &self,
+        source: &TunnelSource,
+        hosts: &BTreeSet<String>,
+        notices: &[Notice],
+    ) -> bool {
+        let name = self.of(source).and_then(ManagedTunnel::ours).map(|tunnel| &tunnel.name);
+        let kept = notices.iter().filter_map(|notice| match notice {
+            Notice::HostElsewhere { host, tunnel, .. } if Some(tunnel) == name => Some(host),
+            _ => None,
+        });
+        let kept: BTreeSet<&String> = kept.collect();
+        !kept.is_empty() && hosts.iter().all(|host| kept.contains(host))
+    }
+
+    /// Whether an in-flight write may still create ownership TXT records for these hosts. If one appeared after the
+    /// Ingress was deleted, the retained CNAME would be cleaned up with it.
+    pub(super) fn may_have_unlisted_owner_records(&self, hosts: &BTreeSet<String>) -> bool {
+        let holds = |id| {
+            self.zone(id).is_some_and(|(_, facts)| hosts.iter().any(|host| is_below(host, &facts.zone.name)))
+        };
+        self.records.iter().any(|(id, seen)| (seen.may_inherit_a_write || self.may_land(id)) && holds(id))
+    }
+
+    /// Warnings for the hosts whose records Cloudflare refused to delete. They do not block other Ingresses.
+    pub(super) fn not_removed(&self, hosts: &BTreeSet<String>) -> impl Iterator<Item = Notice> {
+        let refused = self.records.values().flat_map(|seen| &seen.not_removed);
+        refused
+            .filter(|(host, _)| hosts.contains(*host))
+            .map(|(host, why)| Notice::NotRemoved { host: host.clone(), why: why.clone() })
+    }
+
+    /// Whether the records are in sync in every zone that may contain these hosts.
+    pub(super) fn records_in_sync(
+        &self,
+        served: &ManagedTunnel,
+        hosts: &BTreeSet<String>,
+        since: u64,
+    ) -> bool {
+        let zones = served.account.as_ref().and_then(|account| self.zones.get(account));
+        let Some(AccountZones { zones, .. }) = zones else { return hosts.is_empty() };
+        let since = since.max(served.since);
+        let holds = |zone: &str| hosts.iter().any(|host| is_below(host, zone));
+        let looked_at = |id: &String| self.records.get(id).is_some_and(|seen| seen.is_in_sync(hosts, since));
+        zones.iter().filter(|facts| holds(&facts.zone.name)).all(|facts| looked_at(&facts.zone.id))
+    }
+
+    /// All notices for an Ingress.
+    pub(super) fn notices(
+        &self,
+        view: &RoutingView,
+        served: Option<&ManagedTunnel>,
+        one: &ExposedIngress,
+        since: u64,
+    ) -> Vec<Notice> {
+        let served = served.filter(|_| !one.is_held());
+        let mut seen = served.map(|served| self.sync_notices(view, served, one, since)).unwrap_or_default();
+        // An Ingress that is being deleted gets only the sync errors that block its deletion.
+        seen.retain(|notice| one.standing != IngressState::Going || matches!(notice, Notice::NotWritten(_)));
+        one.notices.iter().cloned().chain(seen).collect()
+    }
+
+    /// The notices for an Ingress from the reconciles of its tunnel and zones.
+    fn sync_notices(
+        &self,
+        view: &RoutingView,
+        served: &ManagedTunnel,
+        one: &ExposedIngress,
+        since: u64,
+    ) -> Vec<Notice> {
+        if let Some(notice) = served.blocking_notice() {
+            return vec![notice];
+        }
+        if let Some(tunnel) =
+            served.tunnel.as_ref().filter(|_| served.rules.is_deleted && one.standing == IngressState::Served)
+        {
+            return vec![Notice::TunnelDeleted(tunnel.name.clone())];
+        }
+        let (key, mut notices) = (&one.owner.key, Vec::new());
+        notices.extend(served.connector.clone());
+        notices.extend(served.rules.notices.get(key).into_iter().flatten().cloned());
+        notices.extend(served.rules.failure.clone().filter(|_| served.rules.at < Some(since)));
+        let Some(account) = &served.account else { return notices };
+        notices.extend(self.unlisted.get(account).cloned());
+        let hosts = one.hosts.clone().unwrap_or_default();
+        if self.is_preview() || self.zones.get(account).is_some_and(|listed| listed.at >= since) {
+            let inactive: BTreeSet<_> =
+                hosts.iter().filter_map(|host| self.inactive_zone(account, host)).collect();
+            notices.extend(inactive.into_iter().cloned().map(Notice::ZoneInactive));
+        }
+        let zones = self.zones_of(account).iter();
+        let ours = zones.filter(|facts| hosts.iter().any(|host| is_below(host, &facts.zone.name)));
+        for seen in ours.filter_map(|facts| self.records.get(&facts.zone.id)) {
+            notices.extend(
+                seen.failure
+                    .clone()
+                    .filter(|_| !seen.is_in_sync(&hosts, since) || !seen.frozen.is_disjoint(&hosts)),
+            );
+            notices.extend(seen.beaten.get(key).into_iter().flatten().cloned());
+        }
+        if let Some(desired_hosts) = self.declared(view, account).filter(|_| self.zones.contains_key(account))
+        {
+            let conflict = |zone: &Zone, host: &str| self.records.get(&zone.id)?.conflicts.get(host);
+            let names = self.zone_names(account);
+            let told = host_notices(&desired_hosts, &names, conflict);
+            let tags = one
+                .options
+                .as_ref()
+                .filter(|options| options.manages_dns)
+                .and_then(|options| options.attributes.tags.as_ref());
+            let is_its = |zone: &Zone| hosts.iter().any(|host| zone_of(host, &names) == Some(zone));
+            let untagged = self.zones_of(account).iter().filter(|facts| {
+                tags.is_some_and(|tags| !tags.is_empty()) && !facts.allows_tags() && is_its(&facts.zone)
+            });
+            notices.extend(untagged.map(|facts| Notice::TagsIgnored(facts.zone.name.clone())));
+            notices.extend(told.into_iter().map(|(_, notice)| notice));
+        }
+        notices
+    }
+}

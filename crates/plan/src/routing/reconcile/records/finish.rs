@@ -1,0 +1,122 @@
+//! Stores the result of a zone's reconcile, and chooses when to run the next one.
+
+use std::collections::BTreeMap;
+
+use cf_api::budget::Class;
+
+use super::{Batches, Context, Flow, Observed, Planned, Records};
+use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
+use crate::routing::Notice;
+use crate::routing::dns::zone::is_below;
+use crate::routing::dns::{HostOutcome, HostPlan};
+use crate::routing::index::last_sync::LastRecordsSync;
+use crate::routing::reconcile::progress::changed;
+use crate::{NextCheck, OwnerKey};
+
+impl Records {
+    /// Stores the result and queues the affected Ingresses and tunnels.
+    pub(super) fn finish(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+        let (Planned { plans, postponed, has_unknown_tunnels }, zone) =
+            (self.planned.take().unwrap_or_default(), &self.facts.zone);
+        if self.batches.star_refused && !std::mem::replace(&mut self.last(cx.index).hashes_wildcards, true) {
+            // Some writes may have been applied, so start over with a fresh list.
+            return Ok(NextCheck::Now(seen.class));
+        }
+        self.store_batches(cx);
+        let Batches { refused, failure, .. } = std::mem::take(&mut self.batches);
+        if self.detached.is_some() {
+            // The plans are outdated, so the result is left to a reconcile of the whole zone.
+            return failure.map_or(Ok(NextCheck::Now(seen.class)), |failure| Err(failure.into()));
+        }
+        let (may_land, is_whole) = (cx.index.may_land(&zone.id), self.elsewhere.is_empty());
+        let last = self.last(cx.index);
+        let rejection = |plan: &HostPlan| refused.get(&plan.host).map(|rejection| rejection.why.clone());
+        if failure.is_none() {
+            // If Cloudflare rejected the update, the CNAME still points to the old tunnel.
+            last.lead(
+                plans.iter().filter(|plan| !plan.is_owned || rejection(plan).is_none()),
+                &self.desired,
+                &self.tunnels,
+            );
+            let frozen =
+                self.desired.handed_over.union(&self.unconnected).filter(|host| is_below(host, &zone.name));
+            last.frozen = frozen.chain(postponed.iter().map(|leaving| &leaving.host)).cloned().collect();
+            last.frozen.extend(self.elsewhere.clone());
+            let before = std::mem::replace(&mut last.postponed, postponed).into_iter();
+            last.tunnels.extend(before.filter(|one| self.elsewhere.contains(&one.host)).map(|one| one.from));
+        }
+        if failure.is_none() && self.removal_waits.is_none() {
+            let with =
+                |is_it: fn(&HostOutcome) -> bool| plans.iter().filter(move |plan| is_it(&plan.outcome));
+            let let_go = with(|outcome| matches!(outcome, HostOutcome::LetGo { .. }));
+            last.not_removed =
+                let_go.filter_map(|plan| Some((plan.host.clone(), rejection(plan)?))).collect();
+            last.untouched =
+                with(|outcome| *outcome == HostOutcome::Frozen).map(|plan| plan.host.clone()).collect();
+            last.untouched.extend(self.elsewhere.clone());
+            last.desired_digest = is_whole.then_some(self.digest);
+            last.tunnels =
+                if may_land || !is_whole { std::mem::take(&mut last.tunnels) } else { self.leads_to() };
+            if with(|outcome| *outcome == HostOutcome::Waiting).count() == 0 {
+                last.in_sync_except(&self.elsewhere, self.view.at);
+            }
+        }
+        let news = self.store_conflicts(last, plans.iter().map(|plan| (plan, rejection(plan))));
+        // No event signals that a conflicting record was deleted in the dashboard, so poll.
+        let polls = has_unknown_tunnels
+            || last.conflicts.values().any(|outcome| !matches!(outcome, HostOutcome::Claimed { .. }));
+        last.failure.take_if(|_| is_whole);
+        last.due_for = last.due_for.filter(|digest| *digest != self.digest);
+        let has_news = !news.is_empty();
+        cx.index.wake_handed_over(cx.wakes);
+        cx.index.wake_ingresses(news, cx.wakes);
+        cx.index.wake_unreferenced_tunnels(cx.wakes);
+        match (failure, self.removal_waits) {
+            (Some(failure), _) => Err(failure.into()),
+            // A rules reconcile that ran in the meantime could not queue this zone, because it was already running.
+            _ if cx.index.may_depart(&self.account, &zone.id) => Ok(NextCheck::Now(seen.class)),
+            (_, Some(next)) => Ok(next),
+            _ if !self.unconnected.is_empty() => Ok(NextCheck::After(MOVE_RECHECK, Class::Drift)),
+            // A host that moves here from another installation is in conflict until that one has deleted its records.
+            _ if polls && has_news => Ok(NextCheck::After(NEW_CONFLICT_RECHECK, Class::Drift)),
+            // A detached reconcile queues the zone when it ends, and its backoff must keep growing.
+            _ if !is_whole => Ok(NextCheck::Unchanged),
+            _ if polls => Ok(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
+            _ => Ok(NextCheck::Drift),
+        }
+    }
+
+    /// Stores what keeps hosts from being served, given each plan with Cloudflare's rejection of it. Returns the
+    /// Ingresses whose warnings have changed.
+    fn store_conflicts<'p>(
+        &self,
+        last: &mut LastRecordsSync,
+        plans: impl Iterator<Item = (&'p HostPlan, Option<String>)>,
+    ) -> Vec<OwnerKey> {
+        let conflicts = plans.filter_map(|(plan, rejection)| match (&plan.outcome, rejection) {
+            (_, Some(why)) => Some((plan.host.clone(), HostOutcome::Rejected(why))),
+            (HostOutcome::Conflict(_) | HostOutcome::Claimed { is_elsewhere: true }, None) => {
+                Some((plan.host.clone(), plan.outcome.clone()))
+            }
+            _ => None,
+        });
+        let mut beaten: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();
+        for (key, notice) in &self.desired.beaten {
+            if matches!(notice, Notice::HostElsewhere { host, .. } if self.is_here(host)) {
+                beaten.entry(key.clone()).or_default().push(notice.clone());
+            }
+        }
+        for host in &self.unconnected {
+            for key in self.desired.named_by.get(host).into_iter().flatten() {
+                beaten.entry(key.clone()).or_default().push(Notice::MoveWaits(host.clone()));
+            }
+        }
+        let kept = last.conflicts.clone().into_iter().filter(|(host, _)| self.elsewhere.contains(host));
+        let conflicts = conflicts.chain(kept).collect();
+        let hosts = changed(&last.conflicts, &conflicts);
+        let named_by = hosts.iter().filter_map(|host| self.desired.named_by.get(host)).flatten().cloned();
+        let news = named_by.chain(changed(&last.beaten, &beaten)).collect();
+        (last.conflicts, last.beaten) = (conflicts, beaten);
+        news
+    }
+}

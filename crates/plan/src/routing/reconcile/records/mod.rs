@@ -1,0 +1,403 @@
+//! Reconciles the DNS records of the Ingress hosts in one zone.
+//!
+//! Lists the zone's records, plans each host with `dns::plan_zone`, and sends the writes through `batches`. A stale list
+//! is read again, and writes that might cut off traffic wait.
+
+mod detach;
+mod finish;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cf_api::budget::Class;
+use cf_api::error::Class as ErrorClass;
+use cf_api::items::Items;
+use kinds::hooks::domain_name::canonical;
+use kinds::limits::{dns_batch, dns_comment};
+use kinds::names::ingress::RECORD_KIND;
+
+use super::batches::{Batches, deletes};
+use super::takeover::is_connected;
+use super::{Context, Endpoint, Flow, Observed, ReconcileError, Step, Unit, end, send};
+use crate::limits::{CATCH_UP_DELAY, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
+use crate::routing::dns::audit::{self, ZoneState};
+use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
+use crate::routing::dns::record::{LiveRecord, reflected_in};
+use crate::routing::dns::zone::{Zone, is_below, zone_of};
+use crate::routing::dns::{
+    HostOutcome, HostPlan, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
+};
+use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership, ZoneInfo};
+use crate::routing::index::tunnels::ManagedTunnel;
+use crate::routing::index::view::{Routed, RoutingView};
+use crate::routing::index::{Index, Moment, TunnelSource};
+use crate::routing::mass_removal::Removal;
+use crate::routing::tunnel::handover::{LeavingHost, departures};
+use crate::{MemberId, NextCheck, Outcome};
+
+pub(super) struct Records {
+    view: RoutingView,
+    account: String,
+    /// The tunnel whose API token is used.
+    source: TunnelSource,
+    facts: ZoneInfo,
+    zones: Vec<Zone>,
+    /// The tunnels that kflare owns in the account.
+    tunnels: Vec<TunnelName>,
+    /// The tunnels whose ownership this zone's records may prove.
+    asked: Vec<(TunnelSource, TunnelName)>,
+    desired: DesiredHosts,
+    digest: u64,
+    began: Moment,
+    live: Option<Vec<LiveRecord>>,
+    planned: Option<Planned>,
+    /// Whether `batches` has its plans.
+    is_sending: bool,
+    /// When to retry the removals that are not confirmed yet.
+    removal_waits: Option<NextCheck>,
+    /// The hosts that stay on their tunnel until a cloudflared connects to the new one.
+    unconnected: BTreeSet<String>,
+    batches: Batches,
+    /// The hosts that detached reconciles were writing when this one began.
+    elsewhere: BTreeSet<String>,
+    /// The name of this reconcile, if it is detached.
+    detached: Option<MemberId>,
+}
+
+#[derive(Default)]
+struct Planned {
+    plans: Vec<HostPlan>,
+    /// The CNAME changes that wait until the old tunnel's rules are read.
+    postponed: Vec<LeavingHost>,
+    /// Whether some tunnels were not looked up because of `UNKNOWN_TUNNELS_MAX`.
+    has_unknown_tunnels: bool,
+}
+
+impl Unit for Records {
+    fn decide(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+        if self.live.is_none() {
+            self.live = Some(self.read(seen, cx)?);
+        }
+        if self.planned.is_none() {
+            self.planned = Some(self.plan(seen, cx)?);
+        }
+        if !self.is_sending {
+            self.hold_moves(seen, cx)?;
+            self.select(seen, cx)?;
+        }
+        let batch = self.batches.next(dns_batch(&self.facts.plan));
+        match seen.writer(&self.source)?.records(&self.facts.zone.id, batch)? {
+            Some(act) => send(act),
+            None => self.finish(seen, cx),
+        }
+    }
+
+    fn absorb(&mut self, outcome: Outcome, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        let (plans, desired): (Vec<&HostPlan>, _) = (self.batches.sending.iter().collect(), &self.desired);
+        if let Some(LastRecordsSync { synced, .. }) = cx.index.records.get(&self.facts.zone.id) {
+            let live = self.live.as_deref().unwrap_or_default();
+            let state = ZoneState { live, desired, synced, is_deleted: &|key| cx.index.is_deleted(key) };
+            cx.effects.changes.extend(audit::changes(&state, &plans, &outcome));
+        }
+        if !matches!(outcome, Outcome::Done(_)) {
+            let error = seen.failed(&outcome, &format!("write records of zone {}", self.facts.zone.name));
+            self.batches.failed(&outcome, error);
+            return Ok(());
+        }
+        cx.effects.freed_zone = plans.iter().any(|plan| deletes(plan)).then(|| self.facts.zone.id.clone());
+        let last = self.last(cx.index);
+        last.synced.applied(plans.iter().copied(), desired);
+        last.written.extend(plans.iter().map(|plan| (plan.host.clone(), (cx.now, plan.writes.clone()))));
+        Ok(())
+    }
+
+    fn detach(&mut self, cx: &mut Context<'_>) -> Option<MemberId> {
+        self.keep_only_sending(cx)
+    }
+
+    fn report(
+        &mut self,
+        done: &mut Result<NextCheck, ReconcileError>,
+        Context { index, wakes, .. }: &mut Context<'_>,
+    ) {
+        if let Some(name) = &self.detached {
+            self.last(index).detached.remove(name);
+        }
+        match done {
+            Ok(NextCheck::Wait) => self.last(index).due_for = None,
+            // The comparison for a change during the reconcile could not take this reconcile's writes into account.
+            Ok(NextCheck::Drift | NextCheck::Unchanged | NextCheck::After(_, Class::Drift))
+                if index.changes() > self.view.at =>
+            {
+                index.view().iter().for_each(|view| index.compare_desired(view, wakes));
+                index.wake_ingresses([], wakes);
+                index.wake_unreferenced_tunnels(wakes);
+            }
+            Ok(_) => {}
+            Err(error) => {
+                let last = self.last(index);
+                last.failure = Some(error.notice());
+                last.due_for = last.due_for.filter(|due| *due != self.digest);
+                index.wake_ingresses([], wakes);
+                if matches!(error.class, Some(ErrorClass::Forbidden | ErrorClass::NotFound)) {
+                    // List the zones again, so that Ingresses stop waiting for a zone that was deleted.
+                    index.wake_zones(&self.account, wakes);
+                }
+            }
+        }
+    }
+}
+
+impl Records {
+    pub(super) fn begin(zone: &str, class: Class, cx: &mut Context<'_>) -> Flow<Self> {
+        let begun = Self::snapshot(zone, class, cx);
+        if let (Err(_), Some(last)) = (&begun, cx.index.records.get_mut(zone)) {
+            last.due_for = None;
+        }
+        begun
+    }
+
+    /// Until kflare owns a tunnel in the account, records are read only to prove ownership.
+    fn snapshot(zone: &str, class: Class, cx: &mut Context<'_>) -> Flow<Self> {
+        let index = &*cx.index;
+        let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
+        let asks = |(source, served): (&TunnelSource, &ManagedTunnel)| match &served.taken {
+            TunnelOwnership::Asked { zones, .. } if zones.contains(zone) => {
+                Some((source.clone(), served.tunnel.clone()?))
+            }
+            _ => None,
+        };
+        let (asked, tunnels): (Vec<_>, _) =
+            (index.within(account).filter_map(asks).collect(), index.tunnels(account));
+        let Some(view) = index.view().filter(|_| !(tunnels.is_empty() && asked.is_empty())) else {
+            return end(NextCheck::Wait);
+        };
+        let desired = index.desired_hosts(&view, account).unwrap_or_default();
+        let source = index.writer(&desired, &view, account, &facts.zone);
+        let Some(source) = source.or_else(|| Some(asked.first()?.0.clone())) else {
+            return end(NextCheck::Wait);
+        };
+        let mut records = Self {
+            digest: index.digest(&desired, account, &facts.zone),
+            account: account.clone(),
+            zones: index.zone_names(account),
+            facts: facts.clone(),
+            began: cx.now,
+            view,
+            source,
+            tunnels,
+            asked,
+            desired,
+            live: None,
+            planned: None,
+            is_sending: false,
+            removal_waits: None,
+            unconnected: BTreeSet::new(),
+            batches: Batches::default(),
+            elsewhere: BTreeSet::new(),
+            detached: None,
+        };
+        for desired in records.desired.hosts.values_mut().filter(|_| !facts.allows_tags()) {
+            if let DesiredHost::Serve { attributes, .. } = desired {
+                attributes.tags = None;
+            }
+        }
+        let (is_preview, leads_to) = (index.is_preview(), records.leads_to());
+        let may_be_deleting = leads_to.iter().any(|tunnel| cx.may_be_deleting(tunnel));
+        let last = records.last(cx.index);
+        last.may_inherit_a_write |= last.at.is_none() && !is_preview;
+        last.begin(&records.desired, records.digest, leads_to);
+        records.elsewhere.extend(last.detached.values().flatten().map(|plan| plan.host.clone()));
+        (records.batches.doubted, records.batches.hung) = (last.doubted.clone(), last.hung.clone());
+        if class != Class::Drift || last.refused_at.is_some_and(|at| cx.now < at + REJECTED_HOST_RETRY) {
+            records.batches.refused = last.refused.clone();
+        }
+        if may_be_deleting { end(NextCheck::After(CATCH_UP_DELAY, class)) } else { Ok(records) }
+    }
+
+    fn last<'k>(&self, index: &'k mut Index) -> &'k mut LastRecordsSync {
+        index.records.entry(self.facts.zone.id.clone()).or_default()
+    }
+
+    fn is_here(&self, host: &str) -> bool {
+        zone_of(host, &self.zones).is_some_and(|zone| zone.id == self.facts.zone.id)
+    }
+
+    /// The IDs of the tunnels that the zone's hosts may point to once their records are in sync.
+    fn leads_to(&self) -> BTreeSet<String> {
+        let here = self.desired.hosts.iter().filter(|(host, _)| is_below(host, &self.facts.zone.name));
+        let tunnels = here.flat_map(|(_, desired_host)| match desired_host {
+            DesiredHost::Serve { tunnel, .. } => std::slice::from_ref(tunnel),
+            DesiredHost::Freeze => &self.tunnels,
+            DesiredHost::LetGo | DesiredHost::Retain => &[],
+        });
+        tunnels.map(|tunnel| tunnel.id.clone()).collect()
+    }
+
+    /// Lists the records, and uses them as evidence for the tunnels whose ownership is open.
+    fn read(&self, seen: &Observed, cx: &mut Context<'_>) -> Flow<Vec<LiveRecord>> {
+        let zone = &self.facts.zone;
+        let doing = format!("list the records of zone {}", zone.name);
+        let live = match seen.list(&self.source, Endpoint::Records(zone.id.clone()), &doing) {
+            // A token may see more zones than it can edit. Nothing is planned in this one, so nothing is written.
+            Err(Step::Done(Err(error)))
+                if error.class == Some(ErrorClass::Forbidden) && !self.is_needed(cx.index) =>
+            {
+                Vec::new()
+            }
+            listed => parse(listed?, cx),
+        };
+        // A list that lacks a recent write may be stale. After `READS_MAY_LAG`, the write counts as undone by others.
+        let (written, is_shown) = (&mut self.last(cx.index).written, reflected_in(&live));
+        written.retain(|_, (at, _)| self.began < *at + READS_MAY_LAG);
+        let missing = written
+            .iter()
+            .filter(|(host, (_, writes))| !self.elsewhere.contains(*host) && !writes.iter().all(&is_shown));
+        if let Some(age) = missing.map(|(_, (at, _))| cx.now.saturating_sub(*at)).min() {
+            return end(NextCheck::After(
+                age.min(READS_MAY_LAG.saturating_sub(age)).max(CATCH_UP_DELAY),
+                Class::Retry,
+            ));
+        }
+        drop(is_shown);
+        let at_hosts = live.iter().filter(|record| self.desired.hosts.contains_key(&record.name));
+        self.last(cx.index).addresses = at_hosts.map(|record| record.id.clone()).collect();
+        for (source, tunnel) in &self.asked {
+            cx.index.searched(source, &zone.id, proves_ownership(&live, &zone.name, tunnel), cx.wakes);
+        }
+        if self.tunnels.is_empty() { end(NextCheck::Wait) } else { Ok(live) }
+    }
+
+    /// Whether the zone may hold records of Ingresses: one has or had a host there, or a live rule has.
+    fn is_needed(&self, index: &Index) -> bool {
+        let routes = index.routes(&self.account).into_values().flatten().flat_map(BTreeMap::keys);
+        let named = self.desired.hosts.keys().chain(self.view.released.values().flatten());
+        // A token may lack DNS permissions on purpose if the Ingresses manage their own records.
+        let manages_dns =
+            |one: &&Routed| one.exposed.options.as_ref().is_none_or(|options| options.manages_dns);
+        let (managing, others): (Vec<_>, Vec<_>) = self.view.exposed.iter().partition(manages_dns);
+        let unmanaged = &hosts_of(&others) - &hosts_of(&managing);
+        named.chain(routes.map(|(host, _)| host)).any(|host| self.is_here(host) && !unmanaged.contains(host))
+            || index.records.get(&self.facts.zone.id).is_some_and(|last| last.synced.has_hosts())
+            || index
+                .predicted
+                .as_ref()
+                .is_some_and(|predicted| predicted.has_live_host(|host| self.is_here(host)))
+    }
+
+    fn plan(&self, seen: &Observed, cx: &mut Context<'_>) -> Flow<Planned> {
+        let (index, live) = (&*cx.index, self.live.as_deref().unwrap_or_default());
+        let mut deleted: BTreeSet<String> =
+            index.within(&self.account).flat_map(|(_, served)| served.deleted_tunnels.clone()).collect();
+        let scope = ZoneScope {
+            zone: &self.facts.zone,
+            zones: &self.zones,
+            desired_hosts: &self.desired,
+            tunnels: &self.tunnels,
+            deleted_tunnels: &deleted.clone(),
+            comments: index.config.comments.as_ref(),
+            comment_characters_max: dns_comment(&self.facts.plan),
+            hashes_wildcards: index
+                .records
+                .get(&self.facts.zone.id)
+                .is_some_and(|last| last.hashes_wildcards),
+        };
+        let mut unknown = unknown_tunnels(&scope, live).into_iter();
+        for id in unknown.by_ref().take(UNKNOWN_TUNNELS_MAX) {
+            deleted.extend(seen.is_deleted(&self.source, &id)?.then_some(id));
+        }
+        let unknown: BTreeSet<String> = unknown.collect();
+        let mut plans = plan_zone(&ZoneScope { deleted_tunnels: &deleted, ..scope }, live);
+        plans
+            .retain(|plan| index.config.domains.includes(&plan.host) && !self.elsewhere.contains(&plan.host));
+        let mut orphans = orphans(&scope, live);
+        orphans.retain(|name| self.desired.is_complete && index.config.domains.includes(name));
+        let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
+        cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
+            format!("CNAME {name} points at the tunnel, but no Ingress names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
+        }));
+        self.last(cx.index).synced.planned(&plans, &self.desired);
+        // Keep the ownership TXT record while the tunnel is unchecked. Without it, a CNAME to a deleted tunnel could
+        // never be proven to be kflare's again.
+        let unchecked = live.iter().filter(|record| record.tunnel().is_some_and(|id| unknown.contains(&id)));
+        let unchecked: BTreeSet<&String> = unchecked.map(|record| &record.name).collect();
+        plans.retain(|plan| {
+            !(matches!(plan.outcome, HostOutcome::LetGo { .. }) && unchecked.contains(&plan.host))
+        });
+        let mut postponed = departures(&plans, live, &self.desired);
+        if let Some(predicted) = &mut cx.index.predicted {
+            predicted.add_hosts(&self.facts.zone.name, &plans);
+            predicted.deleted_tunnels.extend(deleted);
+            postponed.clear();
+        }
+        if !postponed.is_empty() {
+            let (index, routes) = (&*cx.index, cx.index.routes(&self.account));
+            let desired = index.desired_hosts(&self.view, &self.account);
+            if desired
+                .is_none_or(|desired| index.digest(&desired, &self.account, &self.facts.zone) != self.digest)
+            {
+                // Rules that were read in the meantime changed the desired hosts.
+                return end(NextCheck::Now(seen.class));
+            }
+            let released: BTreeSet<&String> = self.view.released.values().flatten().collect();
+            postponed.retain(|leaving| leaving.may_cut_traffic(&routes) && !released.contains(&leaving.host));
+            plans.retain(|plan| !postponed.iter().any(|leaving| leaving.host == plan.host));
+        }
+        Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty() })
+    }
+
+    /// Drops the plans that would move a host from a connected tunnel to one without a cloudflared.
+    fn hold_moves(&mut self, seen: &Observed, cx: &Context<'_>) -> Flow<()> {
+        let Some(Planned { plans, .. }) = self.planned.as_mut().filter(|_| !cx.index.is_preview()) else {
+            return Ok(());
+        };
+        for LeavingHost { host, from, to } in
+            departures(plans, self.live.as_deref().unwrap_or_default(), &self.desired)
+        {
+            if let Some(to) = to
+                && self.tunnels.iter().any(|tunnel| tunnel.id == from)
+                && !is_connected(&self.source, &to, seen)?
+                && is_connected(&self.source, &from, seen)?
+                && !seen.is_deleted(&self.source, &from)?
+            {
+                self.unconnected.insert(host);
+            }
+        }
+        plans.retain(|plan| !self.unconnected.contains(&plan.host));
+        Ok(())
+    }
+
+    /// Hands the plans that may be written now to `batches`. Unconfirmed removals wait, but block nothing else.
+    fn select(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        let plans = self.planned.as_ref().map_or(&[][..], |planned| &planned.plans);
+        if plans.iter().any(|plan| !plan.writes.is_empty()) {
+            cx.wait_for_predecessor(seen)?;
+        }
+        let derived = plans.iter().filter(|plan| plan.is_derived()).map(|plan| plan.host.clone()).collect();
+        let removal =
+            Removal::of(derived, plans.iter().filter(|plan| plan.is_owned).count(), self.view.is_class_gone);
+        match cx.confirm(removal.as_ref(), self.view.at, seen) {
+            Err(Step::Done(Ok(next))) => self.removal_waits = Some(next),
+            confirmed => confirmed?,
+        }
+        self.batches.select(plans.iter().filter(|plan| self.removal_waits.is_none() || !plan.is_derived()));
+        self.is_sending = true;
+        Ok(())
+    }
+}
+
+fn hosts_of<'r>(all: &[&'r Routed]) -> BTreeSet<&'r String> {
+    all.iter().flat_map(|one| one.exposed.hosts.iter().flatten()).collect()
+}
+
+/// Parses the listed records, and flags those that a DNSRecord manages.
+pub(super) fn parse(listed: &Items, cx: &Context<'_>) -> Vec<LiveRecord> {
+    let mut live: Vec<LiveRecord> = listed.iter().filter_map(|item| LiveRecord::read(&item, false)).collect();
+    let claims = cx.resources.claims(RECORD_KIND, &live.iter().map(|record| &*record.id).collect::<Vec<_>>());
+    for record in &mut live {
+        record.is_claimed = claims.contains_key(&record.id);
+        if !record.name.is_ascii() {
+            record.name = canonical(&record.name);
+        }
+    }
+    live
+}

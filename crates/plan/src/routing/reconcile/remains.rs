@@ -1,0 +1,100 @@
+//! Finds what would still serve an Ingress after its finalizer is removed, in a tunnel that kflare may not write.
+//!
+//! No other reconcile tracks such a tunnel's rules and records, so they are read here, and only for a leaving Ingress.
+
+use std::collections::BTreeSet;
+
+use kinds::Resource;
+use kinds::names::DELETION_POLICY;
+use kinds::names::connector::PREDECESSOR;
+use kinds::names::ingress::{DISABLE_DNS_MANAGEMENT, TUNNEL_DOMAIN};
+
+use super::{Context, Endpoint, Flow, Observed, records};
+use crate::OwnerKey;
+use crate::routing::dns::record::{LiveRecord, tunnel_target};
+use crate::routing::dns::zone::is_below;
+use crate::routing::index::last_sync::TunnelOwnership;
+use crate::routing::index::tunnels::ManagedTunnel;
+use crate::routing::index::view::RoutingView;
+use crate::routing::tunnel::retained::{LiveRule, namespace_of};
+use crate::routing::tunnel::rules::{live_rules, summary};
+
+/// The ways to remove a rule or record of a tunnel that kflare has not taken.
+const ADVICE: &str = "delete it in Cloudflare, or set --adopt-tunnel-configuration if all of the tunnel's rules are this cluster's";
+
+/// Returns the reason why the finalizer must stay, if there is one. `view` holds only this Ingress.
+pub(super) fn find(
+    object: &Resource,
+    view: &RoutingView,
+    seen: &Observed,
+    cx: &Context<'_>,
+) -> Flow<Option<String>> {
+    let (index, key) = (&*cx.index, OwnerKey::ingress(object.key()));
+    if !index.deletion_guards || object.annotation(DELETION_POLICY) == Some("retain") {
+        return Ok(None);
+    }
+    let address = object.status_str("/loadBalancer/ingress/0/hostname").unwrap_or_default();
+    let has_served =
+        |one: &ManagedTunnel| one.tunnel.as_ref().is_some_and(|one| tunnel_target(&one.id) == address);
+    let last_used = index.served.iter().find(|(_, one)| has_served(one)).map(|(source, _)| source);
+    let Some(source) = last_used.or_else(|| view.exposed.first()?.source.as_ref()) else {
+        let hidden = view.class_tunnels.get(&key).filter(|tunnel| {
+            address.ends_with(TUNNEL_DOMAIN)
+                && (index.scope.has_selector || index.scope.excludes(&tunnel.namespace))
+        });
+        return Ok(hidden.map(|tunnel| {
+            format!("Tunnel {tunnel} may still serve this Ingress; include it in --watch-namespaces and --watch-selector")
+        }));
+    };
+    let Some(ManagedTunnel {
+        taken: TunnelOwnership::No(_),
+        tunnel: Some(tunnel),
+        account: Some(account),
+        ..
+    }) = index.of(source)
+    else {
+        return Ok(None);
+    };
+    let hosts = view.exposed.iter().filter_map(|one| one.exposed.hosts.as_ref());
+    let hosts: BTreeSet<&str> = hosts.chain(view.released.values()).flatten().map(String::as_str).collect();
+    let all = index.view().unwrap_or_default();
+    let staying = || all.exposed.iter().flat_map(|one| one.exposed.served());
+    let is_its = |rule: &LiveRule<'_>| {
+        let namespace = namespace_of(rule.service, &index.config.cluster_domain);
+        rule.service.contains("://")
+            && rule.host.map_or(last_used.is_some(), |host| hosts.contains(host))
+            && namespace.map_or(last_used.is_some(), |namespace| namespace == key.namespace)
+            && !staying().any(|other| rule.is_of(other) && rule.service == other.service)
+    };
+    let answer = seen.get(source, Endpoint::Configuration(tunnel.id.clone()), "read the tunnel's rules")?;
+    if let Some(rule) =
+        answer.iter().flat_map(|one| live_rules(&one["config"])).map(LiveRule::read).find(is_its)
+    {
+        let (name, rule) = (&tunnel.name, summary(&[rule.json]));
+        return Ok(Some(format!(
+            "tunnel {name:?}, which kflare does not manage, still has the rule {rule}; {ADVICE}"
+        )));
+    }
+    let is_its = |record: &LiveRecord| {
+        hosts.contains(record.name.as_str())
+            && record.tunnel().is_some_and(|id| id.eq_ignore_ascii_case(&tunnel.id))
+            && (last_used.is_some() || record.comment.contains(PREDECESSOR))
+            && !record.is_claimed
+            && !staying().any(|other| other.host.as_ref() == Some(&record.name))
+    };
+    let manages_dns = object.annotation(DISABLE_DNS_MANAGEMENT) != Some("true");
+    let zones = index.zone_names(account).into_iter();
+    for zone in zones.filter(|zone| manages_dns && hosts.iter().any(|host| is_below(host, &zone.name))) {
+        let listed = seen.list(
+            source,
+            Endpoint::Records(zone.id),
+            &format!("list the records of zone {}", zone.name),
+        )?;
+        if let Some(LiveRecord { name, .. }) = records::parse(listed, cx).into_iter().find(is_its) {
+            return Ok(Some(format!(
+                "CNAME {name} still points at a tunnel that kflare does not manage; {ADVICE}"
+            )));
+        }
+    }
+    Ok(None)
+}

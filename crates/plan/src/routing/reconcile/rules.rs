@@ -1,0 +1,462 @@
+//! Reconciles a tunnel's rules: reads them, assembles the list for all of its Ingresses, and writes it if it differs.
+//!
+//! Cloudflare does not say which rule it rejects, so a rejected list is followed by shorter ones.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use cf_api::budget::Class;
+use cf_api::error::Class as ErrorClass;
+use kinds::cloudflared::Configuration;
+use kinds::names::TUNNEL_TAKEN;
+use serde_json::{Value, json};
+
+use super::{Context, Endpoint, Flow, Observed, ReconcileError, Unit, end, may_land, send, takeover};
+use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
+use crate::routing::acts::OwnedTunnel;
+use crate::routing::backend::UNAVAILABLE;
+use crate::routing::dns::desired::TunnelName;
+use crate::routing::exposure::{HoldReason, IngressState};
+use crate::routing::host_ownership::{self, HostOwnership};
+use crate::routing::index::last_sync::{LastRulesSync, TunnelOwnership};
+use crate::routing::index::tunnels::ManagedTunnel;
+use crate::routing::index::view::{Routed, RoutingView};
+use crate::routing::index::{Index, TunnelSource};
+use crate::routing::mass_removal::Removal;
+use crate::routing::tunnel::attribution;
+use crate::routing::tunnel::audit::{TunnelState, rule_changes};
+use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routes};
+use crate::routing::tunnel::rules::{Assembled, NOT_FOUND, assemble_without_suspects, derived, live_rules};
+use crate::routing::{Change, ExposedIngress, Notice, assemble, change};
+use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
+
+pub(super) struct Rules {
+    source: TunnelSource,
+    tunnel: TunnelName,
+    view: RoutingView,
+    /// The Ingresses that the rules are assembled from.
+    exposed: Vec<ExposedIngress>,
+    /// The live configuration and its version.
+    live: (Lookup<Value>, i64),
+    /// The live routes with their owners.
+    routes: Routes,
+    /// The live rules to retain for handovers.
+    staying: RetainedRules,
+    /// When to reconcile again if the rules end up in sync.
+    next: NextCheck,
+    write: Option<PendingWrite>,
+    /// The lists to try if Cloudflare rejects this one, last first.
+    fallback: Fallback,
+    /// Whether a write was answered with 404. On reads, a deleted tunnel can look like one that has no rules yet.
+    not_found: Option<ReconcileError>,
+}
+
+struct PendingWrite {
+    assembled: Assembled,
+    config: Value,
+    /// The removal of rules whose host no Ingress mentions.
+    removal: Option<Removal>,
+}
+
+enum Fallback {
+    /// The list without the old routes of handovers. If both do not fit, a brief outage beats never applying the new.
+    WithoutHandovers,
+    /// The lists without the changes of some Ingresses, so that the others can still change.
+    WithoutSuspects,
+    /// Those of these lists that remain. The error is reported even if one succeeds, so that the full list is retried.
+    Remaining(Vec<Assembled>, ReconcileError),
+}
+
+impl Unit for Rules {
+    fn decide(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+        if let Some(error) = self.not_found.clone() {
+            self.stop_if_deleted(seen, cx)?;
+            return Err(error.into());
+        }
+        takeover::yield_to_resource(&self.source, &self.tunnel.id, seen, cx)?;
+        if self.write.is_none() {
+            self.read(seen, cx)?;
+            self.learn_served_hosts(cx)?;
+        }
+        let owned =
+            takeover::owned((&self.source, &self.tunnel.id), self.live_rules(), &self.view, seen, cx)?;
+        if self.write.is_none() {
+            self.plan(seen, cx)?;
+        }
+        let Some(write) = &self.write else { return Ok(self.next) };
+        if !matches!(self.fallback, Fallback::Remaining(..)) {
+            cx.confirm(write.removal.as_ref(), self.view.at, seen)?;
+        }
+        let config = write.config.clone();
+        self.write.iter_mut().for_each(|write| write.removal = None);
+        cx.wait_for_predecessor(seen)?;
+        send(seen.writer(&self.source)?.configuration(&owned, config)?)
+    }
+
+    fn absorb(&mut self, outcome: Outcome, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        let Some(PendingWrite { assembled, .. }) = self.write.take() else {
+            let Outcome::Done(Reply::Kubernetes(object)) = &outcome else {
+                return Err(seen.failed(&outcome, takeover::RECORDING).into());
+            };
+            let owned = OwnedTunnel::recorded(object.annotation(TUNNEL_TAKEN), &self.tunnel.id);
+            let owned = owned.ok_or_else(|| seen.failed(&outcome, takeover::RECORDING))?;
+            cx.index.set_ownership(&self.source, TunnelOwnership::Yes(owned), cx.wakes);
+            return Ok(());
+        };
+        self.audit(&assembled, &outcome, cx);
+        if let Outcome::Done(Reply::Cloudflare(answer)) = &outcome {
+            self.live.1 = answer["version"].as_i64().unwrap_or(self.live.1);
+            return self.in_sync(assembled, seen, cx);
+        }
+        let error = seen.failed(&outcome, "write the tunnel's rules");
+        match error.class {
+            _ if may_land(&outcome) => {
+                if matches!(self.fallback, Fallback::WithoutSuspects) {
+                    // Only now: had this list been rejected too, the old routes would still need their records.
+                    self.forget_dropped_routes(&assembled, cx);
+                }
+                Err(error.into())
+            }
+            Some(ErrorClass::Invalid) => self.fall_back(error, seen, cx),
+            Some(ErrorClass::NotFound) => {
+                cx.index.tunnel_is_missing(&self.source, cx.wakes);
+                self.not_found = Some(error);
+                Ok(())
+            }
+            _ => Err(error.into()),
+        }
+    }
+
+    fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut Context<'_>) {
+        if let Fallback::Remaining(_, rejection) = &self.fallback {
+            *done = Err(rejection.clone());
+            cx.effects.served_paths = None;
+        }
+        if let (Err(error), Some(last)) = (done, self.last(cx.index)) {
+            (last.failure, last.is_locked_out) = (Some(error.notice()), error.is_about_credentials());
+            cx.index.wake_ingresses([], cx.wakes);
+        }
+    }
+}
+
+impl Rules {
+    pub(super) fn begin(id: &str, class: Class, cx: &mut Context<'_>) -> Flow<Self> {
+        let (Some(source), Some(view)) = (cx.index.source_of(id).cloned(), cx.index.view()) else {
+            return end(NextCheck::Forget);
+        };
+        let Some(served) = cx.index.served.get_mut(&source) else { return end(NextCheck::Forget) };
+        let Some(tunnel) = served.tunnel.clone() else { return end(NextCheck::Forget) };
+        served.may_hold = !served.rules.awaited.is_empty()
+            || view.exposed.iter().any(|one| one.exposed.is_held() && one.is_prepared());
+        // Queue changed zones right away, so that an unreadable tunnel does not block DNS records.
+        cx.index.compare_desired(&view, cx.wakes);
+        let is_served = |one: &Routed| {
+            one.source.as_ref() == Some(&source) && one.exposed.standing == IngressState::Served
+        };
+        if view.exposed.iter().any(is_served) && cx.may_be_deleting(id) {
+            return end(NextCheck::After(CATCH_UP_DELAY, class));
+        }
+        Ok(Self {
+            exposed: view.through(&source),
+            source,
+            tunnel,
+            view,
+            live: (Lookup::Unread, 0),
+            routes: Routes::new(),
+            staying: RetainedRules::new(),
+            next: NextCheck::Drift,
+            write: None,
+            fallback: Fallback::WithoutHandovers,
+            not_found: None,
+        })
+    }
+
+    /// The tunnel's state in the index, or `None` if the source has switched to another tunnel in the meantime.
+    fn last<'k>(&self, index: &'k mut Index) -> Option<&'k mut LastRulesSync> {
+        let served = index.served.get_mut(&self.source)?;
+        (served.tunnel.as_ref() == Some(&self.tunnel)).then_some(&mut served.rules)
+    }
+
+    fn live_rules(&self) -> &[Value] {
+        self.live.0.found().map(live_rules).unwrap_or_default()
+    }
+
+    /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,
+    /// so it returns 503 instead.
+    fn keepable_rules(&self, index: &Index) -> Cow<'_, [Value]> {
+        let mut rules = Cow::Borrowed(self.live_rules());
+        for (at, rule) in self.live_rules().iter().enumerate() {
+            if let (Some(connector), Some(file)) =
+                (&index.config.connector, rule["originRequest"]["caPool"].as_str())
+                && !(file.is_empty() || connector.may_have_file(file))
+                && let Some(Value::Object(rule)) = rules.to_mut().get_mut(at)
+            {
+                rule.remove("originRequest");
+                rule.insert("service".to_owned(), json!(UNAVAILABLE));
+            }
+        }
+        rules
+    }
+
+    /// Reads the configuration. Ends the reconcile if the tunnel is deleted, or the response predates our last write.
+    fn read(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        let (written, is_deleted) =
+            self.last(cx.index).map_or((0, false), |last| (last.version, last.is_deleted));
+        if is_deleted {
+            return self.stop(seen, cx);
+        }
+        let endpoint = Endpoint::Configuration(self.tunnel.id.clone());
+        let Some(answer) = seen.get(&self.source, endpoint, "read the tunnel's rules")? else {
+            self.stop_if_deleted(seen, cx)?;
+            cx.index.tunnel_is_missing(&self.source, cx.wakes);
+            return end(NextCheck::Wait);
+        };
+        let config = answer.get("config").filter(|config| config.is_object()).cloned();
+        self.live =
+            (config.map_or(Lookup::Missing, Lookup::Found), answer["version"].as_i64().unwrap_or_default());
+        if let Some(predicted) = &mut cx.index.predicted {
+            predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(|| self.live.0.clone());
+        }
+        if self.live.1 < written {
+            // A deleted tunnel permanently responds as if it never had rules.
+            self.stop_if_deleted(seen, cx)?;
+            return end(NextCheck::After(READS_MAY_LAG, Class::Retry));
+        }
+        Ok(())
+    }
+
+    /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.
+    fn learn_served_hosts(&mut self, Context { index, wakes, .. }: &mut Context<'_>) -> Flow<()> {
+        if index.config.host_ownership != HostOwnership::Namespace {
+            return Ok(());
+        }
+        if self.last(index).is_some_and(|last| last.served_hosts.is_none()) {
+            let view = index.view_without_host_ownership().unwrap_or_default();
+            let all = view.exposed.iter().map(|one| &one.exposed);
+            let served =
+                host_ownership::served_by_rules(self.live_rules(), all, &index.config.cluster_domain);
+            if let Some(last) = self.last(index) {
+                last.served_hosts = Some(served);
+            }
+            index.wake_rules(wakes);
+            return end(NextCheck::Wait);
+        }
+        // A tunnel that cannot be read is not waited for, so that it does not block the others.
+        let is_unread = |one: &ManagedTunnel| {
+            one.rules.served_hosts.is_none()
+                && one.failure.is_none()
+                && one.rules.failure.is_none()
+                && !one.was_never_ours()
+        };
+        if index.served.values().any(is_unread) { end(NextCheck::Wait) } else { Ok(()) }
+    }
+
+    fn stop_if_deleted(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        if !seen.is_deleted(&self.source, &self.tunnel.id)? {
+            return Ok(());
+        }
+        cx.index.tunnel_is_missing(&self.source, cx.wakes);
+        self.last(cx.index).into_iter().for_each(|last| last.is_deleted = true);
+        self.stop(seen, cx)
+    }
+
+    /// Ends the reconcile of a deleted tunnel. It has no rules, so Ingresses that are being deleted need not wait.
+    fn stop(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        self.next = NextCheck::Resync;
+        let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.config.cluster_domain);
+        let ended = self.in_sync(nothing, seen, cx);
+        cx.effects.served_paths = None;
+        cx.index.wake_every_ingress(cx.wakes);
+        ended
+    }
+
+    /// Assembles the rules of all Ingresses plus those retained for handovers. A preview retains none.
+    fn plan(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        let is_own_write = cx.index.unanswered.contains_key(&seen.member);
+        if !cx.index.is_preview()
+            && let Some(last) = self.last(cx.index)
+        {
+            let is_replaced =
+                |synced| self.live.1 > last.version && change(&self.live.0, synced) != Change::Nothing;
+            if !is_own_write && last.synced.as_deref().is_some_and(is_replaced) {
+                let is_new =
+                    last.overwrites.len() < OVERWRITES_REPORTED && last.overwrites.insert(self.live.1);
+                cx.effects.is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
+                if is_new && cx.effects.is_overwritten {
+                    cx.effects.warnings.push(Notice::RulesOverwritten.to_string());
+                }
+            } else if seen.class == Class::Drift {
+                last.overwrites.clear();
+            }
+            let mut before = std::mem::take(&mut last.going);
+            before.extend(last.routes.take().into_iter().flatten());
+            self.routes = live_routes(self.live_rules(), &before);
+            last.routes = Some(self.routes.clone());
+            let (staying, left) = cx.index.stay(&self.view, &self.source, cx.now);
+            (self.staying, self.next) =
+                (staying, left.map_or(self.next, |left| NextCheck::After(left, Class::Drift)));
+        }
+        self.attribute(cx);
+        let whole = assemble(
+            &self.exposed,
+            &self.keepable_rules(cx.index),
+            &self.staying,
+            &cx.index.config.cluster_domain,
+        );
+        let is_new = |one: &ExposedIngress| one.standing == IngressState::Held(HoldReason::MissingFinalizer);
+        let is_unused = self.live_rules().is_empty() && self.view.released.is_empty();
+        if is_unused && !self.exposed.is_empty() && self.exposed.iter().all(is_new) && !cx.index.is_preview()
+        {
+            // The first finalizer queues the rules again, so cloudflared does not start with only the 404.
+            cx.index.wake_ingresses([], cx.wakes);
+            return end(NextCheck::Wait);
+        }
+        self.forget_dropped_routes(&whole, cx);
+        self.propose(whole, seen, cx)
+    }
+
+    /// Tells the held Ingresses which rules are not theirs, and adds placeholders for those that are not watched.
+    fn attribute(&mut self, cx: &mut Context<'_>) {
+        let may_keep = cx.index.keeps_unwatched() || self.exposed.iter().any(ExposedIngress::is_held);
+        let Some(ManagedTunnel { rules: last, .. }) = cx.index.of(&self.source).filter(|_| may_keep) else {
+            return;
+        };
+        let served = Arc::new(attribution::of_served(last, &self.view));
+        for held in self.exposed.iter_mut().filter(|one| one.is_held()) {
+            held.known_rules.get_or_insert_with(|| Arc::clone(&served));
+        }
+        let unwatched = attribution::unwatched(self.live_rules(), &served, &self.view, cx.index);
+        let new = unwatched.iter().filter(|one| !last.held.contains(&one.owner.key));
+        cx.effects.warnings.extend(new.map(attribution::warning));
+        self.exposed.extend(unwatched);
+    }
+
+    /// Makes `assembled` the next write. Ends the reconcile if the tunnel has these rules already.
+    fn propose(&mut self, assembled: Assembled, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        let (config, removed) = match change(&self.live.0, &assembled.rules) {
+            Change::Put { config, removed } => (config, removed),
+            // cloudflared that starts without a configuration may never load a later one.
+            Change::Nothing if self.live.0 == Lookup::Missing && cx.index.config.connector.is_some() => {
+                (json!({ "ingress": [{ "service": NOT_FOUND }] }), Vec::new())
+            }
+            Change::Nothing => return self.in_sync(assembled, seen, cx),
+            Change::Unknown(why) => {
+                return Err(ReconcileError::fault(format!("cannot read the tunnel's rules: {why}")).into());
+            }
+        };
+        // cloudflared would keep its previous configuration, which would block updates for every host of the tunnel.
+        Configuration::read(&config).map_err(|refusal| {
+            ReconcileError::fault(format!(
+                "the tunnel's rules were not written because cloudflared would reject them: {refusal}"
+            ))
+        })?;
+        if !removed.is_empty() && cx.index.is_partial {
+            // The rules may belong to Ingresses that are not in the index.
+            return self.in_sync(assembled, seen, cx);
+        }
+        let host = |rule: &Value| rule["hostname"].as_str().unwrap_or_default().to_owned();
+        let standing = self.live_rules().iter().map(host).collect::<BTreeSet<_>>().len();
+        let hosts = derived(&removed, &self.exposed).into_iter().map(host).collect();
+        let removal = Removal::of(hosts, standing, self.view.is_class_gone);
+        self.write = Some(PendingWrite { assembled, config, removal });
+        Ok(())
+    }
+
+    /// Proposes the next shorter list after Cloudflare rejected one as invalid.
+    fn fall_back(&mut self, error: ReconcileError, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        let domain = &cx.index.config.cluster_domain;
+        if matches!(self.fallback, Fallback::WithoutHandovers) {
+            self.fallback = Fallback::WithoutSuspects;
+            let least = cx.index.required_rules(&self.view, &self.source, &self.staying);
+            if let Some(least) = least.filter(|least| *least != self.staying) {
+                return self.propose(
+                    assemble(&self.exposed, &self.keepable_rules(cx.index), &least, domain),
+                    seen,
+                    cx,
+                );
+            }
+        }
+        if matches!(self.fallback, Fallback::WithoutSuspects) {
+            let live = (&*self.keepable_rules(cx.index), &self.routes);
+            let lists =
+                assemble_without_suspects(&self.exposed, live, &self.staying, domain, &error.notice());
+            self.fallback = Fallback::Remaining(lists, error.clone());
+        }
+        match &mut self.fallback {
+            Fallback::Remaining(lists, _) if !lists.is_empty() => {
+                let list = lists.remove(0);
+                self.propose(list, seen, cx)
+            }
+            _ => Err(error.into()),
+        }
+    }
+
+    /// Stops counting the routes of hosts that `assembled` drops, so that no DNS record is pointed here while the write
+    /// may take effect. Hosts that only change paths are kept.
+    fn forget_dropped_routes(&self, assembled: &Assembled, cx: &mut Context<'_>) {
+        let hosts: BTreeSet<String> = routes(&assembled.rules).into_keys().map(|(host, _)| host).collect();
+        if let Some(LastRulesSync { routes: Some(routes), going, .. }) = self.last(cx.index) {
+            going.extend(routes.extract_if(.., |(host, _), _| !hosts.contains(host)));
+        }
+        cx.index.compare_desired(&self.view, cx.wakes);
+    }
+
+    fn audit(&self, assembled: &Assembled, outcome: &Outcome, cx: &mut Context<'_>) {
+        let served = cx.index.of(&self.source);
+        let state = TunnelState {
+            tunnel: &self.tunnel,
+            live: self.live_rules(),
+            synced: served.and_then(|served| served.rules.synced.as_deref()),
+            is_newly_owned: served.is_some_and(|served| !served.is_inherited()),
+            ingresses: &self.exposed,
+            is_deleted: &|key| cx.index.is_deleted(key),
+        };
+        cx.effects.changes.extend(rule_changes(&state, &assembled.rules, outcome));
+    }
+
+    /// Records that the rules are in sync with the view, queues the reconciles that were waiting for that, and ends
+    /// this one.
+    fn in_sync(&self, assembled: Assembled, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+        let routes = (!cx.index.is_preview()).then(|| routes(&assembled.rules));
+        let is_by_namespace = cx.index.config.host_ownership == HostOwnership::Namespace;
+        let Some(last) = self.last(cx.index) else { return end(self.next) };
+        let (outdone, is_first) = (assembled.outdone(), last.at.is_none());
+        let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
+        let warned = self.exposed.iter().filter(|one| is_overwritten && one.standing == IngressState::Served);
+        let warned = warned.map(|one| (one.owner.key.clone(), Notice::RulesOverwritten));
+        let mut notices: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();
+        for (key, notice) in
+            assembled.notices.into_iter().chain(host_ownership::notices(&self.exposed)).chain(warned)
+        {
+            notices.entry(key).or_default().push(notice);
+        }
+        let news = super::progress::changed(&last.notices, &notices);
+        *last = LastRulesSync {
+            at: Some(self.view.at),
+            kept_hosts: assembled.kept_hosts,
+            routes,
+            notices,
+            outdone,
+            failure: None,
+            is_locked_out: false,
+            served_hosts: is_by_namespace.then(|| host_ownership::served_by(&self.exposed)),
+            version: self.live.1,
+            held: self.exposed.iter().filter(|one| one.is_held()).map(|one| one.owner.key.clone()).collect(),
+            synced: Some(assembled.rules.into()),
+            ..std::mem::take(last)
+        };
+        let Context { index, wakes, .. } = cx;
+        // If a delayed removal was cancelled and is later planned again, its delay starts over.
+        index.pending_removals.delay(&seen.member, None, cx.now);
+        index.compare_desired(&self.view, wakes);
+        index.wake_ingresses(news, wakes);
+        index.wake_handed_over(wakes);
+        index.wake_unreferenced_tunnels(wakes);
+        if is_first {
+            index.wake_connector(&self.source, wakes);
+        }
+        cx.effects.served_paths = Some(self.view.exposed.iter().map(|one| one.exposed.served().len()).sum());
+        end(self.next)
+    }
+}

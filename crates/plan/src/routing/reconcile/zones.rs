@@ -1,0 +1,117 @@
+//! Lists the zones of a Cloudflare account, so that each Ingress host can be matched to its zone.
+
+use cf_api::budget::Class;
+use kinds::hooks::domain_name::canonical;
+use serde_json::Value;
+
+use super::{Context, Endpoint, Flow, Observed, ReconcileError, Unit, end};
+use crate::NextCheck;
+use crate::limits::POLL_INTERVAL_MAX;
+use crate::model::unit::Projection;
+use crate::routing::dns::zone::{Zone, zone_of};
+use crate::routing::index::TunnelSource;
+use crate::routing::index::last_sync::{AccountZones, ZoneInfo};
+
+pub(super) struct Zones {
+    account: String,
+    /// The tunnel whose API token is used.
+    source: TunnelSource,
+    /// The change counter before the list was requested.
+    at: u64,
+}
+
+impl Zones {
+    pub(super) fn begin(account: &str, Context { index, .. }: &mut Context<'_>) -> Flow<Self> {
+        // The token of any working tunnel in the account can list the zones for all of them.
+        let source = index.within(account).min_by_key(|(_, served)| served.failure.is_some());
+        let Some(source) = source.map(|(source, _)| source.clone()) else {
+            index.zones.remove(account);
+            index.unlisted.remove(account);
+            return end(NextCheck::Forget);
+        };
+        Ok(Self { account: account.to_owned(), source, at: index.changes() })
+    }
+}
+
+impl Unit for Zones {
+    fn decide(&mut self, seen: &Observed, Context { index, wakes, .. }: &mut Context<'_>) -> Flow<NextCheck> {
+        let account = &self.account;
+        let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
+        // An account can list several zones of one name. The last gets the records, and the others are only cleaned up.
+        let mut listed: Vec<Value> = listed.iter().collect();
+        listed.sort_by_key(|item| {
+            (item["status"] == "active", item["status"] != "moved", item["id"].to_string())
+        });
+        let mut zones: Vec<ZoneInfo> = listed.iter().filter_map(zone_info).collect();
+        zones.retain(|one| index.config.domains.overlaps(&one.zone.name));
+        let before = index.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
+        index.unlisted.remove(account);
+        let Some(view) = index.view() else { return Ok(NextCheck::Drift) };
+        let is_newer = before.as_ref().is_some_and(|before| before.at < self.at);
+        if before.as_ref().is_none_or(|before| before.zones != zones) {
+            let mut gone = before.map(|before| before.zones).unwrap_or_default();
+            gone.retain(|old| zones.iter().all(|one| one.zone.id != old.zone.id));
+            gone.iter().for_each(|old| drop(index.records.remove(&old.zone.id)));
+            index.compare_desired(&view, wakes);
+            index.wake_handed_over(wakes);
+            // Records in the new zones may prove ownership of a tunnel.
+            let open = index.within(account).filter(|(_, served)| served.ours().is_none());
+            for source in &open.map(|(source, _)| source.clone()).collect::<Vec<_>>() {
+                gone.iter().for_each(|old| index.searched(source, &old.zone.id, false, wakes));
+                index.wake_rules_of(source, wakes);
+            }
+            index.wake_ingresses(view.exposed.iter().map(|one| one.exposed.owner.key.clone()), wakes);
+        }
+        // The warning about an inactive zone waits for a list that is newer than the Ingress.
+        let inactive = view.exposed.iter().filter(|_| is_newer).map(|one| &one.exposed);
+        let inactive =
+            inactive.filter(|one| one.named_hosts().any(|host| index.inactive_zone(account, host).is_some()));
+        wakes.extend(inactive.map(|one| Projection::IngressObject.member(one.owner.key.key())));
+        let names = index.zone_names(account);
+        let is_its = |source: &TunnelSource| index.within(account).any(|(one, _)| one == source);
+        let its = view.exposed.iter().filter(|one| one.source.as_ref().is_none_or(is_its));
+        // No event signals that a host's zone was added in the dashboard.
+        match its
+            .flat_map(|one| one.exposed.hosts.iter().flatten())
+            .any(|host| zone_of(host, &names).is_none())
+        {
+            true => Ok(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
+            false => Ok(NextCheck::Drift),
+        }
+    }
+
+    fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut Context<'_>) {
+        // If an earlier list is cached, records can still be written, so Ingresses get no warning.
+        if let Err(error) = done
+            && error.again != NextCheck::Wait
+            && !cx.index.zones.contains_key(&self.account)
+        {
+            cx.index.unlisted.insert(self.account.clone(), error.notice());
+            cx.index.wake_ingresses([], cx.wakes);
+        }
+    }
+}
+
+fn zone_info(item: &Value) -> Option<ZoneInfo> {
+    // Cloudflare lists an international zone in Unicode, while hosts are in punycode.
+    let zone = Zone { id: item["id"].as_str()?.to_owned(), name: canonical(item["name"].as_str()?) };
+    Some(ZoneInfo {
+        inactive: inactive(&zone.name, item),
+        zone,
+        plan: item["plan"]["legacy_id"].as_str().unwrap_or_default().to_owned(),
+    })
+}
+
+fn inactive(name: &str, item: &Value) -> Option<String> {
+    let servers: Vec<&str> =
+        item["name_servers"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+    let (state, fix) = match item["status"].as_str()? {
+        "active" if item["paused"] == true => ("paused", "resume it in Cloudflare".to_owned()),
+        "active" => return None,
+        status if servers.is_empty() || item["type"] == "partial" => {
+            (status, "finish its setup in Cloudflare".to_owned())
+        }
+        status => (status, format!("set its name servers at the registrar to {}", servers.join(", "))),
+    };
+    Some(format!("zone {name:?} is {state}, so visitors do not reach the tunnel; {fix}"))
+}

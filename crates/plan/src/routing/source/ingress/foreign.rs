@@ -1,0 +1,257 @@
+//! Recognizes the annotations of other ingress controllers, which charts often set by default.
+//!
+//! kflare reads ingress-nginx's annotations for regular expressions and canaries. It does not implement the others,
+//! and warns about those that restrict access or change routing. Those that only tune a proxy are ignored.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use kinds::names::ingress as key;
+
+use super::annotations::IngressOptions;
+use super::objects::Metadata;
+
+/// The annotation prefixes of ingress-nginx. Old versions used the second, as do Traefik 1 and HAProxy.
+const NGINX: [&str; 2] = ["nginx.ingress.kubernetes.io/", "ingress.kubernetes.io/"];
+
+/// The annotation prefixes of other controllers.
+const OTHERS: [&str; 14] = [
+    "k8s.apisix.apache.org/",
+    "ingress.pomerium.io/",
+    "appgw.ingress.kubernetes.io/",
+    "traefik.ingress.kubernetes.io/",
+    "traefik.frontend.",
+    "traefik.backend.",
+    "haproxy.org/",
+    "haproxy.com/",
+    "haproxy-ingress.github.io/",
+    "haproxy.router.openshift.io/",
+    "nginx.org/",
+    "nginx.com/",
+    "konghq.com/",
+    "alb.ingress.kubernetes.io/",
+];
+
+const USE_REGEX: &str = "use-regex";
+const CANARY: &str = "canary";
+
+/// The values that switch a feature off.
+const OFF: [&str; 3] = ["", "false", "off"];
+
+/// A feature of another controller. Variants are in the order of the warning, with access restrictions first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Feature {
+    Authentication,
+    SourceAddresses,
+    EntryPoints,
+    Firewall,
+    RateLimits,
+    Middleware,
+    Snippets,
+    Passthrough,
+    BackendProtocol,
+    BackendCertificate,
+    HostHeader,
+    Rewrites,
+    Redirects,
+    HttpsRedirect,
+    Canary,
+    Affinity,
+    Headers,
+    Routing,
+}
+
+/// The annotation names of each feature, without their prefix and separated by spaces. A leading or trailing `*`
+/// matches any text. The first match counts.
+const FEATURES: [(Feature, &str); 18] = [
+    (
+        Feature::Authentication,
+        "auth-* auth.* oauth* basic-auth-* jwt-* satisfy client-ca router.tls.options mutual-authentication policies \
+         policy allowed_*",
+    ),
+    (
+        Feature::SourceAddresses,
+        "whitelist* allowlist* allow-list blacklist* denylist* deny-list ip_whitelist ip_allowlist inbound-cidrs \
+         blocklist* scheme use-private-ip",
+    ),
+    (Feature::EntryPoints, "router.entrypoints frontend-entry-points entrypoints"),
+    (Feature::Firewall, "enable-modsecurity enable-owasp-core-rules modsecurity-snippet waf*"),
+    (
+        Feature::RateLimits,
+        "limit-rps limit-rpm limit-connections rate-limit* global-rate-limit limit-req-rate",
+    ),
+    (Feature::Middleware, "router.middlewares service.middlewares plugins"),
+    (Feature::Snippets, "*-snippet *-snippets config-backend"),
+    (Feature::Passthrough, "ssl-passthrough"),
+    (
+        Feature::BackendProtocol,
+        "backend-protocol secure-backends grpc-backend protocol service.serversscheme server-ssl server-proto \
+         ssl-services grpc-services",
+    ),
+    (
+        Feature::BackendCertificate,
+        "proxy-ssl-secret proxy-ssl-verify secure-verify-ca-secret secure-crt-secret server-ca server-crt \
+         service.serverstransport",
+    ),
+    (Feature::HostHeader, "upstream-vhost set-host"),
+    (
+        Feature::Rewrites,
+        "rewrite-target rewrites path-rewrite request-modifier strip-path x-forwarded-prefix rule-type rule.type \
+         proxy-redirect-from proxy-redirect-to proxy-cookie-domain proxy-cookie-path",
+    ),
+    (Feature::HttpsRedirect, "ssl-redirect force-ssl-redirect redirect-to-https redirect-entry-point"),
+    (
+        Feature::Redirects,
+        "app-root permanent-redirect temporal-redirect from-to-www-redirect request-redirect redirect-* redirect.*",
+    ),
+    (Feature::Canary, "canary canary-* service-weights blue-green-*"),
+    (
+        Feature::Affinity,
+        "affinity upstream-hash-by service.sticky.cookie cookie-persistence sticky-cookie-services \
+         loadbalancer.stickiness",
+    ),
+    (
+        Feature::Headers,
+        "enable-cors cors-enable custom-headers custom-request-headers custom-response-headers headers \
+         request-set-header response-set-header",
+    ),
+    (
+        Feature::Routing,
+        "server-alias* default-backend custom-http-errors error-pages mirror-target mirror-uri router.priority \
+         router.pathmatcher route-acl path-type http-header-match* allowed-hosts actions.* conditions.*",
+    ),
+];
+
+/// The annotations of one Ingress that kflare does not enforce, by feature.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unenforced(BTreeMap<Feature, Vec<String>>);
+
+/// Whether kflare reads the annotation or may warn about it.
+pub(crate) fn is_relevant(key: &str) -> bool {
+    name_of(key) == Some(USE_REGEX) || feature_of(key).is_some()
+}
+
+/// Whether the Ingress asks ingress-nginx to read its paths as regular expressions.
+pub(crate) fn uses_regex(metadata: &Metadata) -> bool {
+    is_true(metadata, USE_REGEX)
+}
+
+/// Whether the Ingress is meant to get only a share of another Ingress's requests.
+pub(crate) fn is_canary(metadata: &Metadata) -> bool {
+    is_true(metadata, CANARY)
+}
+
+/// Returns the annotations that ask for something that neither kflare nor its own `options` provide.
+pub(crate) fn unenforced(metadata: &Metadata, options: &IngressOptions) -> Option<Unenforced> {
+    let mut found: BTreeMap<Feature, Vec<String>> = BTreeMap::new();
+    for (key, value) in &metadata.annotations {
+        let Some(feature) = feature_of(key) else { continue };
+        let is_idle_canary =
+            name_of(key).is_some_and(|name| name.starts_with(CANARY)) && !is_canary(metadata);
+        if !is_idle_canary && !feature.is_satisfied(&value.trim().to_ascii_lowercase(), options) {
+            found.entry(feature).or_default().push(key.clone());
+        }
+    }
+    (!found.is_empty()).then_some(Unenforced(found))
+}
+
+fn nginx<'m>(metadata: &'m Metadata, name: &str) -> Option<&'m str> {
+    NGINX.iter().find_map(|prefix| metadata.annotation(&format!("{prefix}{name}")))
+}
+
+/// Parses a boolean as ingress-nginx does.
+fn is_true(metadata: &Metadata, name: &str) -> bool {
+    matches!(nginx(metadata, name), Some("true" | "True" | "TRUE" | "t" | "T" | "1"))
+}
+
+fn name_of(key: &str) -> Option<&str> {
+    NGINX.iter().chain(&OTHERS).find_map(|prefix| key.strip_prefix(prefix))
+}
+
+fn feature_of(key: &str) -> Option<Feature> {
+    let name = name_of(key)?.to_ascii_lowercase();
+    let matches = |pattern: &str| match (pattern.strip_prefix('*'), pattern.strip_suffix('*')) {
+        (Some(end), _) => name.ends_with(end),
+        (_, Some(start)) => name.starts_with(start),
+        _ => name == pattern,
+    };
+    FEATURES.iter().find(|(_, names)| names.split(' ').any(matches)).map(|(feature, _)| *feature)
+}
+
+impl Feature {
+    /// Whether visitors already get what an annotation with this lowercase value asks for.
+    fn is_satisfied(self, value: &str, options: &IngressOptions) -> bool {
+        let (origin, is_https) = (&options.origin, options.scheme == "https");
+        OFF.contains(&value)
+            || match (self, value) {
+                (Self::BackendProtocol, "http" | "auto_http" | "h1") => true,
+                (Self::BackendProtocol, "grpc" | "grpcs" | "h2" | "h2c") => origin.http2_origin == Some(true),
+                (Self::BackendProtocol, _) => is_https,
+                (Self::SourceAddresses, "internet-facing") => true,
+                (Self::BackendCertificate, "on") => origin.no_tls_verify == Some(false),
+                (Self::HostHeader, _) => origin.http_host_header.is_some(),
+                // These are the conventional names of Traefik's public ports. Any other may be a private one.
+                (Self::EntryPoints, _) => {
+                    value.split(',').all(|name| matches!(name.trim(), "web" | "websecure" | "http" | "https"))
+                }
+                (Self::Rewrites | Self::Routing, "pathprefix") => true,
+                _ => false,
+            }
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Authentication => "authentication",
+            Self::SourceAddresses => "IP address restrictions",
+            Self::EntryPoints => "entry point restrictions",
+            Self::Firewall => "the web application firewall",
+            Self::RateLimits => "rate limits",
+            Self::Middleware => "middleware",
+            Self::Snippets => "configuration snippets",
+            Self::Passthrough => "TLS passthrough",
+            Self::BackendProtocol => "the backend protocol",
+            Self::BackendCertificate => "backend certificates",
+            Self::HostHeader => "the Host header",
+            Self::Rewrites => "rewrites",
+            Self::Redirects => "redirects",
+            Self::HttpsRedirect => "the redirect to HTTPS",
+            Self::Canary => "traffic splitting",
+            Self::Affinity => "session affinity",
+            Self::Headers => "CORS and custom headers",
+            Self::Routing => "custom routing",
+        }
+    }
+
+    /// The equivalent in kflare or Cloudflare, if there is a direct one.
+    fn replacement(self) -> Option<String> {
+        match self {
+            Self::Passthrough => Some(format!("replace it with {}: https", key::BACKEND_PROTOCOL)),
+            Self::BackendProtocol => {
+                Some(format!("set {} to \"https\", and http2-origin for gRPC", key::BACKEND_PROTOCOL))
+            }
+            Self::BackendCertificate => Some(format!("set {} to verify the backend", key::CA_POOL)),
+            Self::HostHeader => Some(format!("set {}", key::HTTP_HOST_HEADER)),
+            Self::HttpsRedirect => Some("turn on Always Use HTTPS for the zone".to_owned()),
+            _ => None,
+        }
+    }
+}
+
+impl fmt::Display for Unenforced {
+    /// The features and the advice come before the annotation keys, because a long Event is truncated.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let feature = |feature: &Feature| match feature.replacement() {
+            Some(replacement) => format!("{} ({replacement})", feature.name()),
+            None => feature.name().to_owned(),
+        };
+        let features: Vec<String> = self.0.keys().map(feature).collect();
+        let keys: Vec<&str> = self.0.values().flatten().map(String::as_str).collect();
+        write!(
+            f,
+            "not enforced: {}; requests reach the Service directly, so route the tunnel to the ingress controller \
+             that implements these annotations, or remove them: {}",
+            features.join(", "),
+            keys.join(", ")
+        )
+    }
+}

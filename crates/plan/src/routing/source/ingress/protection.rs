@@ -1,0 +1,96 @@
+//! Makes misspelled or misplaced protective annotations of an Ingress take effect.
+//!
+//! kflare's copy of the Ingress gets the right annotation, so that no other module has to know about the mistake, and
+//! the text of its Warning. That copy's annotations are never written to the cluster.
+
+use kinds::names::{DELETION_POLICY, ingress as key};
+use kinds::resource::Meta;
+
+use crate::protective::{self, Attempt, Protection, YES, entries, letters, name_of, resembles};
+
+/// Starts the keys that hold the Warnings. No real annotation can contain a space.
+pub(crate) const WARNING: &str = "warning ";
+
+/// The protective annotations that only Ingresses have, each with its protective value and the names that users give it.
+/// Any file protects as a CA.
+const SETTINGS: [(&str, Option<&str>, &[&str]); 4] = [
+    (key::DISABLE_DNS_MANAGEMENT, Some("true"), &["disablednsmanagement", "disabledns"]),
+    (key::PROXY_SSL_VERIFY, Some("on"), &["proxysslverify", "sslverify", "tlsverify"]),
+    (key::NO_TLS_VERIFY, Some("false"), &["notlsverify"]),
+    (key::CA_POOL, None, &["capool"]),
+];
+
+/// Corrects the mistakes in an Ingress's own metadata.
+pub(crate) fn correct(metadata: &mut Meta, deletion_guards: bool) {
+    // An invalid value of the deletion policy already holds the Ingress.
+    let is_invalid = |one: &Attempt| one.field == "annotation" && one.key == DELETION_POLICY;
+    let attempts: Vec<Attempt> = protective::attempts(metadata).filter(|one| !is_invalid(one)).collect();
+    for attempt in attempts.iter().filter(|attempt| attempt.field == "annotation") {
+        metadata.annotations.remove(&attempt.key);
+    }
+    attempts.iter().for_each(|attempt| apply(metadata, attempt, attempt.protection, deletion_guards));
+    let written = metadata.clone();
+    for (field, wrong, value) in entries(&written) {
+        let is_known = field == "annotation" && key::ANNOTATIONS.contains(&wrong);
+        let Some((right, meant)) = setting(wrong, value).filter(|_| !is_known) else { continue };
+        if field == "annotation" {
+            metadata.annotations.remove(wrong);
+        }
+        warn(
+            metadata,
+            format!(
+                "{field} {wrong}: {value:?} is misspelled or misplaced; replace it with annotation {right}: {meant:?}, or remove it"
+            ),
+        );
+        let exclusive = [key::PROXY_SSL_VERIFY, key::NO_TLS_VERIFY];
+        let is_set = |key: &&str| metadata.annotations.contains_key(*key);
+        if is_set(&right) || exclusive.contains(&right) && exclusive.iter().any(is_set) {
+            continue;
+        }
+        metadata.annotations.insert(right.to_owned(), meant.to_owned());
+        if right == key::DISABLE_DNS_MANAGEMENT {
+            // A guess must not delete the CNAMEs that exist.
+            metadata.annotations.insert(DELETION_POLICY.to_owned(), "retain".to_owned());
+        }
+    }
+}
+
+/// Applies an attempt on the Ingress's Namespace or IngressClass. Only Ingresses that ask for it themselves are compared
+/// with Cloudflare, so an attempt to observe pauses.
+pub(crate) fn inherit(metadata: &mut Meta, attempt: &Attempt, deletion_guards: bool) {
+    if !metadata.annotations.contains_key(attempt.protection.form().0) {
+        let protection =
+            if attempt.protection == Protection::Retain { Protection::Retain } else { Protection::Pause };
+        apply(metadata, attempt, protection, deletion_guards);
+    }
+}
+
+/// An annotation in the right form wins over the attempt.
+fn apply(metadata: &mut Meta, attempt: &Attempt, protection: Protection, deletion_guards: bool) {
+    let (key, value) = protection.form();
+    if (deletion_guards || protection != Protection::Retain)
+        && metadata.annotations.get(key).is_none_or(String::is_empty)
+    {
+        metadata.annotations.insert(key.to_owned(), value.to_owned());
+    }
+    warn(metadata, attempt.to_string());
+}
+
+fn warn(metadata: &mut Meta, text: String) {
+    let number = metadata.annotations.keys().filter(|key| key.starts_with(WARNING)).count();
+    metadata.annotations.insert(format!("{WARNING}{number}"), text);
+}
+
+/// The annotation and value that a key and value ask for, if they protect.
+fn setting<'v>(key: &str, value: &'v str) -> Option<(&'static str, &'v str)> {
+    let ((name, _), word) = (name_of(key)?, letters(value));
+    // The first letter tells `enable` from `disable`, and `tls-verify` from `no-tls-verify`.
+    let is_like = |one: &&str| one.get(..1) == name.get(..1) && resembles(&name, &[one]);
+    let (right, meant, _) = SETTINGS.into_iter().find(|(.., names)| names.iter().any(is_like))?;
+    let protects = match meant {
+        Some("false") => ["false", "no", "off", "0"].contains(&word.as_str()),
+        Some(_) => YES.contains(&word.as_str()),
+        None => value.starts_with('/'),
+    };
+    protects.then_some((right, meant.unwrap_or(value)))
+}

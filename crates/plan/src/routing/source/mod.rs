@@ -1,0 +1,3 @@
+//! The kinds of Kubernetes objects that ask for routes.
+
+pub mod ingress;

@@ -1,0 +1,146 @@
+//! Attributes live rules to Ingresses where their manifests cannot.
+//!
+//! A held Ingress keeps the rules that lead to its namespace, but not those that kflare wrote for another Ingress. An
+//! Ingress outside `--watch-namespaces` cannot be read at all, so a held placeholder keeps its rules.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kinds::Resource;
+use serde_json::{Value, json};
+
+use super::retained::{LiveRule, namespace_of};
+use super::rules::{Rule, Source};
+use crate::model::version;
+use crate::routing::backend::UNAVAILABLE;
+use crate::routing::exposure::{ExposedIngress, ExternalTargets, HoldReason, IngressState};
+use crate::routing::index::last_sync::LastRulesSync;
+use crate::routing::index::store::Store;
+use crate::routing::index::view::RoutingView;
+use crate::routing::index::{Index, Watched};
+use crate::routing::source::ingress::objects::Metadata;
+
+/// Whether a rule belongs to an Ingress, by the rule's host, path and service. Other rules are judged by their service.
+pub(crate) type KnownRules = BTreeMap<RuleId, bool>;
+
+type RuleId = (Option<String>, Option<String>, String);
+
+/// The part of the cluster that the operator watches. What is outside it is unknown rather than absent.
+#[derive(Clone, Debug, Default)]
+pub struct WatchScope {
+    /// The watched namespaces. Empty means all.
+    pub namespaces: BTreeSet<String>,
+    /// Whether a label selector may hide Tunnels. It does not apply to Ingresses.
+    pub has_selector: bool,
+}
+
+impl WatchScope {
+    pub(crate) fn excludes(&self, namespace: &str) -> bool {
+        !self.namespaces.is_empty() && !self.namespaces.contains(namespace)
+    }
+}
+
+impl Index {
+    /// Gives a preview what the operator would remember: the rules of these earlier versions of served Ingresses.
+    pub fn take_replaced(&mut self, ingresses: Vec<Resource>) {
+        let is_held = |key| {
+            self.view_of_one(&key).is_none_or(|view| view.exposed.iter().any(|one| one.exposed.is_held()))
+        };
+        let mut store = Store::new(Watched::Ingress);
+        for ingress in ingresses.into_iter().filter(|ingress| !is_held(ingress.key())) {
+            store.apply(ingress, version::Source::List, 0);
+        }
+        let before = self.view_of(store.rows.iter()).unwrap_or_default();
+        let rules = before.exposed.iter().flat_map(|one| one.exposed.served());
+        let rules = rules.map(|one| ((one.host.clone(), one.expression.clone(), one.service.clone()), false));
+        self.replaced_rules = Some(Arc::new(rules.collect()));
+    }
+
+    /// Whether tunnels may have rules to keep for Ingresses that are not watched.
+    pub(crate) fn keeps_unwatched(&self) -> bool {
+        self.deletion_guards && !self.scope.namespaces.is_empty()
+    }
+}
+
+fn id(rule: &LiveRule<'_>) -> RuleId {
+    (rule.host.map(str::to_owned), rule.path.map(str::to_owned), rule.service.to_owned())
+}
+
+/// Whether the rule is known to belong to this Ingress, or known not to.
+pub(crate) fn is_of(rule: &LiveRule<'_>, exposed: &ExposedIngress) -> Option<bool> {
+    let is_its = *exposed.known_rules.as_ref()?.get(&id(rule))?;
+    let declares_it = exposed.named().iter().any(|one| rule.is_by(one) && one.service == rule.service);
+    Some(is_its || declares_it)
+}
+
+/// Returns the rules of Ingresses that are not held. The owner of a rule that was kept for a held one is only a guess.
+pub(crate) fn of_served(last: &LastRulesSync, view: &RoutingView) -> KnownRules {
+    let held = view.exposed.iter().map(|one| &one.exposed).filter(|one| one.is_held());
+    let held: BTreeSet<_> = held.map(|one| &one.owner.key).chain(&last.held).collect();
+    let is_served = |rule: &&Rule| match &rule.source {
+        Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => !held.contains(key),
+        Source::Guard | Source::Last(None) => false,
+    };
+    let rules = last.synced.as_deref().unwrap_or_default().iter().filter(is_served);
+    rules.map(|rule| ((rule.host.clone(), rule.path.clone(), rule.service.clone()), false)).collect()
+}
+
+/// Returns a placeholder for each unwatched namespace that `live` rules lead to. A rule for an ExternalName or a missing
+/// Service shows no namespace, so it counts as unwatched unless a watched Ingress accounts for it.
+pub(crate) fn unwatched(
+    live: &[Value],
+    served: &KnownRules,
+    view: &RoutingView,
+    index: &Index,
+) -> Vec<ExposedIngress> {
+    let is_declared = |rule: &LiveRule<'_>| {
+        view.exposed.iter().map(|one| &one.exposed).any(|one| {
+            one.named().iter().any(|exposure| rule.is_of(exposure))
+                || rule.is_last() && one.has_default_backend(rule.service)
+                || rule.host.is_some_and(|host| one.denied_hosts.contains(host))
+        }) || view.released.values().any(|hosts| rule.host.is_some_and(|host| hosts.contains(host)))
+    };
+    // An ExternalName can lead anywhere, and a path may have been removed while kflare could not write.
+    let watched = view.exposed.iter().filter(|_| index.keeps_unwatched()).flat_map(|one| one.exposed.named());
+    let watched: BTreeSet<_> = watched.map(|one| (one.host.as_deref(), one.service.as_str())).collect();
+    let mut by_namespace: BTreeMap<&str, KnownRules> = BTreeMap::new();
+    for rule in live
+        .iter()
+        .map(LiveRule::read)
+        .filter(|rule| index.keeps_unwatched() && !served.contains_key(&id(rule)))
+        .filter(|rule| !watched.contains(&(rule.host, rule.service)))
+    {
+        let namespace = namespace_of(rule.service, &index.config.cluster_domain);
+        let is_backend = rule.service == UNAVAILABLE || rule.service.contains("://");
+        if namespace.map_or_else(|| is_backend && !is_declared(&rule), |one| index.scope.excludes(one)) {
+            by_namespace.entry(namespace.unwrap_or_default()).or_default().insert(id(&rule), true);
+        }
+    }
+    let placeholder = |(namespace, mut rules): (&str, KnownRules)| {
+        let metadata = Metadata::salvage(&json!({ "metadata": { "namespace": namespace, "name": "*" } }));
+        let hosts = Some(rules.keys().filter_map(|(host, ..)| host.clone()).collect());
+        rules.extend(served.clone());
+        ExposedIngress {
+            hosts,
+            outside: ExternalTargets::Names(BTreeSet::new()),
+            known_rules: Some(Arc::new(rules)),
+            ..ExposedIngress::unknown(&metadata, IngressState::Held(HoldReason::Unwatched))
+        }
+    };
+    by_namespace.into_iter().map(placeholder).collect()
+}
+
+/// The warning to log when a placeholder first appears.
+pub(crate) fn warning(placeholder: &ExposedIngress) -> String {
+    let hosts: Vec<String> = placeholder.named_hosts().map(str::to_owned).collect();
+    let hosts =
+        if hosts.is_empty() { "unknown hosts".to_owned() } else { crate::decide::deletion::listed(&hosts) };
+    let namespace = match placeholder.owner.key.namespace.as_str() {
+        "" => "their namespace may be".to_owned(),
+        name => format!("namespace {name} is"),
+    };
+    format!(
+        "keeping the tunnel rules and DNS records for {hosts}, which stay public, because {namespace} outside \
+         --watch-namespaces; to remove them, watch it again and delete the Ingress, or delete the rules in Cloudflare"
+    )
+}

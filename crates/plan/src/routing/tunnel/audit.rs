@@ -1,0 +1,180 @@
+//! Describes the changes to the tunnels that serve Ingresses: their rules, and the creation of the default tunnel.
+//!
+//! Cloudflare replaces all rules of a tunnel in one request. That request gets one record per host whose rules differ,
+//! so that each change can be found by hostname and attributed to an Ingress.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::names::ingress::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use serde_json::{Value, json};
+
+use super::rules::{NOT_FOUND, Source, compared};
+use crate::OwnerKey;
+use crate::audit::fields::bounded;
+use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id, ingress};
+use crate::model::act::Outcome;
+use crate::routing::dns::desired::TunnelName;
+use crate::routing::{ExposedIngress, Rule};
+
+/// The object type of the rules of one host.
+const HOST_RULES: &str = "TunnelRule";
+
+/// The name shown for the rules that match every host.
+const ANY_HOST: &str = "*";
+
+/// The state of a tunnel before a write of its rules.
+pub struct TunnelState<'a> {
+    /// The tunnel.
+    pub tunnel: &'a TunnelName,
+    /// Its rules in Cloudflare.
+    pub live: &'a [Value],
+    /// The rules that were last in sync. `None` until this process has seen them in sync.
+    pub synced: Option<&'a [Rule]>,
+    /// Whether this process took ownership of the tunnel, so that its first write replaces another writer's rules.
+    pub is_newly_owned: bool,
+    /// The Ingresses that use the tunnel, including those being deleted.
+    pub ingresses: &'a [ExposedIngress],
+    /// Returns whether an Ingress is deleted or being deleted.
+    pub is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
+}
+
+/// The normalized rules of one host in match order, each with the Ingress that it belongs to, if known.
+type HostRules<'r> = Vec<(Value, Option<&'r OwnerKey>)>;
+
+/// Returns the changes made by the request that replaced the tunnel's rules with `wanted`.
+#[must_use]
+pub fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &Outcome) -> Vec<ChangeRecord> {
+    let Some(is_confirmed) = confirmation(outcome) else { return Vec::new() };
+    let record =
+        |owner, action, (object_type, object): (&str, &str), from: Value, to: Value, cause| ChangeRecord {
+            resource: ingress(owner),
+            action,
+            object_type: object_type.to_owned(),
+            object: bounded(object),
+            id: bounded(&state.tunnel.id),
+            fields: Fields::of([("rules", &from, &to)]),
+            cause,
+            is_confirmed,
+        };
+    // A tunnel without rules answers every request with 404, so adding that catch-all rule changes nothing.
+    let unconfigured = [json!({ "service": NOT_FOUND })];
+    let live = if state.live.is_empty() { &unconfigured[..] } else { state.live };
+    let before = by_host(live.iter().map(|rule| (normalized(rule), None)));
+    let after = by_host(with_owners(wanted));
+    let synced = state.synced.map(|rules| by_host(with_owners(rules)));
+    let hosts: BTreeSet<&String> = before.keys().chain(after.keys()).collect();
+    let mut records = Vec::new();
+    for host in hosts {
+        let (from, to) = (rules_of(&before, host), rules_of(&after, host));
+        if is_same(from, to) {
+            continue;
+        }
+        let action = match (from.is_empty(), to.is_empty()) {
+            (true, _) => Action::Create,
+            (_, true) => Action::Delete,
+            _ => Action::Update,
+        };
+        let (owner, cause) =
+            state.cause(host, from, to, synced.as_ref().map(|synced| rules_of(synced, host)));
+        records.push(record(owner, action, (HOST_RULES, host), to_json(from), to_json(to), cause));
+    }
+    if records.is_empty() {
+        // No host's rules differ, so the write changed only the order of the hosts.
+        let is_drift = state
+            .synced
+            .is_some_and(|synced| synced.iter().map(Rule::to_json).eq(wanted.iter().map(Rule::to_json)));
+        let from = state.live.iter().map(normalized).collect();
+        let to = with_owners(wanted).map(|(rule, _)| rule).collect();
+        let cause = if is_drift { Cause::Drift } else { Cause::Spec };
+        records.push(record(None, Action::Update, (CONFIGURATION_KIND, &state.tunnel.name), from, to, cause));
+    }
+    records
+}
+
+/// Returns the change made by the request that created the default tunnel. `existed` is true if this process has used
+/// an earlier tunnel of that name.
+#[must_use]
+pub fn creation(name: &str, existed: bool, outcome: &Outcome) -> Vec<ChangeRecord> {
+    let record = |is_confirmed| ChangeRecord {
+        resource: ingress(None),
+        action: Action::Create,
+        object_type: PARAMETERS_KIND.to_owned(),
+        object: bounded(name),
+        id: created_id(outcome, 0, "/id"),
+        fields: Fields::of([("name", &Value::Null, &json!(name))]),
+        cause: if existed { Cause::Drift } else { Cause::Spec },
+        is_confirmed,
+    };
+    confirmation(outcome).map(record).into_iter().collect()
+}
+
+type Rules<'s, 'r> = &'s [(Value, Option<&'r OwnerKey>)];
+
+impl<'a> TunnelState<'a> {
+    /// Returns the Ingress that is responsible for the change to a host's rules, and its cause.
+    fn cause(
+        &self,
+        host: &str,
+        from: Rules<'_, 'a>,
+        to: Rules<'_, 'a>,
+        synced: Option<Rules<'_, 'a>>,
+    ) -> (Option<&'a OwnerKey>, Cause) {
+        let lists_host = |one: &&ExposedIngress| one.hosts.as_ref().is_some_and(|hosts| hosts.contains(host));
+        let owner = owner_of_extra(to, from)
+            .or_else(|| owner_of_extra(synced?, to))
+            .or_else(|| owner_of_extra(to, &[]))
+            .or_else(|| self.ingresses.iter().find(lists_host).map(|one| &one.owner.key));
+        let cause = match synced {
+            Some(synced) if is_same(synced, to) => Cause::Drift,
+            None if self.is_newly_owned && !from.is_empty() && !self.live.is_empty() => Cause::Adoption,
+            _ if owner.map_or(to.is_empty(), self.is_deleted) => Cause::Deletion,
+            _ => Cause::Spec,
+        };
+        (owner, cause)
+    }
+}
+
+/// Returns the Ingress of the first rule that `other` lacks.
+fn owner_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r OwnerKey> {
+    rules
+        .iter()
+        .filter(|(rule, _)| other.iter().all(|(other, _)| other != rule))
+        .find_map(|(_, owner)| *owner)
+}
+
+fn with_owners(rules: &[Rule]) -> impl Iterator<Item = (Value, Option<&OwnerKey>)> {
+    rules.iter().map(|rule| {
+        let owner = match &rule.source {
+            Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
+            Source::Guard | Source::Last(None) => None,
+        };
+        (normalized(&rule.to_json()), owner)
+    })
+}
+
+fn by_host<'r>(
+    rules: impl Iterator<Item = (Value, Option<&'r OwnerKey>)>,
+) -> BTreeMap<String, HostRules<'r>> {
+    let mut hosts: BTreeMap<String, HostRules<'r>> = BTreeMap::new();
+    for (rule, owner) in rules {
+        let host = rule["hostname"].as_str().unwrap_or(ANY_HOST).to_owned();
+        hosts.entry(host).or_default().push((rule, owner));
+    }
+    hosts
+}
+
+fn rules_of<'s, 'r>(hosts: &'s BTreeMap<String, HostRules<'r>>, host: &str) -> Rules<'s, 'r> {
+    hosts.get(host).map_or(&[], Vec::as_slice)
+}
+
+fn is_same(one: Rules<'_, '_>, other: Rules<'_, '_>) -> bool {
+    one.iter().map(|(rule, _)| rule).eq(other.iter().map(|(rule, _)| rule))
+}
+
+fn to_json(rules: Rules<'_, '_>) -> Value {
+    rules.iter().map(|(rule, _)| rule.clone()).collect()
+}
+
+fn normalized(rule: &Value) -> Value {
+    compared(rule).into_iter().map(|(name, value)| (name, value.clone())).collect()
+}

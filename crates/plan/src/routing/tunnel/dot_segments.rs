@@ -1,0 +1,45 @@
+//! Decides which hosts reject requests with a `..` segment in their path.
+//!
+//! cloudflared matches the decoded path without resolving `..`, but most origins resolve it. `/public/..%2Fadmin` would
+//! therefore match the prefix `/public` and be served as `/admin`.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use super::order::Candidate;
+use super::retained::LiveRule;
+use crate::routing::exposure::ExposedIngress;
+use crate::routing::path::matches_all;
+
+/// The path of the rule that rejects such requests. Some origins treat a backslash as a slash.
+pub const EXPRESSION: &str = r"[/\\]\.\.([/\\]|$)";
+/// The service of that rule.
+pub const BAD_REQUEST: &str = "http_status:400";
+
+/// Whether a live rule is the one that rejects them.
+pub(crate) fn is_guard(rule: &LiveRule<'_>) -> bool {
+    rule.path == Some(EXPRESSION) && rule.service == BAD_REQUEST
+}
+
+/// Whether an Ingress has turned the guard off.
+pub(crate) fn are_allowed(exposed: &ExposedIngress) -> bool {
+    exposed.options.as_ref().is_some_and(|options| options.allows_dot_segments)
+}
+
+/// Returns the hosts that route by path, with `None` for the rules without a host. A kept rule keeps its `live` guard
+/// but gets no new one, because a paused Ingress must cause no write.
+pub(crate) fn guarded<'a>(
+    rules: &'a [Candidate],
+    all: &[ExposedIngress],
+    live: &[Value],
+) -> BTreeSet<Option<&'a str>> {
+    let live: BTreeSet<_> = live.iter().map(LiveRule::read).filter(is_guard).map(|rule| rule.host).collect();
+    let allowing: BTreeSet<_> = all.iter().filter(|one| are_allowed(one)).map(|one| &one.owner.key).collect();
+    let needs_guard = |rule: &&Candidate| match rule.kept {
+        _ if matches_all(rule.expression.as_deref()) => false,
+        Some(_) => live.contains(&rule.host.as_deref()),
+        None => !allowing.contains(&rule.owner.key),
+    };
+    rules.iter().filter(needs_guard).map(|rule| rule.host.as_deref()).collect()
+}

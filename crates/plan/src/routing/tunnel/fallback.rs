@@ -1,0 +1,83 @@
+//! Decides where the requests for a host go if none of its paths match and it has no default backend.
+//!
+//! cloudflared would pass them on to a wildcard, a rule without a host, or the last rule. A guard rule prevents that,
+//! with one exception: the last rule serves the hosts that its own namespace names.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::order::Candidate;
+use super::retained::LiveRule;
+use super::rules::NOT_FOUND;
+use crate::OwnerKey;
+use crate::routing::exposure::{ExposedIngress, IngressState};
+use crate::routing::host::parents;
+use crate::routing::path::matches_all;
+
+/// The destination of a guard rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Guard {
+    /// It answers 404.
+    NotFound,
+    /// It has the same origin as the last rule.
+    Last,
+}
+
+/// The hosts of a rule list, indexed to find the rules that would receive another host's requests.
+struct Coverage<'a> {
+    hosts: BTreeSet<&'a str>,
+    wildcard_domains: BTreeSet<&'a str>,
+    has_hostless_rule: bool,
+}
+
+impl<'a> Coverage<'a> {
+    fn of(hosts: impl Iterator<Item = Option<&'a str>> + Clone) -> Self {
+        Self {
+            hosts: hosts.clone().flatten().collect(),
+            wildcard_domains: hosts.clone().filter_map(|host| host?.strip_prefix("*.")).collect(),
+            has_hostless_rule: hosts.into_iter().any(|host| host.is_none()),
+        }
+    }
+
+    fn catches(&self, host: &str) -> bool {
+        self.has_hostless_rule || parents(host).any(|parent| self.wildcard_domains.contains(parent))
+    }
+}
+
+/// Returns the hosts that need a guard after `rules`, given the Ingress that owns the last rule.
+///
+/// A held or `rejected` Ingress gets no new rules, so its host is not taken away from a live rule that serves it now.
+pub(crate) fn guards<'a>(
+    rules: &'a [Candidate],
+    last: Option<&OwnerKey>,
+    (all, rejected): (&'a [ExposedIngress], &BTreeSet<OwnerKey>),
+    live: &[Value],
+) -> BTreeMap<&'a str, Guard> {
+    let wanted = Coverage::of(rules.iter().map(|rule| rule.host.as_deref()));
+    let live = live.iter().map(LiveRule::read).filter(|rule| !rule.is_last() || rule.service != NOT_FOUND);
+    let live = Coverage::of(live.map(|rule| rule.host));
+    let mut named: Vec<(&str, &OwnerKey)> =
+        rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, &rule.owner.key))).collect();
+    for one in all.iter().filter(|one| one.standing != IngressState::Going) {
+        let is_applied = !one.is_held() && !rejected.contains(&one.owner.key);
+        let hosts =
+            one.named_hosts().filter(|host| is_applied || live.hosts.contains(host) || !live.catches(host));
+        named.extend(hosts.map(|host| (host, &one.owner.key)));
+    }
+    let shares_namespace = |key: &OwnerKey| last.is_some_and(|last| last.namespace == key.namespace);
+    let served_by_last: BTreeSet<&str> =
+        named.iter().filter(|(_, key)| shares_namespace(key)).map(|(host, _)| *host).collect();
+    let whole = whole_hosts(rules);
+    let guard = |host: &'a str| match served_by_last.contains(host) {
+        true => wanted.catches(host).then_some((host, Guard::Last)),
+        false => (wanted.catches(host) || last.is_some()).then_some((host, Guard::NotFound)),
+    };
+    named.iter().map(|(host, _)| *host).filter(|host| !whole.contains(host)).filter_map(guard).collect()
+}
+
+/// The hosts for which one of `rules` matches every path.
+pub(crate) fn whole_hosts<'a>(rules: impl IntoIterator<Item = &'a Candidate>) -> BTreeSet<&'a str> {
+    let whole = rules.into_iter().filter(|rule| matches_all(rule.expression.as_deref()));
+    whole.filter_map(|rule| rule.host.as_deref()).collect()
+}

@@ -1,0 +1,10 @@
+//! Computes a tunnel's ordered list of rules. Start at [`rules::assemble`].
+
+pub mod attribution;
+pub(crate) mod audit;
+pub mod dot_segments;
+pub(crate) mod fallback;
+pub mod handover;
+pub(crate) mod order;
+pub(crate) mod retained;
+pub mod rules;

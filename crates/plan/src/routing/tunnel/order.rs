@@ -1,0 +1,116 @@
+//! Sorts the rules of a tunnel and resolves conflicts between rules with the same host and path.
+//!
+//! cloudflared uses the first rule that matches, so more specific rules come first. The order is total and does not
+//! depend on the order of the input. Rules are sorted by the Ingress path, not by the regular expression built from it.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use crate::routing::exposure::Owner;
+use crate::routing::host::is_wildcard;
+use crate::routing::path::{Path, PathKind, matches_all};
+
+/// The position of a rule. Exact hosts come first, then wildcards (most dots first), then rules without a host. Ties
+/// are broken by hostname, path length (longest first), path and path type.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct SortKey {
+    group: Group,
+    dots: Reverse<usize>,
+    host: String,
+    length: Reverse<usize>,
+    text: String,
+    kind: PathKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Group {
+    Host,
+    Wildcard,
+    Any,
+}
+
+impl SortKey {
+    /// The position before all paths of a host.
+    pub(crate) fn first(host: Option<&str>) -> Self {
+        Self { length: Reverse(usize::MAX), ..Self::new(host, &Path::of_expression(None)) }
+    }
+
+    pub(crate) fn new(host: Option<&str>, path: &Path) -> Self {
+        let name = host.unwrap_or_default();
+        let (group, dots) = match host {
+            None => (Group::Any, 0),
+            Some(host) if is_wildcard(host) => (Group::Wildcard, host.matches('.').count()),
+            Some(_) => (Group::Host, 0),
+        };
+        let (kind, text) = (path.kind, path.sort_text().to_owned());
+        Self { group, dots: Reverse(dots), host: name.to_owned(), length: Reverse(text.len()), text, kind }
+    }
+}
+
+/// A desired or kept rule, before conflicts are resolved.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Candidate {
+    pub(crate) place: SortKey,
+    pub(crate) host: Option<String>,
+    pub(crate) path: Path,
+    pub(crate) expression: Option<String>,
+    pub(crate) service: String,
+    pub(crate) origin: Option<Value>,
+    pub(crate) owner: Owner,
+    /// Whether it is a default backend, which loses to a declared path of any Ingress.
+    pub(crate) is_default: bool,
+    /// The unchanged live rule, if this candidate is a kept rule.
+    pub(crate) kept: Option<Value>,
+}
+
+/// A rule that is unreachable because another rule has the same host and path.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Shadowed {
+    pub(crate) candidate: Candidate,
+    pub(crate) by: Candidate,
+}
+
+/// Returns the winning candidates in match order, and the shadowed ones. Among candidates with the same host and
+/// expression, the oldest Ingress wins. Within one Ingress, the first in sort order wins.
+pub(crate) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowed>) {
+    let mut best: BTreeMap<(Option<String>, Option<String>), Candidate> = BTreeMap::new();
+    let mut beaten = Vec::new();
+    for candidate in candidates {
+        let key = requests(&candidate);
+        match best.remove(&key) {
+            None => {
+                best.insert(key, candidate);
+            }
+            Some(other) => {
+                let (winner, loser) =
+                    if rank(&other) <= rank(&candidate) { (other, candidate) } else { (candidate, other) };
+                beaten.push(Shadowed { candidate: loser, by: winner.clone() });
+                best.insert(key, winner);
+            }
+        }
+    }
+    // An intermediate winner may have lost later, so point each loser at the final winner.
+    for Shadowed { candidate, by } in &mut beaten {
+        if let Some(winner) = best.get(&requests(candidate)) {
+            by.clone_from(winner);
+        }
+    }
+    let mut winners: Vec<_> = best.into_values().collect();
+    winners.sort_by(|one, other| {
+        (&one.place, &one.expression, &one.service).cmp(&(&other.place, &other.expression, &other.service))
+    });
+    beaten.sort_by(|one, other| rank(&one.candidate).cmp(&rank(&other.candidate)));
+    (winners, beaten)
+}
+
+/// The host and expression of a candidate, with one spelling for all expressions that match every path.
+fn requests(Candidate { host, expression, .. }: &Candidate) -> (Option<String>, Option<String>) {
+    (host.clone(), expression.as_deref().map(|one| if matches_all(Some(one)) { "/" } else { one }.to_owned()))
+}
+
+fn rank(candidate: &Candidate) -> (bool, &Owner, &SortKey, &str, String) {
+    let origin = candidate.origin.as_ref().map(Value::to_string).unwrap_or_default();
+    (candidate.is_default, &candidate.owner, &candidate.place, &candidate.service, origin)
+}

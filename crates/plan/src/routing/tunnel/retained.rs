@@ -1,0 +1,330 @@
+//! Determines which live tunnel rules are kept even though no served Ingress declares them.
+//!
+//! A rule is kept if it routes to the namespace or ExternalName of a held Ingress, such as one that is paused or
+//! invalid. Rules are also kept during a handover, and for an Ingress whose new rules Cloudflare rejected. The last
+//! valid rules are read from the live configuration, so they survive a restart.
+
+use kinds::cloudflared::Configuration;
+use serde_json::{Value, json};
+
+use super::handover::{RetainedRules, Routes, Url};
+use super::order::{Candidate, SortKey};
+use super::rules::NOT_FOUND;
+use super::{attribution, dot_segments};
+use crate::routing::backend::UNAVAILABLE;
+use crate::routing::exposure::{DefaultBackend, ExposedIngress, Exposure, ExternalTargets, Owner};
+use crate::routing::path::{Path, matches_all};
+
+/// A rule of the live configuration.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LiveRule<'a> {
+    pub(crate) host: Option<&'a str>,
+    pub(crate) path: Option<&'a str>,
+    pub(crate) service: &'a str,
+    pub(crate) origin: Option<&'a Value>,
+    pub(crate) json: &'a Value,
+}
+
+impl<'a> LiveRule<'a> {
+    pub(crate) fn read(json: &'a Value) -> Self {
+        let text = |name| json.get(name).and_then(Value::as_str).filter(|text| !text.is_empty());
+        let is_set = |origin: &&Value| origin.as_object().is_some_and(|settings| !settings.is_empty());
+        Self {
+            host: text("hostname"),
+            path: text("path"),
+            service: text("service").unwrap_or_default(),
+            origin: json.get("originRequest").filter(is_set),
+            json,
+        }
+    }
+
+    pub(crate) fn url(&self) -> Option<Url> {
+        Some((self.host?.to_owned(), self.path.map(str::to_owned)))
+    }
+
+    pub(crate) const fn is_last(&self) -> bool {
+        self.host.is_none() && self.path.is_none()
+    }
+
+    /// Whether the rule matches the exposure's host and path, either as kflare writes them or as an earlier controller
+    /// did. STRRL's ingress controller omitted the path for schemes that it did not know.
+    pub(crate) fn is_of(&self, exposure: &Exposure) -> bool {
+        let own = exposure.expression.as_deref();
+        let is_same_path = || match self.path {
+            Some(path) => Some(path) == own || exposure.former.iter().any(|former| former == path),
+            None => matches_all(own),
+        };
+        self.host == exposure.host.as_deref() && is_same_path()
+    }
+
+    /// Whether the rule has exactly the host and path expression that kflare writes for the exposure.
+    pub(crate) fn is_by(&self, exposure: &Exposure) -> bool {
+        self.host == exposure.host.as_deref() && self.path == exposure.expression.as_deref()
+    }
+}
+
+/// The destination of a rule.
+enum Target<'a> {
+    Namespace(&'a str),
+    Name(&'a str),
+    Nowhere503,
+    Other,
+}
+
+fn target<'a>(service: &'a str, cluster_domain: &str) -> Target<'a> {
+    if service == UNAVAILABLE {
+        return Target::Nowhere503;
+    }
+    let Some((_, rest)) = service.split_once("://") else { return Target::Other };
+    let host = rest.split(['/', ':']).next().unwrap_or_default();
+    let inside = host.strip_suffix(cluster_domain).and_then(|host| host.strip_suffix(".svc."));
+    match inside.and_then(|host| host.rsplit_once('.')) {
+        Some((_, namespace)) => Target::Namespace(namespace),
+        None => Target::Name(host),
+    }
+}
+
+/// Whether the rule may belong to this Ingress. If the origins of a held Ingress are unknown, a rule to any hostname
+/// outside the cluster may belong to it, provided that the Ingress may list the rule's host.
+fn may_be_of(rule: &LiveRule<'_>, exposed: &ExposedIngress, cluster_domain: &str) -> bool {
+    if let Some(is_its) = attribution::is_of(rule, exposed) {
+        return is_its;
+    }
+    match target(rule.service, cluster_domain) {
+        Target::Namespace(namespace) => namespace == exposed.owner.key.namespace,
+        Target::Name(name) => match &exposed.outside {
+            ExternalTargets::Names(names) => names.contains(name),
+            ExternalTargets::Unknown => exposed.is_held() && may_name(exposed, rule.host),
+        },
+        Target::Nowhere503 if rule.is_last() => exposed.catch_all.is_some(),
+        Target::Nowhere503 => exposed.named().iter().any(|exposure| rule.is_of(exposure)),
+        Target::Other => false,
+    }
+}
+
+/// Returns whether a rule leads to an Ingress that may not use its host. Such a rule is never kept.
+fn denied<'a>(
+    all: impl Iterator<Item = &'a ExposedIngress>,
+    cluster_domain: &'a str,
+) -> impl Fn(&LiveRule<'_>) -> bool {
+    let all: Vec<&ExposedIngress> = all.filter(|one| !one.denied_hosts.is_empty()).collect();
+    move |rule| {
+        let is_its = |one: &&ExposedIngress| {
+            rule.host.is_some_and(|host| one.denied_hosts.contains(host))
+                && may_be_of(rule, one, cluster_domain)
+        };
+        all.iter().any(is_its)
+    }
+}
+
+/// The namespace of the Service that a rule leads to, if it is in the cluster.
+pub(crate) fn namespace_of<'a>(service: &'a str, cluster_domain: &str) -> Option<&'a str> {
+    let Target::Namespace(namespace) = target(service, cluster_domain) else { return None };
+    Some(namespace)
+}
+
+fn may_name(exposed: &ExposedIngress, host: Option<&str>) -> bool {
+    match (&exposed.hosts, host) {
+        (Some(hosts), Some(host)) => hosts.contains(host),
+        _ => true,
+    }
+}
+
+/// The live rules to keep.
+#[derive(Debug, Default)]
+pub(crate) struct Retained {
+    pub(crate) rules: Vec<Candidate>,
+    pub(crate) last: Option<(Owner, LastRule)>,
+}
+
+/// The catch-all rule at the end of the list.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct LastRule {
+    pub(crate) service: String,
+    pub(crate) origin: Option<Value>,
+}
+
+impl From<&LiveRule<'_>> for LastRule {
+    fn from(rule: &LiveRule<'_>) -> Self {
+        Self { service: rule.service.to_owned(), origin: rule.origin.cloned() }
+    }
+}
+
+impl From<&DefaultBackend> for LastRule {
+    fn from(last: &DefaultBackend) -> Self {
+        Self { service: last.service.clone(), origin: last.origin.to_json() }
+    }
+}
+
+/// Returns the live rules to keep for held Ingresses and for handovers.
+pub(crate) fn kept(
+    live: &[Value],
+    all: &[ExposedIngress],
+    staying: &RetainedRules,
+    cluster_domain: &str,
+) -> Retained {
+    let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
+    let held: Vec<&ExposedIngress> = all.iter().filter(|one| one.is_held()).collect();
+    let (mut kept, is_denied) = (Retained::default(), denied(all.iter(), cluster_domain));
+    for rule in rules.iter().filter(|rule| !is_denied(rule)) {
+        let holders = held.iter().copied().filter(|one| may_be_of(rule, one, cluster_domain));
+        let may_stay =
+            holders.clone().next().is_some() || rule.url().is_some_and(|url| staying.contains_key(&url));
+        if !may_stay || is_guard(rule, &rules, holders.clone()) || !is_taken(rule) {
+            continue;
+        }
+        let names_it = |one: &ExposedIngress| match rule.is_last() {
+            true => one.declares_default_backend(),
+            false => one.named().iter().any(|exposure| rule.is_of(exposure)),
+        };
+        let writes_it = |one: &ExposedIngress| match rule.is_last() {
+            true => one.catch_all.is_some(),
+            false => one.named().iter().any(|exposure| rule.is_by(exposure)),
+        };
+        let Some(holder) = holders
+            .min_by_key(|one| (!writes_it(one), !names_it(one), !may_name(one, rule.host), &one.owner))
+        else {
+            kept.rules.extend(handed_over(rule, all, staying));
+            continue;
+        };
+        // If the held Ingress declares this host and path, only an older Ingress can take the rule over.
+        let is_named = names_it(holder);
+        let mut others = all
+            .iter()
+            .filter(|one| !one.is_held() && (!is_named || !one.is_elsewhere && one.owner < holder.owner));
+        // A rule of an earlier controller is ambiguous: `/` can be Exact or Prefix, and the last rule can be any default
+        // backend. So such a match does not take over a rule that the held Ingress itself would write.
+        let stands_for_it = |one: &ExposedIngress| names_it(one) && (!writes_it(holder) || writes_it(one));
+        let is_anothers = others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
+        if is_anothers {
+            kept.rules.extend(handed_over(rule, all, staying));
+            continue;
+        }
+        if rule.is_last() {
+            kept.last = Some((holder.owner.clone(), rule.into()));
+        } else {
+            // The rule is kept either way. Prefer the owner that the handover recorded: it is more accurate, and the
+            // handover needs it when the hold ends.
+            let stay = rule.url().and_then(|url| staying.get(&url)).filter(|_| !is_named);
+            kept.rules.push(candidate(
+                rule,
+                holder.named(),
+                stay.map_or(&holder.owner, |stay| &stay.until.owner),
+            ));
+        }
+    }
+    kept
+}
+
+/// Returns the live rules to keep for Ingresses whose new rules Cloudflare `refused`, except rules that only `others`
+/// declare.
+///
+/// Unlike a held Ingress, such an Ingress never keeps a rule that another Ingress has removed, because `routes` records
+/// the owner of each rule. After a restart the owner is inferred from the host, unless the rule routes to another
+/// namespace or its service does not distinguish it from another Ingress with that host.
+pub(crate) fn kept_for_rejected(
+    live: &[Value],
+    routes: &Routes,
+    (refused, others): (&[ExposedIngress], &[ExposedIngress]),
+    cluster_domain: &str,
+) -> Retained {
+    let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
+    let kept = |rule: &LiveRule<'_>| {
+        let names_it = |one: &ExposedIngress| one.named().iter().any(|exposure| rule.is_of(exposure));
+        let is_at_host = |one: &ExposedIngress| {
+            let is_near = match target(rule.service, cluster_domain) {
+                Target::Namespace(namespace) => namespace == one.owner.key.namespace,
+                Target::Name(_) | Target::Nowhere503 | Target::Other => true,
+            };
+            is_near && one.named().iter().any(|exposure| exposure.host.as_deref() == rule.host)
+        };
+        let leads_there =
+            |one: &ExposedIngress| one.named().iter().any(|exposure| exposure.service == rule.service);
+        let owner = rule.url().and_then(|url| routes.get(&url)?.owner.as_ref());
+        let owners = refused.iter().filter(|one| match owner {
+            Some(owner) => *owner == one.owner.key,
+            None => {
+                let mut rivals = others.iter().filter(|other| is_at_host(other));
+                is_at_host(one)
+                    && (names_it(one) || rivals.all(|rival| leads_there(one) && !leads_there(rival)))
+            }
+        });
+        let its = owners.min_by_key(|one| !names_it(one))?;
+        // If this Ingress declares the host and path too, keep the rule. The conflict is resolved later by age.
+        let is_free = names_it(its) || !others.iter().any(names_it);
+        let stays = is_free && !rule.is_last() && !is_guard(rule, &rules, [its]) && is_taken(rule);
+        stays.then(|| candidate(rule, its.named(), &its.owner))
+    };
+    let last = rules.last().filter(|rule| rule.is_last() && is_taken(rule)).and_then(|rule| {
+        let owners = refused.iter().filter(|one| one.declares_default_backend());
+        let owners = owners.filter(|one| may_be_of(rule, one, cluster_domain));
+        let owner = owners.min_by_key(|one| (one.catch_all.is_none(), &one.owner))?;
+        // A default backend for hosts owns the last rule only if an earlier version wrote it, so it yields to any other.
+        let is_anothers = owner.catch_all.is_none() && others.iter().any(|one| one.catch_all.is_some());
+        (!is_anothers).then(|| (owner.owner.clone(), rule.into()))
+    });
+    let is_denied = denied(refused.iter(), cluster_domain);
+    Retained { rules: rules.iter().filter(|rule| !is_denied(rule)).filter_map(kept).collect(), last }
+}
+
+/// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an Ingress of this tunnel
+/// declares are omitted.
+fn handed_over(rule: &LiveRule<'_>, all: &[ExposedIngress], staying: &RetainedRules) -> Vec<Candidate> {
+    let Some(stay) = rule.url().and_then(|url| staying.get(&url)) else { return Vec::new() };
+    let with_path = |path: &Option<String>| {
+        let mut narrower = rule.json.clone();
+        narrower["path"] = json!(path.as_deref().unwrap_or_default());
+        narrower
+    };
+    let narrowed: Vec<Value> = stay.narrowed.iter().map(with_path).collect();
+    let rules = narrowed.iter().map(LiveRule::read).chain(narrowed.is_empty().then_some(*rule));
+    let named = || all.iter().filter(|one| !one.is_elsewhere).flat_map(ExposedIngress::named);
+    let is_free = |rule: &LiveRule<'_>| !named().any(|exposure| rule.is_by(exposure));
+    rules.filter(is_free).map(|rule| candidate(&rule, &[], &stay.until.owner)).collect()
+}
+
+/// Whether cloudflared accepts the rule. An invalid rule has never served traffic, and blocks all other rules until it
+/// is removed.
+fn is_taken(rule: &LiveRule<'_>) -> bool {
+    let last = json!({"service": NOT_FOUND});
+    let rules = if rule.is_last() { vec![rule.json.clone()] } else { vec![rule.json.clone(), last] };
+    Configuration::read(&json!({ "ingress": rules })).is_ok()
+}
+
+/// Whether the rule is a guard: it rejects `..` segments, or has a host and no path and answers 404 or has the same
+/// origin as the last rule. Guards are never kept, because they are regenerated where needed. A rule that one of its
+/// possible `owners` declares, such as a default backend, is not a guard.
+fn is_guard<'e>(
+    rule: &LiveRule<'_>,
+    rules: &[LiveRule<'_>],
+    owners: impl IntoIterator<Item = &'e ExposedIngress>,
+) -> bool {
+    let leads_as_last = rules
+        .last()
+        .is_some_and(|last| last.is_last() && (rule.service, rule.origin) == (last.service, last.origin));
+    let is_declared =
+        || owners.into_iter().flat_map(ExposedIngress::named).any(|exposure| rule.is_by(exposure));
+    dot_segments::is_guard(rule)
+        || rule.host.is_some()
+            && rule.path.is_none()
+            && (rule.service == NOT_FOUND || leads_as_last && !is_declared())
+}
+
+fn candidate(rule: &LiveRule<'_>, named: &[Exposure], owner: &Owner) -> Candidate {
+    let expression = rule.path.map(str::to_owned);
+    let own = named
+        .iter()
+        .find(|exposure| exposure.host.as_deref() == rule.host && exposure.expression == expression);
+    let path = own.map_or_else(|| Path::of_expression(rule.path), |exposure| exposure.path.clone());
+    Candidate {
+        place: SortKey::new(rule.host, &path),
+        host: rule.host.map(str::to_owned),
+        path,
+        expression,
+        service: rule.service.to_owned(),
+        origin: rule.origin.cloned(),
+        owner: owner.clone(),
+        is_default: own.is_some_and(|exposure| exposure.is_default),
+        kept: Some(rule.json.clone()),
+    }
+}

@@ -1,0 +1,415 @@
+//! Assembles the ordered rule list of a tunnel from all its Ingresses, and compares it with the live configuration.
+//!
+//! Cloudflare replaces the whole list on each write, so kflare never writes a configuration that it could not read.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use serde_json::{Map, Value, json};
+
+use super::dot_segments;
+use super::fallback::{Guard, guards, whole_hosts};
+use super::handover::{RetainReason, RetainedRules, Routes};
+use super::order::{Candidate, Shadowed, SortKey, settle};
+use super::retained::{LastRule, LiveRule, Retained, kept, kept_for_rejected};
+use crate::OwnerKey;
+use crate::limits::NAMES_SHOWN;
+use crate::model::snapshot::Lookup;
+use crate::routing::exposure::{ExposedIngress, Exposure, Owner};
+use crate::routing::notice::Notice;
+use crate::routing::path::{Path, matches_all};
+use crate::routing::source::ingress::annotations::OriginSettings;
+
+/// The service of the catch-all rule if no Ingress has a default backend.
+pub const NOT_FOUND: &str = "http_status:404";
+
+/// One ingress rule of a tunnel configuration.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Rule {
+    /// The host. `None` matches every host.
+    pub host: Option<String>,
+    /// The regular expression that is searched for in the request path. `None` matches every path.
+    pub path: Option<String>,
+    /// An origin URL or an `http_status:` response.
+    pub service: String,
+    /// The `originRequest` settings, if any.
+    pub origin: Option<Value>,
+    /// The reason why the rule is in the list.
+    pub source: Source,
+    kept: Option<Value>,
+}
+
+/// The reason why a rule is in the list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// This Ingress declares it.
+    Ingress(OwnerKey),
+    /// It is a live rule that is kept because this Ingress is held or its replacement is not reachable yet.
+    Kept(OwnerKey),
+    /// It stops unmatched paths of a host from falling through to a wildcard, a hostless rule or the last rule. With
+    /// a path, it rejects `..` segments.
+    Guard,
+    /// It is the catch-all rule, with the Ingress whose default backend it serves, if any.
+    Last(Option<OwnerKey>),
+}
+
+/// The desired rules of a tunnel, and the notices that resulted from assembling them.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Assembled {
+    /// The rules in match order. The last one is the catch-all rule.
+    pub rules: Vec<Rule>,
+    /// The notices, each with the Ingress that it concerns.
+    pub notices: Vec<(OwnerKey, Notice)>,
+    /// The hosts of rules that are kept for a held Ingress or a handover.
+    pub kept_hosts: BTreeSet<String>,
+    /// The Ingresses that have nothing to serve.
+    empty: BTreeSet<OwnerKey>,
+}
+
+/// The planned change to the configuration of a tunnel.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Change {
+    /// The configuration is in sync.
+    Nothing,
+    /// The configuration could not be read, so it is not written.
+    Unknown(String),
+    /// The configuration is replaced.
+    Put {
+        /// The complete new configuration.
+        config: Value,
+        /// The live rules that the write removes or changes.
+        removed: Vec<Value>,
+    },
+}
+
+impl Assembled {
+    /// Returns the Ingresses that got no rule at all, because all their rules are skipped, older Ingresses hold all
+    /// their hosts and paths, or the tunnel has no room.
+    #[must_use]
+    pub fn outdone(&self) -> BTreeSet<OwnerKey> {
+        let standing = self.rules.iter().filter_map(|rule| match &rule.source {
+            Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
+            Source::Guard | Source::Last(None) => None,
+        });
+        let standing: BTreeSet<&OwnerKey> = standing.collect();
+        let told = self.notices.iter().map(|(key, _)| key).chain(&self.empty);
+        told.filter(|key| !standing.contains(key)).cloned().collect()
+    }
+}
+
+/// Assembles the desired rules from `all` Ingresses, the `live` rules, and the rules `staying` for a handover.
+#[must_use]
+pub fn assemble(
+    all: &[ExposedIngress],
+    live: &[Value],
+    staying: &RetainedRules,
+    cluster_domain: &str,
+) -> Assembled {
+    assemble_with(all, &BTreeSet::new(), live, kept(live, all, staying, cluster_domain))
+}
+
+fn assemble_with(
+    all: &[ExposedIngress],
+    rejected: &BTreeSet<OwnerKey>,
+    live: &[Value],
+    Retained { rules: kept_rules, last: kept_last }: Retained,
+) -> Assembled {
+    let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| of_exposure(one, exposure)));
+    let mut candidates: Vec<Candidate> = wanted.chain(kept_rules).collect();
+    let mut notices = drop_canaries(&mut candidates);
+    let (winners, beaten) = settle(candidates);
+    let whole = whole_hosts(winners.iter().filter(|rule| !rule.is_default));
+    notices.extend(beaten.into_iter().filter_map(|shadowed| told(shadowed, &whole)));
+    // Losing rules are sorted by owner, so duplicate notices for one Ingress are adjacent.
+    notices.dedup();
+    let (last, last_owner) = last_rule(all, kept_last, &mut notices);
+    let guards = guards(&winners, last_owner.as_ref(), (all, rejected), live);
+    let kept_hosts = winners.iter().filter(|rule| rule.kept.is_some()).filter_map(|rule| rule.host.clone());
+    Assembled {
+        rules: list(&winners, &guards, &dot_segments::guarded(&winners, all, live), &last, last_owner),
+        kept_hosts: kept_hosts.collect(),
+        empty: all.iter().filter(|one| one.is_empty()).map(|one| one.owner.key.clone()).collect(),
+        notices,
+    }
+}
+
+/// Removes the rules of canaries for hosts that another Ingress serves. Even with a different path, such a rule would
+/// take all of its requests from the stable Ingress.
+fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
+    let canaries: Vec<Candidate> =
+        candidates.extract_if(.., |rule| rule.owner.is_canary && rule.kept.is_none()).collect();
+    let mut stable: BTreeMap<Option<&str>, &Owner> = BTreeMap::new();
+    for rule in candidates.iter().filter(|rule| !rule.owner.is_canary) {
+        let oldest = stable.entry(rule.host.as_deref()).or_insert(&rule.owner);
+        *oldest = (*oldest).min(&rule.owner);
+    }
+    let (mut alone, mut notices) = (Vec::new(), Vec::new());
+    for rule in canaries {
+        match stable.get(&rule.host.as_deref()) {
+            None => alone.push(rule),
+            Some(owner) => {
+                let (host, stable) = (rule.host.clone().unwrap_or_default(), owner.key.clone());
+                notices.push((rule.owner.key, Notice::CanaryIgnored { host, stable }));
+            }
+        }
+    }
+    candidates.extend(alone);
+    notices
+}
+
+/// Returns fallback lists to try, in order, if Cloudflare rejects the list from [`assemble`] without naming a rule.
+///
+/// In the first list, Ingresses that add a host, path or default backend keep their live rules, so that the others can
+/// still be changed and deleted. In the second, Ingresses that change any rule also keep theirs, so that deletions still
+/// succeed. Each Ingress that is held back gets the notice `why`.
+#[must_use]
+pub fn assemble_without_suspects(
+    all: &[ExposedIngress],
+    (live, routes): (&[Value], &Routes),
+    staying: &RetainedRules,
+    cluster_domain: &str,
+    why: &Notice,
+) -> Vec<Assembled> {
+    let place = |rule: &LiveRule<'_>| (rule.host.map(str::to_owned), rule.path.map(str::to_owned));
+    let declared = live.iter().map(LiveRule::read).filter(|rule| rule.service != NOT_FOUND);
+    let standing: BTreeMap<_, _> = declared.map(|rule| (place(&rule), rule)).collect();
+    let without = |changes_count: bool| {
+        let differs = |place, service: &str, origin: &OriginSettings| {
+            standing.get(&place).is_none_or(|rule| {
+                changes_count && (rule.service != service || rule.origin != origin.to_json().as_ref())
+            })
+        };
+        let is_suspect = |one: &ExposedIngress| {
+            let mut paths = one.served().iter();
+            paths.any(|path| {
+                let adds_guard = !matches_all(path.expression.as_deref())
+                    && !dot_segments::are_allowed(one)
+                    && !standing
+                        .contains_key(&(path.host.clone(), Some(dot_segments::EXPRESSION.to_owned())));
+                adds_guard
+                    || differs((path.host.clone(), path.expression.clone()), &path.service, &path.origin)
+            }) || one
+                .served_catch_all()
+                .is_some_and(|last| differs((None, None), &last.service, &last.origin))
+        };
+        let (suspects, mut all): (Vec<_>, Vec<_>) = all.iter().cloned().partition(is_suspect);
+        if suspects.is_empty() {
+            return None;
+        }
+        let theirs = kept_for_rejected(live, routes, (&suspects, &all), cluster_domain);
+        all.extend(suspects.iter().map(ExposedIngress::without_rules));
+        // Do not narrow a suspect's rule: it keeps the original too, so the list would grow.
+        let unsplit = |stay: &RetainReason| match suspects.iter().any(|one| one.owner == stay.until.owner) {
+            true => RetainReason { narrowed: Vec::new(), ..stay.clone() },
+            false => stay.clone().unsplit(),
+        };
+        let staying = staying.iter().map(|(url, stay)| (url.clone(), unsplit(stay))).collect();
+        let mut kept = kept(live, &all, &staying, cluster_domain);
+        kept.rules.extend(theirs.rules);
+        kept.last = kept.last.or(theirs.last);
+        let rejected = suspects.iter().map(|one| one.owner.key.clone()).collect();
+        let mut assembled = assemble_with(&all, &rejected, live, kept);
+        assembled.notices.extend(suspects.into_iter().map(|one| (one.owner.key, why.clone())));
+        Some(assembled)
+    };
+    let mut lists: Vec<Assembled> = without(false).into_iter().chain(without(true)).collect();
+    lists
+        .dedup_by(|one, other| one.rules.iter().map(Rule::to_json).eq(other.rules.iter().map(Rule::to_json)));
+    lists
+}
+
+fn of_exposure(exposed: &ExposedIngress, exposure: &Exposure) -> Candidate {
+    let Exposure { host, path, expression, service, origin, is_default, .. } = exposure.clone();
+    Candidate {
+        place: SortKey::new(host.as_deref(), &path),
+        host,
+        path,
+        expression,
+        service,
+        origin: origin.to_json(),
+        owner: exposed.owner.clone(),
+        is_default,
+        kept: None,
+    }
+}
+
+/// The notice for a shadowed rule. A default backend is not missed on the `whole` hosts, whose paths match everything.
+fn told(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(OwnerKey, Notice)> {
+    if candidate.kept.is_some() {
+        return None;
+    }
+    let differs = (&candidate.service, &candidate.origin) != (&by.service, &by.origin);
+    let (host, path, winner) = (candidate.host.unwrap_or_default(), candidate.path.text, by.owner.key);
+    let notice = if candidate.is_default {
+        (differs && !whole.contains(host.as_str())).then_some(Notice::HostDefaultConflict { host, winner })?
+    } else if winner == candidate.owner.key {
+        Notice::DuplicatePath { host, path, differs }
+    } else {
+        Notice::PathConflict { host, path, winner }
+    };
+    Some((candidate.owner.key, notice))
+}
+
+/// Selects the catch-all rule. The oldest Ingress that asks for it wins, and the others get a notice.
+fn last_rule(
+    all: &[ExposedIngress],
+    kept: Option<(Owner, LastRule)>,
+    notices: &mut Vec<(OwnerKey, Notice)>,
+) -> (LastRule, Option<OwnerKey>) {
+    let mut wanting: Vec<(Owner, LastRule, bool)> = all
+        .iter()
+        .filter_map(|one| one.served_catch_all().map(|last| (one.owner.clone(), LastRule::from(last), true)))
+        .chain(kept.map(|(owner, last)| (owner, last, false)))
+        .collect();
+    wanting.sort_by(|one, other| one.0.cmp(&other.0));
+    let mut wanting = wanting.into_iter();
+    let Some((winner, last, _)) = wanting.next() else {
+        return (LastRule { service: NOT_FOUND.to_owned(), origin: None }, None);
+    };
+    let losers = wanting.filter(|(_, _, is_told)| *is_told);
+    notices.extend(
+        losers.map(|(owner, _, _)| (owner.key, Notice::DefaultConflict { winner: winner.key.clone() })),
+    );
+    (last, Some(winner.key))
+}
+
+/// Builds the final list with guards and the catch-all rule. A host's rules are adjacent, between its guards.
+fn list(
+    winners: &[Candidate],
+    guards: &BTreeMap<&str, Guard>,
+    routed_by_path: &BTreeSet<Option<&str>>,
+    last: &LastRule,
+    last_owner: Option<OwnerKey>,
+) -> Vec<Rule> {
+    let not_found = LastRule { service: NOT_FOUND.to_owned(), origin: None };
+    let end = |host: Option<&str>, to: &LastRule, source| {
+        let LastRule { service, origin } = to.clone();
+        Rule { host: host.map(str::to_owned), path: None, service, origin, source, kept: None }
+    };
+    let declared = winners.iter().cloned().map(|rule| {
+        let Candidate { place, host, expression, service, origin, owner, kept, .. } = rule;
+        let source = if kept.is_some() { Source::Kept(owner.key) } else { Source::Ingress(owner.key) };
+        (place, Rule { host, path: expression, service, origin, source, kept })
+    });
+    let guards = guards.iter().map(|(host, guard)| {
+        let to = if *guard == Guard::Last { last } else { &not_found };
+        (SortKey::new(Some(host), &Path::of_expression(None)), end(Some(host), to, Source::Guard))
+    });
+    let bad_request = LastRule { service: dot_segments::BAD_REQUEST.to_owned(), origin: None };
+    let first = routed_by_path.iter().map(|host| {
+        let path = Some(dot_segments::EXPRESSION.to_owned());
+        (SortKey::first(*host), Rule { path, ..end(*host, &bad_request, Source::Guard) })
+    });
+    let mut rules: Vec<(SortKey, Rule)> = declared.chain(guards).chain(first).collect();
+    rules.sort_by(|one, other| one.0.cmp(&other.0));
+    rules.into_iter().map(|(_, rule)| rule).chain([end(None, last, Source::Last(last_owner))]).collect()
+}
+
+impl Rule {
+    /// The rule as JSON for the configuration. A kept rule is returned unchanged, including any unknown fields.
+    #[must_use]
+    pub fn to_json(&self) -> Value {
+        if let Some(kept) = &self.kept {
+            return kept.clone();
+        }
+        let mut rule = Map::new();
+        let texts = [("hostname", &self.host), ("path", &self.path)];
+        rule.extend(
+            texts.iter().filter_map(|(name, text)| Some(((*name).to_owned(), json!(text.as_ref()?)))),
+        );
+        rule.insert("service".to_owned(), json!(self.service));
+        rule.extend(self.origin.iter().map(|origin| ("originRequest".to_owned(), origin.clone())));
+        Value::Object(rule)
+    }
+}
+
+/// Computes the write that gives the tunnel the `wanted` rules. All other fields of the configuration are preserved.
+#[must_use]
+pub fn change(live: &Lookup<Value>, wanted: &[Rule]) -> Change {
+    let rules: Vec<Value> = wanted.iter().map(Rule::to_json).collect();
+    let (mut config, standing) = match live {
+        Lookup::Unknown(why) => return Change::Unknown(why.clone()),
+        Lookup::Unread => return Change::Unknown("the configuration has not been read yet".to_owned()),
+        // An unused tunnel needs no configuration.
+        Lookup::Missing if wanted.len() <= 1 && wanted.iter().all(|rule| rule.service == NOT_FOUND) => {
+            return Change::Nothing;
+        }
+        Lookup::Missing => (Map::new(), Vec::new()),
+        Lookup::Found(config) => {
+            (config.as_object().cloned().unwrap_or_default(), live_rules(config).to_vec())
+        }
+    };
+    let (have, want) = (all_compared(&standing), all_compared(&rules));
+    if have == want {
+        return Change::Nothing;
+    }
+    // Use a set keyed by content, because lists can have thousands of rules and are compared on every change.
+    let said = |rule: &BTreeMap<&str, &Value>| format!("{rule:?}");
+    let stays: BTreeSet<String> = want.iter().map(said).collect();
+    let removed = standing.iter().zip(&have).filter(|(_, rule)| !stays.contains(&said(rule)));
+    let removed = removed.map(|(rule, _)| rule.clone()).collect();
+    config.insert("ingress".to_owned(), Value::Array(rules));
+    Change::Put { config: Value::Object(config), removed }
+}
+
+/// The rules of a configuration.
+#[must_use]
+pub fn live_rules(config: &Value) -> &[Value] {
+    config.get("ingress").and_then(Value::as_array).map_or(&[], Vec::as_slice)
+}
+
+fn all_compared(rules: &[Value]) -> Vec<BTreeMap<&str, &Value>> {
+    rules.iter().map(compared).collect()
+}
+
+/// Normalizes a rule for comparison by dropping null and empty fields.
+pub(crate) fn compared(rule: &Value) -> BTreeMap<&str, &Value> {
+    let is_non_empty = |value: &&Value| match value {
+        Value::Null => false,
+        Value::String(text) => !text.is_empty(),
+        Value::Object(members) => !members.is_empty(),
+        _ => true,
+    };
+    let members = rule.as_object().into_iter().flatten().map(|(name, value)| (name.as_str(), value));
+    members.filter(|(_, value)| is_non_empty(value)).collect()
+}
+
+/// Returns the `removed` rules whose host no known Ingress lists. Their removal is only inferred, so an incomplete list
+/// of Ingresses could have caused it.
+#[must_use]
+pub fn derived<'r>(removed: &'r [Value], all: &[ExposedIngress]) -> Vec<&'r Value> {
+    let listed: BTreeSet<&str> = all.iter().flat_map(ExposedIngress::named_hosts).collect();
+    let is_listed = |rule: &LiveRule<'_>| rule.host.map_or(!all.is_empty(), |host| listed.contains(host));
+    removed.iter().filter(|rule| !is_listed(&LiveRule::read(rule))).collect()
+}
+
+/// Lists the first few live rules for a message.
+#[must_use]
+pub fn summary(rules: &[&Value]) -> String {
+    let shown = |rule: &&Value| {
+        let text = |name| rule.get(name).and_then(Value::as_str).unwrap_or_default();
+        format!("{}{} -> {}", text("hostname"), text("path"), text("service"))
+    };
+    let more = match rules.len().saturating_sub(NAMES_SHOWN) {
+        0 => String::new(),
+        more => format!(" and {more} more"),
+    };
+    let first: Vec<String> = rules.iter().take(NAMES_SHOWN).map(shown).collect();
+    format!("{}{more}", first.join(", "))
+}
+
+impl fmt::Display for Rule {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (host, path) = (self.host.as_deref().unwrap_or("*"), self.path.as_deref().unwrap_or(""));
+        write!(f, "{host} {path} -> {}", self.service)?;
+        if let Some(origin) = &self.origin {
+            write!(f, " {origin}")?;
+        }
+        match &self.source {
+            Source::Ingress(key) | Source::Last(Some(key)) => write!(f, " ({key})"),
+            Source::Kept(key) => write!(f, " (kept for {key})"),
+            Source::Guard => write!(f, " (guard)"),
+            Source::Last(None) => write!(f, " (last)"),
+        }
+    }
+}
