@@ -26,9 +26,9 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry,sharing=locked \
     --mount=type=cache,target=/src/target,sharing=locked \
     if [ -f .git/HEAD ]; then mkdir -p .git/objects .git/refs; fi \
     && target="$(cat /cpu)-unknown-linux-gnu" \
-    && cargo rustc --locked --release --package kflare --bin kflare --target "$target" \
+    && cargo rustc --locked --profile dist --package kflare --bin kflare --target "$target" \
         --config "target.$target.linker='$(cat /cpu)-linux-gnu-gcc'" -- -C target-feature=+crt-static \
-    && cp "target/$target/release/kflare" /kflare
+    && cp "target/$target/dist/kflare" /kflare
 
 FROM scratch AS files
 COPY --from=build /kflare /etc/ssl/certs/ca-certificates.crt /

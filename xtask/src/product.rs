@@ -9,7 +9,7 @@ use anyhow::{Context, bail};
 /// The cargo profile that kflare is built with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Build {
-    /// What is shipped.
+    /// Optimised for speed.
     Release,
     /// What `cargo test` has built already.
     Debug,
