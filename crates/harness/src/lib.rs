@@ -8,6 +8,6 @@ pub mod e2e;
 pub mod random;
 pub mod scenario;
 pub mod simulation;
-pub mod text;
+pub mod text_file;
 pub mod usage;
 pub mod world;

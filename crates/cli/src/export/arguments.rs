@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use anyhow::{Context, bail};
 use clap::Args;
 use clap::builder::BoolishValueParser;
-use harness::text::nearest::nearest;
 use kinds::Kind;
 use kinds::hooks::domain_name;
+use kinds::spelling::nearest;
 
 use crate::flags::text::trimmed;
 

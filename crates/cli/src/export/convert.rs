@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use anyhow::anyhow;
 use base64::Engine as _;
-use harness::world::{SECRET_NAME, SECRET_NAMESPACE};
 use kinds::export::{Export, Exported};
 use kinds::hooks::put;
+use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 use kinds::table::{Scope, Source};
 use kinds::upload::Data;
 use kinds::{Resource, names};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use harness::world::{SECRET_NAME, SECRET_NAMESPACE};
+use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 use plan::decide::deletion::listed;
 
 use super::arguments::ExportArguments;

@@ -3,8 +3,8 @@
 
 use std::fmt;
 
-use harness::text::nearest::nearest;
 use kinds::names;
+use kinds::spelling::nearest;
 use sandbox::kubernetes::{Reason, Status};
 use serde_json::Value;
 

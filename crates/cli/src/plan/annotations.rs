@@ -1,8 +1,8 @@
 //! Warns about misspelled names and invalid values of kflare's annotations in manifests. Unlike unknown fields, these
 //! pass schema validation, so they are easy to miss.
 
-use harness::text::nearest::nearest;
 use kinds::names;
+use kinds::spelling::nearest;
 use plan::protective::{self, Attempt};
 use plan::unknown_annotation::UnknownAnnotation;
 

@@ -10,6 +10,7 @@ use plan::{Act, MemberId, Request};
 
 use super::TOKEN;
 use super::action::{self, Action};
+use super::counts::Counts;
 use super::ingresses::IngressPlan;
 use super::losses::Losses;
 use super::overlay::Overlay;
@@ -66,27 +67,6 @@ pub(super) struct Findings {
     pub(super) is_refused: bool,
     /// Whether the Ingresses of the default tunnel are left out, because the flags name none.
     pub(super) omits_ingresses: bool,
-}
-
-/// The numbers in a plan's summary.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Counts {
-    pub(super) create: usize,
-    pub(super) change: usize,
-    /// `None` without a cluster, as is `release`.
-    pub(super) delete: Option<usize>,
-    pub(super) adopt: usize,
-    pub(super) observe: usize,
-    pub(super) release: Option<usize>,
-    /// Resources that change only in Kubernetes.
-    pub(super) mark: usize,
-    pub(super) paused: usize,
-    pub(super) held: usize,
-    pub(super) unchanged: usize,
-    /// Write requests to Cloudflare.
-    pub(super) calls: usize,
-    /// Write requests to Kubernetes, excluding status updates.
-    pub(super) patches: usize,
 }
 
 impl Finding {
@@ -165,6 +145,7 @@ impl Findings {
                 action::add(known, act, part, overlay);
             }
         }
+        phases::renumber(&mut actions, &preview.phases, &preview.acts);
         let titles = Titles { after: &preview.objects, before: &overlay.before };
         let owners = titles.owners();
         let finding = |member| {
@@ -178,7 +159,6 @@ impl Findings {
         let remarks: Vec<String> =
             remarks.filter_map(|(member, after)| remark(member, after.as_ref()?)).collect();
         let Preview { mut acts, reads, phases, unvalidated, .. } = preview;
-        phases::renumber(&mut objects, &phases, &acts);
         let (mut notes, has_cluster) = (overlay.notes.clone(), overlay.has_cluster);
         notes.extend(remarks.into_iter().chain(phases::unvalidated_note(&unvalidated)));
         if !has_cluster {
@@ -187,20 +167,7 @@ impl Findings {
             notes.extend(missing_parent_note(&objects));
             notes.extend(token_source_notes(&objects, &overlay.stand_ins));
         }
-        Self {
-            objects,
-            apart: Vec::new(),
-            acts,
-            phases,
-            reads,
-            notes,
-            owners,
-            has_cluster,
-            served: None,
-            lacks_ingresses: false,
-            is_refused: false,
-            omits_ingresses: false,
-        }
+        Self { objects, acts, phases, reads, notes, owners, has_cluster, ..Self::default() }
     }
 
     pub(super) fn counts(&self) -> Counts {

@@ -4,14 +4,16 @@
 use cf_api::request::File;
 use kinds::names;
 use operator::ingress::Watched;
+use operator::preview::PhaseOrder;
 use plan::model::unit::Projection;
 use plan::predict::{KNOWN_AFTER_APPLY, shown, shown_value};
+use plan::shape::ruleset::ListedRule;
 use plan::{Act, FieldDiff, MemberId, Request};
 use serde_json::{Value, json};
 
 use super::action::Action;
 use super::finding::{Finding, Findings};
-use super::{ingresses, phases};
+use super::ingresses;
 use crate::manifest::Location;
 
 /// The version of the JSON format. Increase it when a change could break existing scripts, but not for new keys.
@@ -46,7 +48,7 @@ pub(super) fn render(findings: &Findings) -> Value {
         "notes": findings.notes,
     });
     if !findings.phases.is_empty() {
-        plan["phases"] = findings.phases.iter().map(phases::json).collect();
+        plan["phases"] = findings.phases.iter().map(phase).collect();
     }
     if let Some(served) = &findings.served {
         plan["ingresses"] = ingresses::json::render(served);
@@ -171,4 +173,13 @@ fn mask_expiry(mut body: Value) -> Value {
         *mark = format!("{before}{UNTIL}{KNOWN_AFTER_APPLY}");
     }
     body
+}
+
+fn phase(phase: &PhaseOrder) -> Value {
+    let rule = |rule: &ListedRule| {
+        let resource = rule.resource.as_ref().map(name);
+        json!({ "id": shown(&rule.id), "ref": rule.reference, "description": rule.description, "resource": resource })
+    };
+    let rules = |rules: &[ListedRule]| rules.iter().map(rule).collect::<Value>();
+    json!({ "zone": phase.zone, "phase": phase.phase, "before": rules(&phase.before), "after": rules(&phase.after) })
 }

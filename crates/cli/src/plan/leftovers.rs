@@ -15,7 +15,7 @@ use plan::Act;
 use super::ingress_objects::{Live, Overlaid};
 use super::ingresses::{self, IngressPlan};
 use super::inventory::Inventory;
-use super::text::Style;
+use super::style::Style;
 use crate::cluster::ClusterError;
 use crate::output::progress::ProgressHandle;
 

@@ -6,7 +6,8 @@ use std::fmt::Write as _;
 
 use super::action::Action;
 use super::finding::{Finding, Findings};
-use super::text::{self, Style};
+use super::style::Style;
+use super::text;
 
 /// The size of all code blocks together. GitHub rejects a comment of more than 65,536 characters, and the rest leaves
 /// room for the headings and for a workflow's own lines.

@@ -10,27 +10,12 @@ use plan::{Act, MemberId, Request};
 
 use super::action::{Action, MetadataChanges};
 use super::finding::{Finding, Findings};
-use super::{fields, ingresses, phases};
+use super::style::Style;
+use super::{fields, ingresses, phase_table};
 use crate::output::terminal::{Tone, harmless};
 
 /// Indentation of the detail lines under a resource.
 const INDENT: &str = "      ";
-
-/// The most rules of a phase or tunnel that are all printed. Free and Pro zones cannot have more than 25 in a phase.
-const RULES_SHOWN: usize = 25;
-
-/// In a longer list, the number of unchanged rules printed on each side of a changed one.
-const CONTEXT: usize = 2;
-
-/// Options for the text output.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Style {
-    pub(super) colour: bool,
-    /// Also show API requests and unchanged resources.
-    pub(super) verbose: bool,
-    /// The terminal's width, if the output is a terminal.
-    pub(super) columns: Option<usize>,
-}
 
 /// Renders the whole plan, followed by the number of API requests.
 pub(super) fn render(findings: &Findings, style: Style) -> String {
@@ -73,7 +58,7 @@ pub(super) fn entries(findings: &Findings, style: Style) -> impl Iterator<Item =
 
 pub(super) fn rule_order(findings: &Findings, style: Style) -> String {
     let mut out = String::new();
-    findings.phases.iter().for_each(|phase| phases::text(&mut out, phase, &findings.acts, style));
+    findings.phases.iter().for_each(|phase| phase_table::write(&mut out, phase, &findings.acts, style));
     out
 }
 
@@ -91,12 +76,6 @@ pub(super) fn ingresses(findings: &Findings, style: Style) -> String {
 
 pub(super) fn notes(findings: &Findings) -> String {
     findings.notes.iter().map(|note| format!("Note: {}.\n", harmless(note))).collect()
-}
-
-/// Whether a row of a list of rules is printed: the list is short, or the row is near a changed one.
-pub(super) fn is_in_context<T>(at: usize, rows: &[T], is_changed: impl Fn(&T) -> bool) -> bool {
-    let mut near = rows.iter().take(at + CONTEXT + 1).skip(at.saturating_sub(CONTEXT));
-    rows.len() <= RULES_SHOWN || near.any(is_changed)
 }
 
 fn paint(tone: Tone, text: &str, style: Style) -> String {

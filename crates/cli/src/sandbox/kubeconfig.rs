@@ -9,7 +9,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use harness::text::file;
+use harness::text_file;
 
 /// The first line of the file, which identifies it as written by a sandbox.
 const MARK: &str = "# Written by `kflare sandbox`, which removes it when it ends.\n";
@@ -48,7 +48,7 @@ impl KubeconfigFile {
     /// Writes the file.
     pub(crate) fn write(path: &Path, kubeconfig: &str) -> Result<Self, KubeconfigError> {
         let failed = |source| KubeconfigError::Write { path: path.to_owned(), source };
-        match file::read(path, BYTES_MAX).map(String::into_bytes) {
+        match text_file::read(path, BYTES_MAX).map(String::into_bytes) {
             Ok(found) if !found.starts_with(MARK.as_bytes()) => {
                 return Err(KubeconfigError::Foreign(path.to_owned()));
             }

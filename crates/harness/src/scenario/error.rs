@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use operator::telemetry::escape::cut;
 
-use crate::text::nearest::nearest;
+use kinds::spelling::nearest;
 
 /// Characters of a word that a message quotes: longer than every word of the language, so that what is wrong is seen, and
 /// a line that is no scenario at all does not fill the screen.

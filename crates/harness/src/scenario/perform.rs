@@ -12,7 +12,7 @@ use super::environment::{Environment, NeedsSandbox};
 use super::run::Runner;
 use super::script::{CloudflareEdit, Command, FaultSpec, IdField, ObjectName, RecordName};
 use super::{objects, switches, tunnels};
-use crate::text::file;
+use crate::text_file;
 use crate::world::{ACCOUNT_ID, Side, TOKEN};
 
 /// Bytes of a file that a script applies: far above any fixture.
@@ -99,7 +99,7 @@ fn id_patch(at: &IdField, id: &str) -> Value {
 
 fn manifests(path: &std::path::Path) -> Result<Vec<Value>, String> {
     let failed = |error: &dyn std::fmt::Display| format!("{}: {error}", path.display());
-    let text = file::read(path, FILE_BYTES_MAX).map_err(|error| failed(&error))?;
+    let text = text_file::read(path, FILE_BYTES_MAX).map_err(|error| failed(&error))?;
     serde_saphyr::from_multiple(&text).map_err(|error| failed(&error))
 }
 

@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 use std::time::Duration;
 
+pub use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 use operator::Portions;
 use sandbox::cloudflare::{Cloudflare, Switches, Token};
 use sandbox::kubernetes::{ApiServer, Status};
@@ -14,10 +15,6 @@ pub const ACCOUNT_ID: &str = "0123456789abcdef0123456789abcdef";
 pub const ACCOUNT_NAME: &str = "Sandbox";
 /// The API token. It is of the form of real ones, and no output may ever show it.
 pub const TOKEN: &str = "sandboxTokenThatNoOutputMayEverShow00000";
-/// Where the samples keep it.
-pub const SECRET_NAMESPACE: &str = "kflare-system";
-/// Its Secret.
-pub const SECRET_NAME: &str = "cloudflare-token";
 /// The key in the Secret.
 pub const TOKEN_KEY: &str = "CF_API_TOKEN";
 

@@ -11,6 +11,11 @@ pub const VERSION: &str = "v1alpha1";
 /// The `apiVersion` of every kflare kind.
 pub const API_VERSION: &str = "kflare.dev/v1alpha1";
 
+/// The name of the API token's Secret in samples and exports.
+pub const SECRET_NAME: &str = "cloudflare-token";
+/// The namespace of that Secret.
+pub const SECRET_NAMESPACE: &str = "kflare-system";
+
 /// Finalizer that stays on a resource until its Cloudflare object is deleted or released.
 pub const FINALIZER: &str = "kflare.dev/finalizer";
 /// Finalizer that stays on a token Secret while a CloudflareAccount references it.

@@ -15,7 +15,7 @@ use plan::routing::{ExposedIngress, Notice, Rule};
 use plan::{Act, OwnerKey, Write};
 use serde_json::{Value, json};
 
-use super::finding::Counts;
+use super::counts::Counts;
 use crate::manifest::Location;
 
 /// Punctuation that is literal both in a URL path and in a regular expression.

@@ -14,7 +14,7 @@ use serde_json::Value;
 use super::{Difference, IngressPlan, MatchedRule, difference, is_reordered, refusal, rerouted, service_in};
 use crate::output::table::{Cell, TableStyle, lines};
 use crate::output::terminal::{Tone, harmless};
-use crate::plan::text::{Style, is_in_context};
+use crate::plan::style::{Style, is_in_context};
 
 /// Indentation of table rows.
 const INDENT: &str = "  ";

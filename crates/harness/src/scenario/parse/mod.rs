@@ -13,7 +13,7 @@ use self::value::{duration, number, object};
 use self::words::{Words, cut};
 use super::error::{Problem, ScriptError};
 use super::script::{Command, FaultSpec, IdField, RecordName, Script, Setup, Step};
-use crate::text::file;
+use crate::text_file;
 use crate::world::{CrashPoint, CrashSide, DefaultTunnelFlags, Side};
 
 /// Bytes of a scenario: thousands of lines.
@@ -51,7 +51,7 @@ pub(super) const USAGES: &[(&str, &str)] = &[
 impl Script {
     /// Reads a script from a file; the files that it applies are looked for beside it.
     pub fn read(path: &Path) -> Result<Self, ScriptError> {
-        let text = file::read(path, FILE_BYTES_MAX)
+        let text = text_file::read(path, FILE_BYTES_MAX)
             .map_err(|source| ScriptError::Read { path: path.to_owned(), source })?;
         let name = path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
         Self::parse(&name, path.parent().unwrap_or(Path::new("")), &text)
