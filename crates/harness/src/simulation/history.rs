@@ -27,8 +27,6 @@ pub(super) struct History {
     pub(super) domains: BTreeMap<String, String>,
     /// Without a policy, objects stay.
     pub(super) keeps_by_default: bool,
-    /// The ID of the tunnel that the Lease records as taken.
-    pub(super) taken_on_lease: String,
 }
 
 /// The versions of one object, oldest first.
@@ -121,15 +119,12 @@ impl Versions {
 impl History {
     /// What a world remembers; one that keeps its history.
     pub(super) fn of(world: &World) -> Self {
-        // An operator that leads says so every other second, and nothing is promised of that.
-        let versions = world.kubernetes.history_of(|kind| kind != "Lease");
-        let facts = Self::new(versions, world.cloudflare.history());
-        let lease = world
-            .kubernetes
-            .get("Lease", Some(crate::world::SECRET_NAMESPACE), names::LEASE)
-            .unwrap_or_default();
-        let taken_on_lease = annotation(&lease, names::TUNNEL_TAKEN).to_owned();
-        Self { keeps_by_default: world.options().retain, taken_on_lease, ..facts }
+        let has_ingresses = world.options().ingress.is_some();
+        let mut versions = world.kubernetes.history_of(|kind| has_ingresses && kind == "Lease");
+        // The Lease is renewed every two seconds, and only its annotations matter.
+        versions.dedup_by_key(|lease| lease.object["metadata"]["annotations"].clone());
+        versions.extend(world.kubernetes.history_of(|kind| kind != "Lease"));
+        Self { keeps_by_default: world.options().retain, ..Self::new(versions, world.cloudflare.history()) }
     }
 
     /// Puts in order what happened, oldest first.
@@ -141,7 +136,6 @@ impl History {
             makers: BTreeMap::new(),
             domains: BTreeMap::new(),
             keeps_by_default: false,
-            taken_on_lease: String::new(),
         };
         for version in versions {
             let key = |pointer| text(&version.object, pointer).to_owned();

@@ -3,10 +3,10 @@
 
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
-use sandbox::kubernetes::Version;
 use serde_json::Value;
 
 use super::super::object::{annotation, text};
+use super::paused;
 use crate::simulation::history::{History, before};
 
 /// Whether a change of a foreign object was asked for by an Ingress within the last seconds.
@@ -60,19 +60,65 @@ fn is_empty(configuration: Option<&Value>) -> bool {
     rules.is_none_or(|rules| rules.len() <= 1)
 }
 
-/// A tunnel that has no rules is taken by an annotation alone, without a write to Cloudflare.
+/// A tunnel that has no rules is taken by an annotation alone, without a write to Cloudflare. Rules may appear between
+/// kflare's read and that annotation.
 fn was_recorded_while_empty(facts: &History, change: &Change) -> bool {
-    let names_it = |version: &Version| annotation(&version.object, names::TUNNEL_TAKEN) == change.id;
-    let is_recorded = facts.taken_on_lease == change.id
-        || facts.of_kind("Tunnel").any(|life| life.versions.iter().any(names_it));
-    let configurations =
-        facts.changes.iter().filter(|other| other.object == change.object && other.id == change.id);
-    let first_rules =
-        configurations.filter(|other| !is_empty(other.after.as_ref())).map(|other| other.at).min();
-    is_recorded && facts.made(&change.id) < first_rules
+    let versions = facts.others_of("Lease").chain(facts.of_kind("Tunnel")).flat_map(|life| &life.versions);
+    let recorded = versions.filter(|version| annotation(&version.object, names::TUNNEL_TAKEN) == change.id);
+    let Some(taken) = recorded.map(|version| version.at).min().filter(|at| *at <= change.at) else {
+        return false;
+    };
+    let of_tunnel = || facts.changes.iter().filter(|other| other.id == change.id);
+    let was_empty = |at| {
+        let last = of_tunnel().rfind(|other| other.object == change.object && other.at <= at);
+        facts.made(&change.id) <= Some(at) && is_empty(last.and_then(|last| last.after.as_ref()))
+    };
+    let read = before(taken, paused::slack(false));
+    of_tunnel().map(|other| other.at).filter(|at| (read..=taken).contains(at)).chain([read]).any(was_empty)
 }
 
 fn names_host(ingress: &Value, host: &str) -> bool {
     let rules = ingress.pointer("/spec/rules").and_then(Value::as_array).into_iter().flatten();
     rules.filter_map(|rule| rule["host"].as_str()).any(|named| named.eq_ignore_ascii_case(host))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use serde_json::json;
+
+    use super::super::promises;
+    use super::*;
+    use crate::scenario::{Mode, Runner, Script, simulate};
+
+    const RULES: &str = r#"config="{\"ingress\":[{\"hostname\":\"theirs.example.com\",\"service\":\"http://a\"},{\"service\":\"http_status:404\"}]}""#;
+
+    /// Records the tunnel as taken after `steps`, which makes the operator replace its rules.
+    async fn take_after(steps: &str) -> Vec<String> {
+        let text = format!("world ingress=on stopped\napply class.yaml\napply web.yaml\n{steps}");
+        let script = Script::parse("test", Path::new("../../scenarios/ingress"), &text).unwrap();
+        let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+        runner.run().await.unwrap();
+        let world = &mut runner.world;
+        let id = world.cloudflare.tunnels()[0]["id"].clone();
+        let metadata = json!({ "namespace": names::SECRET_NAMESPACE, "name": names::LEASE, "annotations": { names::TUNNEL_TAKEN: id } });
+        let lease = json!({ "apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata });
+        world.kubernetes.apply(lease).unwrap();
+        world.start();
+        world.settle().await;
+        let live = world.cloudflare.tunnel_configuration(id.as_str().unwrap()).unwrap();
+        assert!(!live.to_string().contains("theirs"), "the rules were not replaced: {live}");
+        promises(world)
+    }
+
+    #[test]
+    fn taking_a_tunnel_is_wrongful_unless_it_was_empty_just_before() {
+        let filled = format!("cf create tunnel edge\nadvance 1m\ncf set tunnel edge {RULES}");
+        assert_eq!(simulate(take_after(&filled)).unwrap(), [""; 0]);
+        for steps in [format!("{filled}\nadvance 5m"), format!("cf create tunnel edge {RULES}")] {
+            let found = simulate(take_after(&steps)).unwrap();
+            assert!(found.concat().contains("a foreign object was touched"), "{steps}: {found:?}");
+        }
+    }
 }
