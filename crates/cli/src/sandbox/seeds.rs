@@ -44,6 +44,7 @@ pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
 
 fn print_passed(out: &mut impl Write, run: &SeedRun, colour: bool) -> io::Result<()> {
     writeln!(out, "{} seed {}, {} requests", Tone::Good.paint("ok    ", colour), run.seed, run.requests)?;
+    run.known_limits.iter().try_for_each(|limit| writeln!(out, "  known limit: {limit}"))?;
     out.flush()
 }
 

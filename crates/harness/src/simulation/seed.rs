@@ -1,13 +1,14 @@
 //! Runs the simulation for one seed in three phases. First the generated scenario runs, including its faults. Then the
 //! operator must converge and stop writing. Finally all resources are deleted, which must leave no orphans.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use kinds::names::{self, ingress};
 use sandbox::cloudflare::{Token, TokenStatus};
 use serde_json::{Value, json};
 
-use super::checker::IdleCheck;
+use super::checker::{IdleCheck, KnownLimits};
 use super::generate::{GeneratedWorld, SECOND_TOKEN, THIRD_TOKEN, draw, secret_manifest};
 use super::idle::{CALM, idle};
 use super::object::{annotation, key, path, ready, text};
@@ -22,6 +23,8 @@ pub struct SeedRun {
     pub seed: u64,
     /// How many requests reached both worlds.
     pub requests: u64,
+    /// The documented limits without which it would have failed.
+    pub known_limits: BTreeSet<&'static str>,
 }
 
 /// A seed whose simulation failed, with the problems found and a scenario that reproduces them.
@@ -52,7 +55,7 @@ pub fn run_seed(seed: u64) -> Result<SeedRun, Box<SeedFailure>> {
     let drawn = draw(seed);
     let count = |world: &World| world.kubernetes.log().total() + world.cloudflare.log().total();
     match attempt(&drawn, count) {
-        Ok(requests) => Ok(SeedRun { seed, requests }),
+        Ok((requests, KnownLimits(known_limits))) => Ok(SeedRun { seed, requests, known_limits }),
         Err(_) => {
             let (drawn, problems) = shrink::shrink(drawn, |drawn| attempt(drawn, |_| ()).err());
             let is_repaired = drawn.is_repaired;
@@ -65,11 +68,14 @@ pub fn run_seed(seed: u64) -> Result<SeedRun, Box<SeedFailure>> {
 /// The requests of a seed's world, whether it came out right or not.
 #[must_use]
 pub fn request_log(seed: u64) -> Vec<String> {
-    attempt(&draw(seed), log).unwrap_or_else(|problems| problems)
+    attempt(&draw(seed), log).map_or_else(|problems| problems, |(log, _)| log)
 }
 
 /// Runs a drawn world; what is read of it, or what is wrong.
-fn attempt<R>(drawn: &GeneratedWorld, read: impl FnOnce(&World) -> R) -> Result<R, Vec<String>> {
+fn attempt<R>(
+    drawn: &GeneratedWorld,
+    read: impl FnOnce(&World) -> R,
+) -> Result<(R, KnownLimits), Vec<String>> {
     let text =
         std::iter::once(&drawn.world).chain(&drawn.lines).map(String::as_str).collect::<Vec<_>>().join("\n");
     let script = Script::parse(&format!("seed {}", drawn.seed), Path::new(""), &text);
@@ -78,13 +84,13 @@ fn attempt<R>(drawn: &GeneratedWorld, read: impl FnOnce(&World) -> R) -> Result<
     let live = async {
         let mut runner = Runner::new(script, mode).map_err(|error| vec![error.to_string()])?;
         runner.run().await.map_err(|failure| vec![failure.to_string()])?;
-        let world = &mut runner.world;
-        let mut problems = quiet_phase(world, drawn.is_repaired).await;
+        let (world, mut limits) = (&mut runner.world, KnownLimits::default());
+        let mut problems = quiet_phase(world, drawn.is_repaired, &mut limits).await;
         if problems.is_empty() {
-            problems = end_phase(world, drawn).await;
+            problems = end_phase(world, drawn, &mut limits).await;
         }
         problems.extend(checker::drawn_promises(world, drawn));
-        if problems.is_empty() { Ok(read(world)) } else { Err(problems) }
+        if problems.is_empty() { Ok((read(world), limits)) } else { Err(problems) }
     };
     let (lived, has_shown_a_secret) = log_watch::watched(|| simulate(live));
     if has_shown_a_secret {
@@ -103,7 +109,7 @@ fn log(world: &World) -> Vec<String> {
 }
 
 /// No faults, and tokens that work: the world must come to rest, tell the truth, and then write nothing.
-async fn quiet_phase(world: &mut World, is_repaired: bool) -> Vec<String> {
+async fn quiet_phase(world: &mut World, is_repaired: bool, limits: &mut KnownLimits) -> Vec<String> {
     world.disarm();
     world.kubernetes.faults().clear();
     world.cloudflare.faults().clear();
@@ -130,7 +136,7 @@ async fn quiet_phase(world: &mut World, is_repaired: bool) -> Vec<String> {
     problems.extend(restless(world, end, " after a look at everything"));
     problems.extend(checker::unexplained(world, true));
     problems.extend(checker::lies(world));
-    problems.extend(checker::unserved(world));
+    problems.extend(checker::unserved(world, limits));
     let silence = IdleCheck::begin(world);
     let idle = world.advance(idle(world)).await;
     if idle.writes.total() > 0 && !silence.is_excused() {
@@ -195,7 +201,7 @@ fn patch_all(world: &World, patch: impl Fn(&Value) -> Option<Value>) {
 }
 
 /// Everything is deleted, parents first: nothing may hang and nothing may be left.
-async fn end_phase(world: &mut World, drawn: &GeneratedWorld) -> Vec<String> {
+async fn end_phase(world: &mut World, drawn: &GeneratedWorld, limits: &mut KnownLimits) -> Vec<String> {
     mend(world);
     calm(world).await;
     for (kind, object) in world.resources() {
@@ -229,10 +235,10 @@ async fn end_phase(world: &mut World, drawn: &GeneratedWorld) -> Vec<String> {
     }
     problems.extend(hanging(world, |_| false));
     problems.extend(protected_secrets(world));
-    problems.extend(checker::unserved(world));
+    problems.extend(checker::unserved(world, limits));
     let ingresses = world.kubernetes.list("Ingress");
     problems.extend(ingresses.iter().map(|one| format!("Ingress {} hangs", key(one).1)));
-    problems.extend(checker::orphans(world, drawn));
+    problems.extend(checker::orphans(world, drawn, limits));
     problems
 }
 

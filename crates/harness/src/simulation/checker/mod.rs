@@ -7,6 +7,7 @@ mod deletions;
 mod idle;
 mod ingress;
 mod ingress_model;
+mod known_limits;
 mod leaks;
 mod oracle;
 mod ownership;
@@ -26,6 +27,7 @@ mod tests;
 use serde_json::Value;
 
 pub(super) use self::idle::IdleCheck;
+pub(super) use self::known_limits::KnownLimits;
 pub(super) use self::leaks::SECRET_MARKER;
 use self::oracle::Subject;
 pub(super) use self::oracle::{
@@ -94,8 +96,8 @@ pub(super) fn drawn_promises(world: &World, drawn: &GeneratedWorld) -> Vec<Strin
 }
 
 /// What Ingresses were promised and do not have, once all is quiet and was looked at.
-pub(super) fn unserved(world: &World) -> Vec<String> {
-    traffic::broken(world, &History::of(world))
+pub(super) fn unserved(world: &World, limits: &mut KnownLimits) -> Vec<String> {
+    traffic::broken(world, &History::of(world), limits)
 }
 
 /// Conditions that nothing explains, once all is quiet.
@@ -127,11 +129,11 @@ pub(super) fn lies(world: &World) -> Vec<String> {
 }
 
 /// What is left at Cloudflare when every resource is gone.
-pub(super) fn orphans(world: &World, drawn: &GeneratedWorld) -> Vec<String> {
+pub(super) fn orphans(world: &World, drawn: &GeneratedWorld, limits: &mut KnownLimits) -> Vec<String> {
     let (facts, clock_was_wrong) = (History::of(world), clock_was_wrong(drawn));
     let mut orphans = ownership::orphans(&facts, world, clock_was_wrong);
     if !clock_was_wrong {
-        orphans.extend(products::orphans(world, &facts));
+        orphans.extend(products::orphans(world, &facts, limits));
         orphans.extend(rules::orphans(&facts));
         orphans.extend(transforms::orphans(&facts));
     }

@@ -8,6 +8,7 @@ use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
+use super::known_limits::KnownLimits;
 use super::oracle::Model;
 use super::ownership::{may_touch, was_released};
 use super::rules;
@@ -172,9 +173,9 @@ pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
 }
 
 /// Objects that kflare made and that nobody asked to keep, once every resource is gone.
-pub(super) fn orphans(world: &World, facts: &History) -> Vec<String> {
+pub(super) fn orphans(world: &World, facts: &History, limits: &mut KnownLimits) -> Vec<String> {
     let created = created(world, facts).into_iter();
-    let orphans = created.filter(|(live, made)| !may_stay(world, facts, live, made));
+    let orphans = created.filter(|(live, made)| !may_stay(world, facts, live, made, limits));
     orphans
         .map(|(live, _)| {
             format!("an orphan stands in Cloudflare: {} {} ({})", live.product, live.key, live.id)
@@ -182,7 +183,13 @@ pub(super) fn orphans(world: &World, facts: &History) -> Vec<String> {
         .collect()
 }
 
-fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -> bool {
+fn may_stay(
+    world: &World,
+    facts: &History,
+    live: &CloudObject,
+    made: &Change,
+    limits: &mut KnownLimits,
+) -> bool {
     let (claims, wanting) = match Model::of_product(live.product) {
         Some(model) => (claims(facts, model, made), wanting(facts, model, made)),
         None => {
@@ -199,14 +206,10 @@ fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -
     // An object that is edited before any resource names it cannot be recognised as the result of a create.
     let is_edit =
         |change: &Change| is_same_object(change, made) && change.at >= made.at && change.who == OUT_OF_BAND;
-    // After a crash, the status can still say that an object of this name was adopted.
-    let looks_adopted = |life: &&Versions| {
-        world.has_restarted() && live.id == live.key && life.last()["status"]["adoptedID"] == live.id
-    };
     is_default_tunnel
-        || owners.iter().any(looks_adopted)
         || owners.is_empty() && facts.changes.iter().any(is_edit)
-        || if owners.is_empty() { wanting } else { owners }
+        || if owners.is_empty() { &wanting } else { &owners }
             .iter()
             .any(|life| was_released(facts, life, &live.id))
+        || owners.iter().any(|owner| limits.looks_adopted(world, owner, live))
 }

@@ -15,16 +15,17 @@ use super::super::object::{annotation, is_going, is_ready, key as key_of, ready,
 use super::ingress_model::{
     IngressState, NOT_FOUND, Traffic, adopts, hosts, is_controlled, is_prepared, manages_records,
 };
+use super::known_limits::KnownLimits;
 use crate::simulation::history::{History, before, named_ids};
 use crate::world::{ACCOUNT, DefaultTunnelFlags, SECRET_NAMESPACE, TUNNEL, World};
 
 /// Everything about Ingresses that is not as it should be, once all is quiet and was looked at.
-pub(super) fn broken(world: &World, facts: &History) -> Vec<String> {
+pub(super) fn broken(world: &World, facts: &History, limits: &mut KnownLimits) -> Vec<String> {
     if world.options().ingress.is_none() {
         return Vec::new();
     }
     let traffic = Traffic::of(world, facts);
-    let mut broken = unreleased(world, &traffic);
+    let mut broken = unreleased(world, &traffic, limits);
     let tunnels = world.cloudflare.tunnels().into_iter();
     let mut live = tunnels.filter(|tunnel| tunnel["name"] == TUNNEL && tunnel["deleted_at"].is_null());
     if world.options().flags == DefaultTunnelFlags::None
@@ -37,22 +38,22 @@ pub(super) fn broken(world: &World, facts: &History) -> Vec<String> {
         broken.extend(traffic.served().next().map(|_| "there is no tunnel for the Ingresses".to_owned()));
         return broken;
     };
-    let scene = TrafficContext { world, facts, traffic: &traffic, tunnel: text(&tunnel, "/id") };
-    if scene.is_taken() {
-        broken.extend(scene.misrouted());
-        broken.extend(scene.unrecorded());
-    } else if !scene.is_others() && traffic.served().next().is_some() {
+    let context = TrafficContext { world, facts, traffic: &traffic, tunnel: text(&tunnel, "/id") };
+    if context.is_taken() {
+        broken.extend(context.misrouted());
+        broken.extend(context.unrecorded());
+    } else if !context.is_others() && traffic.served().next().is_some() {
         broken.push("the tunnel is nobody's, and not taken".to_owned());
     }
-    // Records can only be cleaned up through a tunnel that is taken, which a TunnelConfiguration prevents.
-    if !(scene.is_held() && scene.was_replaced()) {
-        broken.extend(scene.leftovers());
+    let leftovers = context.leftovers();
+    if !(leftovers.is_empty() || context.is_held() && limits.tunnel_was_replaced(facts)) {
+        broken.extend(leftovers);
     }
     broken
 }
 
 /// Ingresses that are to go, or were let go, and still carry the finalizer.
-fn unreleased(world: &World, traffic: &Traffic) -> Vec<String> {
+fn unreleased(world: &World, traffic: &Traffic, limits: &mut KnownLimits) -> Vec<String> {
     let account = world.kubernetes.get("CloudflareAccount", None, ACCOUNT);
     let is_locked_out = account.is_some_and(|account| !is_going(&account) && !is_ready(&account));
     if world.options().flags != DefaultTunnelFlags::Token && is_locked_out {
@@ -64,10 +65,9 @@ fn unreleased(world: &World, traffic: &Traffic) -> Vec<String> {
     // The same applies to a served Ingress if the account does not allow its Tunnel's namespace.
     let is_kept_out = world.options().flags == DefaultTunnelFlags::None
         && tunnel_of_class(world).is_some_and(|tunnel| ready(&tunnel).1 == "NamespaceNotAllowed");
-    // After a restart, the finalizer on an Ingress of another class that has no address may be another installation's.
-    let waits = |one: &Value| match one.pointer("/status/loadBalancer/ingress/0") {
+    let mut waits = |one: &Value| match one.pointer("/status/loadBalancer/ingress/0") {
         Some(_) => is_kept_out,
-        None => world.has_restarted() && !is_going(one),
+        None => limits.keeps_finalizer(world, one),
     };
     let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
     bound.map(|(one, _)| format!("Ingress {} is not let go", key_of(one).1)).collect()
@@ -101,14 +101,6 @@ impl TrafficContext<'_> {
     fn is_held(&self) -> bool {
         let all = self.world.kubernetes.list("TunnelConfiguration");
         all.iter().any(|one| named_ids("TunnelConfiguration", one).contains(&self.tunnel))
-    }
-
-    /// Whether an earlier tunnel was deleted in the dashboard.
-    fn was_replaced(&self) -> bool {
-        self.facts.changes.iter().any(|change| {
-            (change.object, change.kind) == (ObjectKind::Tunnel, ChangeKind::Delete)
-                && change.who == OUT_OF_BAND
-        })
     }
 
     /// The tunnel has rules that others made.

@@ -126,11 +126,12 @@ fn no_reason_is_accepted_for_a_resource_that_is_in_sync() {
 
 #[test]
 fn an_object_that_its_resource_should_have_deleted_is_an_orphan() {
-    let orphans = found("", products::orphans);
+    let check = |world: &World, facts: &History| products::orphans(world, facts, &mut Default::default());
+    let orphans = found("", check);
     for product in MODELS.iter().map(|model| model.product).chain(["tunnel"]) {
         assert!(orphans.contains(&format!("Cloudflare: {product} ")), "{product}: {orphans}");
     }
-    let retained = found("annotate kvnamespace/it kflare.dev/deletion-policy=retain", products::orphans);
+    let retained = found("annotate kvnamespace/it kflare.dev/deletion-policy=retain", check);
     assert!(!retained.contains("Cloudflare: kv "), "{retained}");
 }
 

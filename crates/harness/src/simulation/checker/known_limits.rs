@@ -1,0 +1,48 @@
+//! Excuses the faults of kflare that the manual lists as limits, and records which of them a run needed.
+//!
+//! A checker asks only after it has found a violation, so each recorded limit stands for a real one.
+
+use std::collections::BTreeSet;
+
+use sandbox::cloudflare::{ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
+use serde_json::Value;
+
+use crate::simulation::history::{History, Versions};
+use crate::simulation::object::is_going;
+use crate::world::World;
+
+/// The limits that have excused a violation.
+#[derive(Debug, Default)]
+pub(in crate::simulation) struct KnownLimits(pub(in crate::simulation) BTreeSet<&'static str>);
+
+impl KnownLimits {
+    fn excuses(&mut self, applies: bool, limit: &'static str) -> bool {
+        self.0.extend(applies.then_some(limit));
+        applies
+    }
+
+    /// After a crash, the status can still say that an object of this name was adopted.
+    pub(super) fn looks_adopted(&mut self, world: &World, owner: &Versions, live: &CloudObject) -> bool {
+        let applies =
+            world.has_restarted() && live.id == live.key && owner.last()["status"]["adoptedID"] == live.id;
+        self.excuses(applies, "a recreated object counts as adopted")
+    }
+
+    /// The records of a deleted tunnel are cleaned up only through its replacement, unless a TunnelConfiguration has that.
+    pub(super) fn tunnel_was_replaced(&mut self, facts: &History) -> bool {
+        let mut deletes =
+            facts.changes.iter().filter(|it| it.kind == ChangeKind::Delete && it.who == OUT_OF_BAND);
+        self.excuses(
+            deletes.any(|it| it.object == ObjectKind::Tunnel),
+            "the records of a deleted tunnel stay",
+        )
+    }
+
+    /// After a restart, the finalizer on an Ingress of another class that has no address may be another installation's.
+    pub(super) fn keeps_finalizer(&mut self, world: &World, ingress: &Value) -> bool {
+        self.excuses(
+            world.has_restarted() && !is_going(ingress),
+            "an Ingress of another class keeps its finalizer",
+        )
+    }
+}
