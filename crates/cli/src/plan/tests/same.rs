@@ -1,6 +1,7 @@
 //! Tests that a plan predicts what the operator does. For randomly generated states, the planned requests are compared
 //! one by one with those that the operator sends. A second plan must then show no changes.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
 
@@ -10,7 +11,8 @@ use harness::world::{DefaultTunnelFlags, TUNNEL};
 use kinds::table::IdFormat;
 use plan::predict::placeholder_id;
 use plan::{Act, MemberId, Request as Asked};
-use serde_json::Value;
+use sandbox::cloudflare::{ChangeKind, ObjectKind};
+use serde_json::{Value, json};
 
 use super::requests::{carried_out, line, single};
 use super::*;
@@ -30,20 +32,28 @@ const APART: &[&str] = &["fault", "crash", "start", "jump", "advance"];
 
 #[test]
 fn what_a_plan_says_is_what_a_run_then_does() {
-    let (mut writes, mut refused, mut problems) = (0, 0, Vec::new());
+    let (mut writes, mut skipped, mut problems) = (0, 0, Vec::new());
     let seeds = if is_full() { SEEDS } else { SEEDS_BUDGET };
     for seed in 0..seeds {
-        match simulate(compare(seed)).unwrap() {
-            Ok(Compared::Same(count)) => writes += count,
-            Ok(Compared::Refused) => refused += 1,
-            Err(problem) => problems.push(format!("seed {seed}: {problem}")),
+        let mut left_out = BTreeSet::new();
+        // A seed always gives the same world, so it can run again without the resources that were rejected.
+        loop {
+            match simulate(compare(seed, &left_out)).unwrap() {
+                Ok(count) => writes += count,
+                Err(Mismatch { rejected, .. }) if !rejected.is_subset(&left_out) => {
+                    left_out.extend(rejected);
+                    continue;
+                }
+                Err(mismatch) => problems.push(format!("seed {seed} without {left_out:?}: {mismatch}")),
+            }
+            break;
         }
+        skipped += left_out.len() as u64;
     }
+    println!("{seeds} worlds with {writes} writes; {skipped} resources left out");
     assert!(problems.is_empty(), "{}", problems.join("\n"));
     assert!(writes > seeds, "the worlds are too quiet: {writes} writes");
-    // Many worlds have a rule that Cloudflare rejects, and their share varies more in a small sample.
-    let most = if is_full() { seeds / 3 } else { seeds / 2 };
-    assert!(refused < most, "too many worlds are not compared: {refused}");
+    assert!(skipped < seeds, "too many resources are not compared: {skipped}");
 }
 
 #[test]
@@ -57,8 +67,7 @@ fn a_tree_from_nothing_is_made_as_it_was_planned() {
             manifest::parse("a.yaml", &tree).unwrap().into_iter().map(|manifest| manifest.object).collect();
         match same(world, &tree).await {
             // Zone, its plan, two records; finalizer and claim of each object, marks, and the Secret.
-            Ok(Compared::Same(requests)) => assert_eq!(requests, 12),
-            Ok(Compared::Refused) => panic!("refused"),
+            Ok(requests) => assert_eq!(requests, 12),
             Err(problem) => panic!("{problem}"),
         }
     });
@@ -181,61 +190,90 @@ fn what_goes_through_a_tunnel_goes_as_it_was_planned() {
     }
 }
 
-/// What came of a comparison.
-enum Compared {
-    /// So many requests are the same.
-    Same(u64),
-    /// The manifests or the writes were refused.
-    Refused,
+/// How a run differed from its plan.
+#[derive(Debug, thiserror::Error)]
+#[error("{text}")]
+struct Mismatch {
+    text: String,
+    /// The resources whose manifest or write was rejected, which may explain it.
+    rejected: BTreeSet<ResourceName>,
 }
 
-/// One world.
-async fn compare(seed: u64) -> Result<Compared, String> {
-    let (runner, withheld) = lived(seed).await?;
-    // An account that is about to stop being Ready races with the writes of the resources below it.
-    let is_leaving = |account: &Value| {
-        account["metadata"]["deletionTimestamp"].is_string()
-            && account["status"]["conditions"][0]["status"] == "True"
-    };
-    if runner.world.kubernetes.list("CloudflareAccount").iter().any(is_leaving) {
-        return Ok(Compared::Refused);
+/// A kind, a namespace and a name.
+type ResourceName = [String; 3];
+
+impl From<String> for Mismatch {
+    fn from(text: String) -> Self {
+        Self { text, rejected: BTreeSet::new() }
     }
-    same(&runner.world, &withheld).await
+}
+
+fn resource_name(object: &Value) -> ResourceName {
+    let parts = [&object["kind"], &object["metadata"]["namespace"], &object["metadata"]["name"]];
+    parts.map(|part| part.as_str().unwrap_or_default().to_owned())
+}
+
+/// Compares one world, in which the resources `left_out` are paused or never applied.
+async fn compare(seed: u64, left_out: &BTreeSet<ResourceName>) -> Result<u64, Mismatch> {
+    let (runner, mut withheld) = lived(seed).await?;
+    withheld.retain(|object| !left_out.contains(&resource_name(object)));
+    for [kind, namespace, name] in left_out {
+        let pause = json!({ "metadata": { "annotations": { kinds::names::PAUSED: "true" } } });
+        let _ = runner.world.kubernetes.patch(kind, Some(namespace), name, pause);
+    }
+    // An account that is about to stop being Ready races with the writes of the resources below it.
+    let mut leaving = runner.world.kubernetes.list("CloudflareAccount");
+    leaving.retain(|it| {
+        it["metadata"]["deletionTimestamp"].is_string() && it["status"]["conditions"][0]["status"] == "True"
+    });
+    same(&runner.world, &withheld).await.map_err(|mut mismatch| {
+        mismatch.rejected.extend(leaving.iter().map(resource_name));
+        mismatch
+    })
 }
 
 /// Compares plan and run of manifests that are not applied yet, and of whatever else there is to do.
-async fn same(world: &World, withheld: &[Value]) -> Result<Compared, String> {
+async fn same(world: &World, withheld: &[Value]) -> Result<u64, Mismatch> {
     let question: String = withheld.iter().map(|object| format!("{object}\n---\n")).collect();
-    let apply = || withheld.iter().try_for_each(|object| world.kubernetes.apply(object.clone()).map(drop));
-    match ask(world, Ask { all: true, ..Ask::apply(&question) }).await {
-        Ok(planned) => {
-            apply().map_err(|status| status.message)?;
-            agree(world, planned).await
-        }
-        Err(refused) => {
-            let refused = || format!("the plan is refused, the manifests are not: {refused}");
-            apply().err().map(|_| Compared::Refused).ok_or_else(refused)
-        }
+    let planned = ask(world, Ask { all: true, ..Ask::apply(&question) }).await;
+    let rejected = withheld.iter().filter(|object| world.kubernetes.apply((*object).clone()).is_err());
+    let rejected: BTreeSet<ResourceName> = rejected.map(resource_name).collect();
+    match planned {
+        Ok(planned) if rejected.is_empty() => agree(world, planned).await,
+        Ok(_) => Err(format!("the plan accepts what the API server rejects: {rejected:?}").into()),
+        Err(error) => Err(Mismatch { text: format!("the plan is refused: {error}"), rejected }),
     }
 }
 
-/// Compares a plan with the run of what it was made for.
-async fn agree(world: &World, planned: Findings) -> Result<Compared, String> {
+/// Compares a plan with the run of what it was made for. Returns the number of writes.
+async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
     let before = world.cloudflare.log().lines().len();
     let sent = carried_out(world).await;
-    let lines = world.cloudflare.log().lines();
-    // The operator starts anew here, so it also retries the rules that the plan shows as rejected.
-    let is_retried = |object: &finding::Finding| {
-        let is_rule = kinds::kind(object.member.kind).is_some_and(|kind| kind.routes.ruleset.is_some());
-        is_rule
-            && object.blocker.as_ref().is_some_and(|it| ["TerminalError", "APIError"].contains(&&*it.reason))
+    // A plan cannot predict a rejected request. It also assumes that a new zone has its paid plan at once, whereas
+    // Cloudflare waits until the zone is active.
+    let is_unpredictable =
+        world.cloudflare.log().lines()[before..].iter().any(|it| it.method != "GET" && it.status >= 400)
+            || world.cloudflare.zones().iter().any(|zone| !zone["plan_pending"].is_null());
+    let is_rejected = |object: &&finding::Finding| {
+        let MemberId { kind, key } = &object.member;
+        let stored = world.kubernetes.get(kind, Some(&key.namespace), &key.name).unwrap_or_default();
+        match &object.blocker {
+            // The operator starts anew here, so it retries what the plan shows as rejected.
+            Some(blocker) => ["TerminalError", "APIError"].contains(&&*blocker.reason),
+            None => {
+                is_unpredictable
+                    && !object.actions.is_empty()
+                    && stored["status"]["conditions"][0]["status"] == "False"
+            }
+        }
     };
-    if lines[before..].iter().any(|line| line.method != "GET" && line.status >= 400)
-        || planned.objects.iter().any(is_retried)
-    {
-        // A plan cannot predict a rejected request, such as deleting an object that is already gone.
-        return Ok(Compared::Refused);
-    }
+    let rejected = planned.objects.iter().filter(is_rejected).map(|object| object.member.clone());
+    let rejected =
+        rejected.map(|MemberId { kind, key }| [kind.to_owned(), key.namespace, key.name]).collect();
+    compare_writes(world, &planned, &sent).await.map_err(|text| Mismatch { text, rejected })
+}
+
+async fn compare_writes(world: &World, planned: &Findings, sent: &[String]) -> Result<u64, String> {
     // Names in Cloudflare are written in small letters.
     let tunnel = placeholder_id(&MemberId { kind: "Tunnel", key: Key::new("", "0") });
     let made = planned.objects.iter().map(|object| placeholder_id(&object.member)).chain([tunnel.clone()]);
@@ -252,8 +290,15 @@ async fn agree(world: &World, planned: Findings) -> Result<Compared, String> {
     let id = made.filter(|_| is_tunnel_new).and_then(|one| Some(one["id"].as_str()?.to_owned()));
     let sent = sent.iter().flat_map(|line| single(line));
     let sent = sent.map(|line| id.as_ref().map_or_else(|| line.clone(), |id| line.replace(id, &tunnel)));
-    let mut found: Vec<String> = sent.map(|line| known(&planned, world, line)).collect();
-    expected.iter_mut().chain(&mut found).for_each(drop_queue_defaults);
+    let mut found: Vec<String> = sent.map(|line| known(planned, world, line)).collect();
+    for change in world.cloudflare.history() {
+        let id = known(planned, world, change.id.clone());
+        if let (ChangeKind::Create, ObjectKind::Product(_), Some(created), true) =
+            (change.kind, change.object, &change.after, id != change.id)
+        {
+            expected.iter_mut().chain(&mut found).for_each(|line| drop_defaults(line, &id, created));
+        }
+    }
     expected.sort();
     found.sort();
     if expected != found {
@@ -262,34 +307,30 @@ async fn agree(world: &World, planned: Findings) -> Result<Compared, String> {
             expected.iter().filter(|line| count(&found, line) < count(&expected, line)).collect();
         let extra: Vec<_> =
             found.iter().filter(|line| count(&expected, line) < count(&found, line)).collect();
-        // A plan assumes that a new zone has its paid plan at once. Cloudflare waits until the zone is active.
-        let is_pending = world.cloudflare.zones().iter().any(|zone| !zone["plan_pending"].is_null());
-        if is_pending && extra.is_empty() {
-            return Ok(Compared::Refused);
-        }
         return Err(format!(
             "planned and not sent: {missing:#?}\nsent and not planned: {extra:#?}\n{}",
-            text::render(&planned, Style::default())
+            text::render(planned, Style::default())
         ));
     }
     let again = ask(world, Ask { all: true, ..Ask::apply("") }).await.map_err(|error| error.to_string())?;
     if again.acts.is_empty() {
-        Ok(Compared::Same(found.len() as u64))
+        Ok(found.len() as u64)
     } else {
         Err(text::render(&again, Style { colour: false, verbose: true, columns: None }))
     }
 }
 
-/// The update of a new Queue repeats the default settings that Cloudflare returned, which a plan does not know.
-fn drop_queue_defaults(line: &mut String) {
-    let Some((request, body)) = line.split_once("~ {").filter(|(request, _)| request.contains("/queues/"))
-    else {
-        return;
-    };
-    let mut body: Value = serde_json::from_str(&format!("{{{body}")).unwrap();
-    let defaults = [Value::from(0), Value::from(false), Value::from(345_600)];
-    body["settings"].as_object_mut().unwrap().retain(|_, value| !defaults.contains(value));
-    *line = format!("{request}~ {body}");
+/// The update of a new object repeats the nested defaults that its create returned, which a plan does not know.
+fn drop_defaults(line: &mut String, id: &str, created: &Value) {
+    let Some((request, body)) = line.split_once(&format!("/{id} ")) else { return };
+    let mut body: Value = serde_json::from_str(body).unwrap();
+    for (name, nested) in body.as_object_mut().into_iter().flatten() {
+        nested
+            .as_object_mut()
+            .into_iter()
+            .for_each(|it| it.retain(|key, value| created[name][key] != *value));
+    }
+    *line = format!("{request}/{id} {body}");
 }
 
 /// A world after some of what its seed drew, and the manifests that are not applied yet.
@@ -303,7 +344,7 @@ async fn lived(seed: u64) -> Result<(Runner, Vec<Value>), String> {
     let script = script.map_err(|error| error.to_string())?;
     let steps = script.steps.clone();
     let cut = usize::try_from(seed).unwrap_or(0) * 7 % (steps.len() + 1);
-    let mut runner = Runner::new(script, Mode { seed, lenient: true, ..Mode::default() })
+    let mut runner = Runner::new(script, Mode { seed, lenient: true, history: true, ..Mode::default() })
         .map_err(|error| error.to_string())?;
     let mut withheld: Vec<Value> = Vec::new();
     for (index, step) in steps.iter().enumerate() {
