@@ -35,7 +35,7 @@ impl ObjectList {
     pub fn all(kind: &'static Kind, account: &str, parent: &str) -> Vec<Self> {
         let (account, parent) = (account.to_owned(), parent.to_owned());
         let mut lists = vec![Self { kind, account, parent, fields: Map::new(), phase: None }];
-        if let Some(ruleset) = kind.routes.ruleset {
+        if let Some(ruleset) = kind.shape.ruleset() {
             let of_phase = |(value, phase): &(&str, &'static str)| {
                 let fields = ruleset.phase_field.map(|field| (field.to_owned(), json!(value)));
                 Self { fields: fields.into_iter().collect(), phase: Some(phase), ..lists[0].clone() }
@@ -78,7 +78,9 @@ impl ObjectList {
         let routes = &self.kind.routes;
         match self.phase {
             Some(phase) => Some((self.get(ENTRY_POINT, phase)?, None)),
-            None if routes.whole.is_some() => Some((self.get(routes.item, &self.parent)?, None)),
+            None if self.kind.traits().is_part_of_parent => {
+                Some((self.get(routes.item, &self.parent)?, None))
+            }
             None => {
                 let mut request = filtered(self.get(routes.collection, "")?, self.kind);
                 for (parameter, _) in routes.lookup.iter().filter(|(_, pointer)| *pointer == "{parent}") {
@@ -95,7 +97,7 @@ impl ObjectList {
     /// Fails if the read failed, except for an entry point or a document that does not exist.
     pub fn objects(&self, response: ReadResponse) -> Result<Vec<Value>, ReadFault> {
         let (routes, identity) = (&self.kind.routes, &self.kind.identity);
-        let is_document = self.phase.is_some() || routes.whole.is_some();
+        let is_document = self.phase.is_some() || self.kind.traits().is_part_of_parent;
         match response {
             ReadResponse::Failed(ReadFault::Api(error))
                 if is_document && error.class() == ErrorClass::NotFound =>

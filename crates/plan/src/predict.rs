@@ -147,7 +147,7 @@ fn answer(member: &Member, id: &MemberId, write: &Write, why: &[FieldDiff], call
         object
     };
     match write {
-        Write::Create(body) if member.kind.routes.whole.is_some() => {
+        Write::Create(body) if member.kind.traits().is_part_of_parent => {
             let context = reading_context(member);
             with_id(made(member, body), context.map_or("", |context| context.parent))
         }
@@ -159,7 +159,7 @@ fn answer(member: &Member, id: &MemberId, write: &Write, why: &[FieldDiff], call
         }
         Write::Update(external, body) => {
             let mut object = before(member, external);
-            if !has_own_call(member, why) && member.kind.routes.upload.is_none() {
+            if !has_own_call(member, why) && member.kind.content_routes().is_none() {
                 replace(&mut object, body);
             }
             // Apply the desired field values directly, because the request body may have a different shape.

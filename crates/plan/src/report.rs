@@ -11,7 +11,7 @@ use cf_api::budget::Class;
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
 use kinds::hooks::put;
-use kinds::table::{Lifecycle, Shape};
+use kinds::table::{JsonType, Lifecycle};
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
@@ -363,13 +363,13 @@ fn mirror_object(member: &Member, status: &mut Value) {
     }
     let parent = reading_context(member).map(|context| context.parent.to_owned()).unwrap_or_default();
     // The status of an uploaded object describes kflare's last upload. A list may still show an earlier one.
-    let is_current = member.kind.routes.upload.is_none()
+    let is_current = member.kind.content_routes().is_none()
         || member.progress.uploaded
         || !policy::is_observed(member) && upload::is_as_exported(member, &live);
     for field in member.kind.status.iter().filter(|_| is_current) {
         let shown = match field.wire {
             "{parent}" => Some(Value::String(parent.clone())),
-            pointer => live.pointer(pointer).and_then(|value| fit(field.shape, value)),
+            pointer => live.pointer(pointer).and_then(|value| fit(field.json_type, value)),
         };
         match shown {
             Some(value) => put(status, field.status, value),
@@ -400,16 +400,16 @@ fn record_applied_fields(member: &Member, status: &mut Value) {
 }
 
 /// Converts a Cloudflare value for use in a status: checks its type, limits its length and removes control characters.
-fn fit(shape: Shape, value: &Value) -> Option<Value> {
+fn fit(json_type: JsonType, value: &Value) -> Option<Value> {
     let line = |text: &Value| text.as_str().map(|text| one_line(text, limits::SHOWN_CHARACTERS_MAX));
-    match shape {
-        Shape::Text => line(value).map(Value::from),
-        Shape::Texts => {
+    match json_type {
+        JsonType::Text => line(value).map(Value::from),
+        JsonType::Texts => {
             let texts = value.as_array()?.iter().take(limits::SHOWN_TEXTS_MAX);
             texts.map(line).collect::<Option<Vec<_>>>().map(Value::from)
         }
-        Shape::Flag => value.as_bool().map(Value::from),
-        Shape::Number => value.as_i64().map(Value::from),
+        JsonType::Flag => value.as_bool().map(Value::from),
+        JsonType::Number => value.as_i64().map(Value::from),
     }
 }
 

@@ -115,7 +115,7 @@ impl Converter<'_> {
         }
         text.push_str(&yaml::document(&manifest).inspect_err(|_| self.verifier.forget(object))?);
         let is_large = manifests.iter().chain([&manifest]).any(is_too_large);
-        let order = (kind.routes.ruleset.map_or(0, |_| object.position), object.name.clone());
+        let order = (if kind.traits().is_ordered { object.position } else { 0 }, object.name.clone());
         let zone = inventory.zone_of(object).map(|zone| zone.name.clone());
         Ok(Some(Document { kind, zone, order, text, secrets, is_large }))
     }
@@ -147,7 +147,7 @@ impl Converter<'_> {
         for (field, value) in &object.list.fields {
             exported.spec[field] = value.clone();
         }
-        if kind.routes.ruleset.is_some() {
+        if kind.traits().is_ordered {
             exported.spec["priority"] = json!(object.position * PRIORITY_STEP);
         }
         Ok(Some(exported))
@@ -169,7 +169,7 @@ impl Converter<'_> {
             // An empty replacement would hide that the data is lost.
             (false, true) => (names::ADOPTION_POLICY, "adopt"),
         };
-        let is_ambiguous = object.kind().routes.ruleset.is_some() || self.keys[&scoped_key(object)] > 1;
+        let is_ambiguous = !object.kind().has_key() || self.keys[&scoped_key(object)] > 1;
         let id = (is_ambiguous && !inventory.is_from_file).then(|| (names::ADOPT_ID, object.id()));
         // The manifest may replace that of the resource that created the object, which then does not count as adopted.
         let retain = holds_data.then_some((names::DELETION_POLICY, "retain"));

@@ -84,8 +84,7 @@ pub(super) fn mark(inventory: &mut Inventory) {
 /// Returns the rules of each phase that has a rule made by kflare. Cloudflare does not show that rule's priority, so no
 /// priority for the others is known to keep the order.
 fn shared_phases(objects: &[Object]) -> Vec<(usize, &'static str)> {
-    let is_ours =
-        |it: &Object| it.kind().routes.ruleset.is_some() && text(&it.wire, "ref").starts_with(REF_PREFIX);
+    let is_ours = |it: &Object| it.kind().traits().has_ref && text(&it.wire, "ref").starts_with(REF_PREFIX);
     let phases: BTreeSet<_> =
         objects.iter().filter(|it| is_ours(it)).map(|it| Rc::as_ptr(&it.list)).collect();
     let why = |rule| match is_ours(rule) {

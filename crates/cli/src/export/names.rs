@@ -38,7 +38,7 @@ pub(super) fn assign(inventory: &mut Inventory, account: Option<&str>) {
         let zones = objects.iter().filter(|it| it.kind().name == ZONE).map(|it| it.name.clone()).collect();
         let mut taken = BTreeSet::new();
         for (at, names) in &choices {
-            let is_shared = kind.routes.ruleset.is_some() && wanted[names[0].as_str()] > 1;
+            let is_shared = !kind.has_key() && wanted[names[0].as_str()] > 1;
             let zone = inventory.objects[*at].parent.map(|parent| inventory.objects[parent].name.as_str());
             let skipped = is_shared || zone.is_some_and(|zone| fits_another_zone(&names[0], zone, &zones));
             let name = names.iter().skip(skipped.into()).find(|name| taken.insert(*name));
@@ -71,15 +71,13 @@ fn candidates(object: &Object, parent: &Object) -> Vec<String> {
     let (loose, short_hash) = ((kind.hooks.loose_key)(&canonical), &hash[..HASH_DIGITS]);
     let domain = parent.kind().title(&parent.wire);
     let prefix = if parent.parent.is_some() { parent.name.as_str() } else { "" };
-    let words = match (kind.routes.whole, kind.routes.ruleset) {
-        (Some(_), _) => String::new(),
-        (_, Some(_)) => {
-            match slug(&[canonical["description"].as_str().unwrap_or_default()], NAME_CHARACTERS_MAX) {
-                description if description.is_empty() => format!("rule {short_hash}"),
-                description => description,
-            }
-        }
-        _ => {
+    let words = match kind.has_key() {
+        _ if kind.traits().is_part_of_parent => String::new(),
+        false => match slug(&[canonical["description"].as_str().unwrap_or_default()], NAME_CHARACTERS_MAX) {
+            description if description.is_empty() => format!("{} {short_hash}", kind.traits().noun),
+            description => description,
+        },
+        true => {
             let words = Vec::from_iter(loose.values().map(String::as_str)).join(" ");
             // The prefix already names the zone.
             let words = match words.rsplit_once(&domain).filter(|_| !prefix.is_empty()) {

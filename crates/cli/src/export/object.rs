@@ -137,7 +137,7 @@ impl Inventory {
 
     /// Names an object in a message. A document, such as a tunnel's configuration, goes by its parent.
     pub(super) fn title(&self, object: &Object) -> String {
-        match object.parent.filter(|_| object.kind().routes.whole.is_some()) {
+        match object.parent.filter(|_| object.kind().traits().is_part_of_parent) {
             Some(parent) => self.title(&self.objects[parent]),
             None => titles::of_object(object.kind(), &object.wire),
         }

@@ -346,7 +346,7 @@ async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> 
         };
         put(&mut object.wire, field.wire, entries.filter(Value::is_array).ok_or_else(unexpected_response)?);
     }
-    if let Some(route) = kind.routes.upload {
+    if let Some(route) = kind.content_routes() {
         object.download = Some(download(reader, &list, route, &id).await?);
     }
     Ok(())

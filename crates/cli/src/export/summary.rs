@@ -65,7 +65,7 @@ pub(super) fn problems(inventory: &Inventory) -> String {
     let mut skipped = Vec::new();
     for object in &inventory.objects {
         let State::Skipped(why) = &object.state else { continue };
-        let place = match inventory.zone_of(object).filter(|_| object.kind().routes.ruleset.is_some()) {
+        let place = match inventory.zone_of(object).filter(|_| !object.kind().has_key()) {
             Some(zone) => format!(" in {}", inventory.title(zone)),
             None if inventory.is_from_file => format!(" (line {})", object.position),
             None => String::new(),

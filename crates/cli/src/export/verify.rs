@@ -68,7 +68,7 @@ impl Verifier {
             return Err(format!("applying it would change {} from {} to {}", diff.field, diff.from, diff.to));
         }
         let modified =
-            kind.routes.upload.map(|route| object.wire.pointer(route.modified).and_then(Value::as_str));
+            kind.content_routes().map(|route| object.wire.pointer(route.modified).and_then(Value::as_str));
         let hash = modified.map(|modified| {
             let upload = (hooks.upload)(&resource.spec, &parents, inputs).map_err(invalid)?;
             Ok::<_, String>(
@@ -122,7 +122,7 @@ fn compare(
     parents: &Parents<'_>,
 ) -> Vec<FieldDiff> {
     let (body, canonical) = desired;
-    if kind.routes.ruleset.is_some() {
+    if kind.shape.ruleset().is_some() {
         return ruleset::differences(kind, &(kind.hooks.canonical)(live, parents), &canonical);
     }
     let (key, key_parts, loose_key, rejects_duplicates, upload) = Default::default();

@@ -49,7 +49,7 @@ pub(super) fn changed(kind: Option<&Kind>, diff: &FieldDiff) -> Vec<String> {
 fn is_set(kind: Option<&Kind>, diff: &FieldDiff) -> bool {
     kind.is_some_and(|kind| match kind.field(diff.field) {
         Some(field) => field.is_separate_set(),
-        None => kind.routes.upload.is_some() && diff.field == BINDINGS,
+        None => kind.traits().has_bindings && diff.field == BINDINGS,
     })
 }
 

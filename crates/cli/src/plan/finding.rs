@@ -90,11 +90,11 @@ impl Finding {
             actions.clear();
         }
         // Other actions imply the metadata changes, and a rule that fails validation only gets them temporarily.
-        let is_rule = kinds::kind(member.kind).is_some_and(|kind| kind.routes.ruleset.is_some());
-        if !actions.iter().all(is_metadata) || is_rule && blocker.is_some() {
+        let traits = kinds::kind(member.kind).map_or(kinds::table::Traits::PLAIN, kinds::Kind::traits);
+        if !actions.iter().all(is_metadata) || traits.has_dry_run && blocker.is_some() {
             actions.retain(|deed| !is_metadata(deed));
         }
-        if is_rule && actions.is_empty() {
+        if traits.has_ref && actions.is_empty() {
             actions.extend(newly_observed(member, preview, overlay).map(Action::Observe));
         }
         if !overlay.has_cluster {

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use kinds::table::Singleton;
+use kinds::table::Traits;
 use plan::predict::shown;
 use plan::{Act, MemberId, Request};
 
@@ -132,30 +132,18 @@ fn with_owners(line: String, owners: &BTreeMap<String, MemberId>) -> String {
 /// deleting it is shown as clearing it: the parent is not deleted.
 fn lines(deed: &Action, object: &Finding, style: Style) -> Vec<String> {
     let kind = kinds::kind(object.member.kind);
-    let whole = kind.and_then(|kind| kind.routes.whole);
-    let is_rule = kind.is_some_and(|kind| kind.routes.ruleset.is_some());
+    let traits = kind.map_or(Traits::PLAIN, kinds::Kind::traits);
     let title = |id: &str| title(object, id, style);
     match deed {
-        Action::Create(body, more) => {
-            let verb = if matches!(whole, Some(Singleton::Switches)) { "set" } else { "created" };
-            std::iter::once(format!("will be {verb} in Cloudflare"))
-                .chain(fields::created(kind, body, more))
-                .collect()
-        }
+        Action::Create(body, more) => std::iter::once(format!("will be {} in Cloudflare", traits.created))
+            .chain(fields::created(kind, body, more))
+            .collect(),
         Action::Change(diffs) => diffs.iter().flat_map(|diff| fields::changed(kind, diff)).collect(),
-        Action::Delete(id) => {
-            let heading = match whole {
-                Some(Singleton::List { .. }) => format!("will clear the configuration of {}", title(id)),
-                Some(Singleton::Switches) => "will reset these settings in Cloudflare".to_owned(),
-                None if is_rule => format!("will delete the rule {} from Cloudflare", title(id)),
-                None => format!("will delete {} from Cloudflare", title(id)),
-            };
-            std::iter::once(heading)
-                .chain(object.deletion_warning())
-                .chain(object.losses.lines(style.verbose))
-                .collect()
-        }
-        Action::Adopt(id) if whole.is_some() => {
+        Action::Delete(id) => std::iter::once(format!("will {}", (traits.deletion)(&title(id))))
+            .chain(object.deletion_warning())
+            .chain(object.losses.lines(style.verbose))
+            .collect(),
+        Action::Adopt(id) if traits.is_part_of_parent => {
             vec![format!("will adopt the existing settings of {}", title(id))]
         }
         Action::Adopt(id) => vec![format!("will adopt existing object {}", title(id))],

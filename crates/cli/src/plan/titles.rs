@@ -36,7 +36,7 @@ impl<'p> Titles<'p> {
             .filter_map(|(kind, (at, key))| Some((at, self.resource(&MemberId { kind, key })?)))
             .collect();
         let parents: Parents<'_> = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
-        if kind.routes.whole.is_some() {
+        if kind.traits().is_part_of_parent {
             return parents.get(kind.parent()?.field)?.spec_str("/name").map(str::to_owned);
         }
         // The key is given in full, because scripts read it from the JSON output.

@@ -69,6 +69,7 @@ fn whole(kind: &Kind, whole: &Singleton) -> Result<(), TableError> {
             whole.entries.is_some() == whole.switches || whole.empty.is_some() == whole.switches,
             "set either `entries` and `empty`, or switches = true",
         ),
+        (kind.table.routes.upload.is_some(), "a document is not uploaded; remove this or routes.upload"),
         (!whole.empty.iter().all(is_list), "`empty` must be a JSON list, such as '[]'"),
         (whole.switches && kind.table.routes.update != Update::Patch, "switches need update = \"patch\""),
     ];

@@ -12,7 +12,8 @@ use serde_json::{Map, Value};
 pub use self::field::{Field, ListType, Operation, OwnCall, OwnRead, Sent, Type, Unset};
 pub use self::manager::{AccessRule, Alone, Manager, SharedReasons};
 pub use self::routes::{
-    Batch, BeforeDelete, Call, ErrorRule, List, ReadBy, Routes, Ruleset, Singleton, Update, Upload, Usage,
+    ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ReadBy, Routes, Ruleset, Singleton, Update, Upload,
+    Usage,
 };
 
 const fn yes() -> bool {
@@ -104,8 +105,7 @@ pub struct Table {
 
 impl Table {
     /// Whether each resource is one rule of a ruleset.
-    #[must_use]
-    pub const fn is_rule(&self) -> bool {
+    pub(crate) const fn is_rule(&self) -> bool {
         self.routes.ruleset.is_some()
     }
 

@@ -204,3 +204,50 @@ pub struct ErrorRule {
     /// Seconds until the request is tried again.
     pub recheck: Option<u64>,
 }
+
+/// What kflare expects of a kind's API, which depends on its shape.
+#[derive(Debug)]
+pub struct ApiUse<'t> {
+    /// `collection` is listed.
+    pub lists: bool,
+    /// `collection` takes a POST.
+    pub creates: bool,
+    /// `item` is read. A rule is read only as part of its ruleset.
+    pub reads: bool,
+    /// `item` takes a DELETE.
+    pub deletes: bool,
+    /// The body of an update is JSON.
+    pub updates_with_json: bool,
+    /// An object has an ID of its own. To switches kflare adds the parent's, which is all that the status shows.
+    pub has_id: bool,
+    /// Other kinds use the same body, so most of its properties are theirs, and shared hooks build it.
+    pub shares_body: bool,
+    /// Further requests, as (place in the table, method, path).
+    pub requests: Vec<(&'static str, &'static str, &'t String)>,
+    /// Further values that an object must have, as (place in the table, JSON pointer).
+    pub pointers: Vec<(&'static str, &'t String)>,
+}
+
+impl super::Table {
+    /// Returns what kflare expects of the kind's API.
+    #[must_use]
+    pub fn api_use(&self) -> ApiUse<'_> {
+        let Routes { list, read, whole, upload, .. } = &self.routes;
+        let has_objects = self.lifecycle == super::Lifecycle::Managed && whole.is_none();
+        let is_switches = whole.as_ref().is_some_and(|whole| whole.switches);
+        let requests = upload
+            .iter()
+            .flat_map(|it| [("GET", &it.settings), ("GET", &it.content), ("DELETE", &it.secret)]);
+        ApiUse {
+            lists: *list != List::None && !self.is_rule() && whole.is_none(),
+            creates: has_objects && upload.is_none(),
+            reads: *read == ReadBy::Item && !self.is_rule(),
+            deletes: has_objects || is_switches,
+            updates_with_json: upload.is_none(),
+            has_id: !is_switches,
+            shares_body: self.is_rule(),
+            requests: requests.map(|(method, path)| ("routes.upload", method, path)).collect(),
+            pointers: upload.iter().map(|it| ("routes.upload", &it.modified)).collect(),
+        }
+    }
+}

@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/shelves/{parent}/widgets",
         item: "/shelves/{parent}/widgets/{id}",
@@ -40,7 +41,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Pages(100)),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[("name", "/name")],
         filter: &[],
         tombstone: None,
@@ -48,8 +48,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/id",
@@ -168,7 +166,7 @@ pub(crate) static KIND: Kind = Kind {
             form: Form::Verbatim,
         },
     ],
-    status: &[StatusField { status: "/widgetID", wire: "/id", shape: Shape::Text }],
+    status: &[StatusField { status: "/widgetID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Fine,
     original_reasons: false,
     hooks: crate::hooks::derived::derived_hooks!(KIND),

@@ -22,6 +22,7 @@ pub(crate) static KIND: Kind = Kind {
         protected_status: "/lockedBy",
     }),
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/shelves",
         item: "/shelves/{id}",
@@ -30,7 +31,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Pages(10)),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -38,8 +38,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/id",

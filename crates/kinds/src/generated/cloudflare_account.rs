@@ -22,6 +22,7 @@ pub(crate) static KIND: Kind = Kind {
         protected_status: "/protectedTokenSecret",
     }),
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/accounts",
         item: "/accounts/{id}",
@@ -30,7 +31,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Pages(50)),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -38,8 +38,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/id",
@@ -65,7 +63,7 @@ pub(crate) static KIND: Kind = Kind {
         change: None,
     },
     fields: &[],
-    status: &[StatusField { status: "/accountName", wire: "/name", shape: Shape::Text }],
+    status: &[StatusField { status: "/accountName", wire: "/name", json_type: JsonType::Text }],
     ready: Reason::Validated,
     original_reasons: true,
     hooks: crate::hooks::cloudflare_account::HOOKS,

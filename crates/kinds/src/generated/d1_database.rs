@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/accounts/{parent}/d1/database",
         item: "/accounts/{parent}/d1/database/{id}",
@@ -35,7 +36,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Pages(1000)),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[("name", "/name")],
         filter: &[],
         tombstone: None,
@@ -43,8 +43,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/uuid",
@@ -135,8 +133,8 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     status: &[
-        StatusField { status: "/cloudflareMetadata/databaseID", wire: "/uuid", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/version", wire: "/version", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/databaseID", wire: "/uuid", json_type: JsonType::Text },
+        StatusField { status: "/cloudflareMetadata/version", wire: "/version", json_type: JsonType::Text },
     ],
     ready: Reason::Synced,
     original_reasons: false,

@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/accounts/{parent}/rules/lists",
         item: "/accounts/{parent}/rules/lists/{id}",
@@ -35,7 +36,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Single),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -43,8 +43,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/id",
@@ -152,8 +150,12 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     status: &[
-        StatusField { status: "/cloudflareMetadata/listID", wire: "/id", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/numItems", wire: "/num_items", shape: Shape::Number },
+        StatusField { status: "/cloudflareMetadata/listID", wire: "/id", json_type: JsonType::Text },
+        StatusField {
+            status: "/cloudflareMetadata/numItems",
+            wire: "/num_items",
+            json_type: JsonType::Number,
+        },
     ],
     ready: Reason::Synced,
     original_reasons: false,

@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/accounts/{parent}/storage/kv/namespaces",
         item: "/accounts/{parent}/storage/kv/namespaces/{id}",
@@ -35,7 +36,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Pages(1000)),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -43,8 +43,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/id",
@@ -90,7 +88,11 @@ pub(crate) static KIND: Kind = Kind {
         listed: true,
         form: Form::Verbatim,
     }],
-    status: &[StatusField { status: "/cloudflareMetadata/namespaceID", wire: "/id", shape: Shape::Text }],
+    status: &[StatusField {
+        status: "/cloudflareMetadata/namespaceID",
+        wire: "/id",
+        json_type: JsonType::Text,
+    }],
     ready: Reason::Synced,
     original_reasons: false,
     hooks: crate::hooks::derived::derived_hooks!(KIND),

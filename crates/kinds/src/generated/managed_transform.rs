@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Singleton(Singleton::Switches),
     routes: Routes {
         collection: "/zones/{parent}/managed_headers",
         item: "/zones/{parent}/managed_headers",
@@ -35,7 +36,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Single),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -43,8 +43,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: Some(Singleton::Switches),
     },
     identity: Identity {
         wire: "/id",
@@ -99,7 +97,7 @@ pub(crate) static KIND: Kind = Kind {
             form: Form::Verbatim,
         },
     ],
-    status: &[StatusField { status: "/cloudflareMetadata/zoneID", wire: "/id", shape: Shape::Text }],
+    status: &[StatusField { status: "/cloudflareMetadata/zoneID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Synced,
     original_reasons: false,
     hooks: crate::hooks::managed_transform::HOOKS,

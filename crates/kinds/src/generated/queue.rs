@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/accounts/{parent}/queues",
         item: "/accounts/{parent}/queues/{id}",
@@ -35,7 +36,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Pages(100)),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -43,8 +43,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/queue_id",
@@ -130,7 +128,11 @@ pub(crate) static KIND: Kind = Kind {
             form: Form::Verbatim,
         },
     ],
-    status: &[StatusField { status: "/cloudflareMetadata/queueID", wire: "/queue_id", shape: Shape::Text }],
+    status: &[StatusField {
+        status: "/cloudflareMetadata/queueID",
+        wire: "/queue_id",
+        json_type: JsonType::Text,
+    }],
     ready: Reason::Synced,
     original_reasons: false,
     hooks: crate::hooks::derived::derived_hooks!(KIND),

@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/accounts/{parent}/r2/buckets",
         item: "/accounts/{parent}/r2/buckets/{id}",
@@ -35,7 +36,6 @@ pub(crate) static KIND: Kind = Kind {
         list: None,
         read_by_list: false,
         headers: &[("cf-r2-jurisdiction", "jurisdiction")],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -43,8 +43,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/name",
@@ -147,13 +145,13 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     status: &[
-        StatusField { status: "/cloudflareMetadata/bucketName", wire: "/name", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/bucketName", wire: "/name", json_type: JsonType::Text },
         StatusField {
             status: "/cloudflareMetadata/creationDate",
             wire: "/creation_date",
-            shape: Shape::Text,
+            json_type: JsonType::Text,
         },
-        StatusField { status: "/cloudflareMetadata/location", wire: "/location", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/location", wire: "/location", json_type: JsonType::Text },
     ],
     ready: Reason::Synced,
     original_reasons: false,

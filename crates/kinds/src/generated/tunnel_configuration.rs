@@ -27,6 +27,10 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Singleton(Singleton::List {
+        entries: "/config/ingress",
+        empty: "[{\"service\": \"http_status:404\"}]",
+    }),
     routes: Routes {
         collection: "/accounts/{account}/cfd_tunnel/{parent}/configurations",
         item: "/accounts/{account}/cfd_tunnel/{parent}/configurations",
@@ -35,7 +39,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Pages(1)),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -43,11 +46,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: Some(Singleton::List {
-            entries: "/config/ingress",
-            empty: "[{\"service\": \"http_status:404\"}]",
-        }),
     },
     identity: Identity {
         wire: "/tunnel_id",
@@ -87,10 +85,10 @@ pub(crate) static KIND: Kind = Kind {
         form: Form::Verbatim,
     }],
     status: &[
-        StatusField { status: "/tunnelID", wire: "/tunnel_id", shape: Shape::Text },
-        StatusField { status: "/version", wire: "/version", shape: Shape::Number },
-        StatusField { status: "/cloudflareMetadata/tunnelID", wire: "/tunnel_id", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/version", wire: "/version", shape: Shape::Number },
+        StatusField { status: "/tunnelID", wire: "/tunnel_id", json_type: JsonType::Text },
+        StatusField { status: "/version", wire: "/version", json_type: JsonType::Number },
+        StatusField { status: "/cloudflareMetadata/tunnelID", wire: "/tunnel_id", json_type: JsonType::Text },
+        StatusField { status: "/cloudflareMetadata/version", wire: "/version", json_type: JsonType::Number },
     ],
     ready: Reason::Synced,
     original_reasons: true,

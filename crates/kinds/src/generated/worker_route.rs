@@ -40,6 +40,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/zones/{parent}/workers/routes",
         item: "/zones/{parent}/workers/routes/{id}",
@@ -48,7 +49,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Single),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -56,8 +56,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/id",
@@ -138,9 +136,9 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     status: &[
-        StatusField { status: "/cloudflareMetadata/routeID", wire: "/id", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/zoneID", wire: "{parent}", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/script", wire: "/script", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/routeID", wire: "/id", json_type: JsonType::Text },
+        StatusField { status: "/cloudflareMetadata/zoneID", wire: "{parent}", json_type: JsonType::Text },
+        StatusField { status: "/cloudflareMetadata/script", wire: "/script", json_type: JsonType::Text },
     ],
     ready: Reason::Synced,
     original_reasons: false,

@@ -88,6 +88,12 @@ pub(crate) static KIND: Kind = Kind {
     ],
     secret: None,
     issued: None,
+    shape: Shape::Upload(UploadRoute {
+        settings: "/accounts/{parent}/workers/scripts/{id}/settings",
+        content: "/accounts/{parent}/workers/scripts/{id}/content/v2",
+        secret: "/accounts/{parent}/workers/scripts/{id}/secrets/{name}",
+        modified: "/modified_on",
+    }),
     routes: Routes {
         collection: "/accounts/{parent}/workers/scripts",
         item: "/accounts/{parent}/workers/scripts/{id}",
@@ -96,12 +102,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Single),
         read_by_list: true,
         headers: &[],
-        upload: Some(UploadRoute {
-            settings: "/accounts/{parent}/workers/scripts/{id}/settings",
-            content: "/accounts/{parent}/workers/scripts/{id}/content/v2",
-            secret: "/accounts/{parent}/workers/scripts/{id}/secrets/{name}",
-            modified: "/modified_on",
-        }),
         lookup: &[],
         filter: &[],
         tombstone: None,
@@ -109,8 +109,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/id",
@@ -247,10 +245,18 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     status: &[
-        StatusField { status: "/cloudflareMetadata/scriptName", wire: "/id", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/etag", wire: "/etag", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/createdOn", wire: "/created_on", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/modifiedOn", wire: "/modified_on", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/scriptName", wire: "/id", json_type: JsonType::Text },
+        StatusField { status: "/cloudflareMetadata/etag", wire: "/etag", json_type: JsonType::Text },
+        StatusField {
+            status: "/cloudflareMetadata/createdOn",
+            wire: "/created_on",
+            json_type: JsonType::Text,
+        },
+        StatusField {
+            status: "/cloudflareMetadata/modifiedOn",
+            wire: "/modified_on",
+            json_type: JsonType::Text,
+        },
     ],
     ready: Reason::Synced,
     original_reasons: false,

@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
     inputs: &[],
     secret: None,
     issued: None,
+    shape: Shape::Object,
     routes: Routes {
         collection: "/zones",
         item: "/zones/{id}",
@@ -35,7 +36,6 @@ pub(crate) static KIND: Kind = Kind {
         list: Some(Paging::Pages(50)),
         read_by_list: false,
         headers: &[],
-        upload: None,
         lookup: &[("name", "/name"), ("account.id", "{parent}")],
         filter: &[],
         tombstone: None,
@@ -43,8 +43,6 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: Some("/account/id"),
         absent_is_forbidden: true,
-        ruleset: None,
-        whole: None,
     },
     identity: Identity {
         wire: "/id",
@@ -122,15 +120,23 @@ pub(crate) static KIND: Kind = Kind {
         },
     ],
     status: &[
-        StatusField { status: "/cloudflareMetadata/zoneID", wire: "/id", shape: Shape::Text },
-        StatusField { status: "/cloudflareMetadata/nameServers", wire: "/name_servers", shape: Shape::Texts },
-        StatusField { status: "/cloudflareMetadata/plan", wire: "/plan/legacy_id", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/zoneID", wire: "/id", json_type: JsonType::Text },
+        StatusField {
+            status: "/cloudflareMetadata/nameServers",
+            wire: "/name_servers",
+            json_type: JsonType::Texts,
+        },
+        StatusField {
+            status: "/cloudflareMetadata/plan",
+            wire: "/plan/legacy_id",
+            json_type: JsonType::Text,
+        },
         StatusField {
             status: "/cloudflareMetadata/pendingPlan",
             wire: "/plan_pending/legacy_id",
-            shape: Shape::Text,
+            json_type: JsonType::Text,
         },
-        StatusField { status: "/cloudflareMetadata/status", wire: "/status", shape: Shape::Text },
+        StatusField { status: "/cloudflareMetadata/status", wire: "/status", json_type: JsonType::Text },
     ],
     ready: Reason::Synced,
     original_reasons: true,

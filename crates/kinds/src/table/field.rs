@@ -161,12 +161,12 @@ pub struct StatusField {
     pub wire: &'static str,
     /// The type that the CRD requires. A value of another type is omitted, because the API server would reject the
     /// whole status.
-    pub shape: Shape,
+    pub json_type: JsonType,
 }
 
 /// The JSON type of a status field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shape {
+pub enum JsonType {
     /// A string.
     Text,
     /// A list of strings.

@@ -81,19 +81,19 @@ pub struct Hooks {
     /// Returns the parts of an object, or of an upload's settings, that a deletion destroys although the resource did
     /// not set them. Each has a word for its type, and its name.
     pub unmanaged: fn(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)>,
-    /// For a kind with [`super::Routes::upload`]: whether the settings bind the object `id` of a resource of `kind`.
+    /// For a kind with [`super::Shape::Upload`]: whether the settings bind the object `id` of a resource of `kind`.
     pub binds: fn(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool,
     /// Names a normalized object for people, if the values of its key do not.
     pub title: fn(canonical: &Value) -> Option<String>,
     /// The inverse of `body`: builds the spec of an existing object, without the reference to its parent. Returns `None`
     /// if there is nothing to manage, and an error if no spec can describe the object.
     pub export: fn(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>,
-    /// For a kind with [`super::Routes::upload`]: builds the upload that creates the object.
+    /// For a kind with [`super::Shape::Upload`]: builds the upload that creates the object.
     pub upload: fn(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError>,
-    /// For a kind with [`super::Routes::upload`]: adds what must be preserved of an existing object to the upload, and
+    /// For a kind with [`super::Shape::Upload`]: adds what must be preserved of an existing object to the upload, and
     /// returns what the upload changes. The result is never empty and contains no secret.
     pub replace: fn(upload: &mut Upload, resource: &Resource, wire: &Value, settings: &Value) -> Vec<Change>,
-    /// For a kind with [`super::Routes::upload`]: returns the secrets that an earlier upload set and this one omits. If
+    /// For a kind with [`super::Shape::Upload`]: returns the secrets that an earlier upload set and this one omits. If
     /// `settings` are given, only those that the object still has.
     pub leftovers: fn(upload: &Upload, resource: &Resource, settings: Option<&Value>) -> Vec<String>,
 }

@@ -5,19 +5,19 @@ mod field;
 mod hooks;
 mod references;
 mod routes;
+mod shape;
 
 use std::fmt;
 
 use serde_json::Value;
 
 pub use self::field::{
-    Field, Form, Member, Operation, OwnCall, OwnRead, Sent, Shape, StatusField, WhenUnset,
+    Field, Form, JsonType, Member, Operation, OwnCall, OwnRead, Sent, StatusField, WhenUnset,
 };
 pub use self::hooks::{Hooks, Parents, SpecError};
 pub use self::references::{Input, IssuedSecret, Reference, SecretReference, Source};
-pub use self::routes::{
-    Batch, BeforeDelete, Call, ErrorRule, Paging, Routes, Ruleset, Singleton, Update, UploadRoute, Usage,
-};
+pub use self::routes::{Batch, BeforeDelete, Call, ErrorRule, Paging, Routes, Update, Usage};
+pub use self::shape::{Ruleset, Shape, Singleton, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
 use crate::{Key, Reason, Resource};
 
@@ -160,6 +160,8 @@ pub struct Kind {
     pub secret: Option<SecretReference>,
     /// The Secret that kflare maintains for each resource, if any.
     pub issued: Option<IssuedSecret>,
+    /// The way in which Cloudflare stores the objects.
+    pub shape: Shape,
     /// The Cloudflare API paths.
     pub routes: Routes,
     /// The link between a resource and its Cloudflare object.
@@ -220,7 +222,7 @@ impl Kind {
     /// Returns the phase of a resource's rule. `None` for other kinds, and if the spec selects no phase.
     #[must_use]
     pub fn phase(&self, resource: &Resource) -> Option<&'static str> {
-        let ruleset = self.routes.ruleset?;
+        let ruleset = self.shape.ruleset()?;
         let selected = ruleset.phase_field.map_or(Some(""), |field| resource.spec.get(field)?.as_str())?;
         ruleset.phases.iter().find(|(value, _)| *value == selected).map(|(_, phase)| *phase)
     }
@@ -229,11 +231,23 @@ impl Kind {
     /// without the `$`.
     #[must_use]
     pub fn lists(&self, resource: &Resource) -> Vec<String> {
-        if self.routes.ruleset.is_some() {
+        if self.traits().uses_lists {
             return crate::hooks::rule::lists(&resource.spec);
         }
         let name = self.list_name.and_then(|field| resource.spec.get(field)?.as_str());
         name.map(str::to_owned).into_iter().collect()
+    }
+
+    /// Whether the spec identifies an object among those of its parent.
+    #[must_use]
+    pub const fn has_key(&self) -> bool {
+        !self.identity.key.is_empty()
+    }
+
+    /// Returns the ID of a Cloudflare object.
+    #[must_use]
+    pub fn id_of<'o>(&self, object: &'o Value) -> Option<&'o str> {
+        object.pointer(self.identity.wire)?.as_str()
     }
 
     /// Looks up a field by its name in the spec.
@@ -273,7 +287,7 @@ impl Kind {
     /// The label that an adoption writes the object's ID to.
     #[must_use]
     pub fn adoption_label(&self) -> Option<&'static str> {
-        self.identity.label.or(self.routes.ruleset.map(|_| crate::names::RULE_ID))
+        self.identity.label.or(self.traits().has_ref.then_some(crate::names::RULE_ID))
     }
 
     /// Names a Cloudflare object for people, such as `A www.example.com 192.0.2.1`.
@@ -297,7 +311,7 @@ impl Kind {
     /// The modification time of the resource's last upload, from its status.
     #[must_use]
     pub fn uploaded_at<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
-        let route = self.routes.upload?;
+        let route = self.content_routes()?;
         resource.status_str(self.status.iter().find(|field| field.wire == route.modified)?.status)
     }
 
@@ -338,13 +352,13 @@ impl Kind {
     /// document, its current content.
     #[must_use]
     pub const fn is_seen_first(&self) -> bool {
-        self.identity.fixed_key || self.routes.whole.is_some()
+        self.identity.fixed_key || self.traits().is_part_of_parent
     }
 
     /// Whether objects are found by listing them. Otherwise the spec determines the only possible ID, which is read.
     #[must_use]
     pub const fn is_listed(&self) -> bool {
-        self.routes.list.is_some() && self.routes.whole.is_none()
+        self.routes.list.is_some() && !self.traits().is_part_of_parent
     }
 
     /// Whether several resources may refer to the same Cloudflare object, because the ID label is not an exclusive

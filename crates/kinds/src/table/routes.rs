@@ -69,8 +69,6 @@ pub struct Routes {
     /// Headers of every request, as (header, spec field). Objects with different values are unrelated, even if they
     /// have the same name.
     pub headers: &'static [(&'static str, &'static str)],
-    /// Set if the object is written by a multipart upload.
-    pub upload: Option<UploadRoute>,
     /// Query parameters that find objects by key, as (parameter, JSON pointer into the result of [`super::Hooks::key`]). The
     /// pointer `{parent}` means the parent's Cloudflare ID.
     pub lookup: &'static [(&'static str, &'static str)],
@@ -88,44 +86,6 @@ pub struct Routes {
     /// Whether Cloudflare returns 403 instead of 404 for a deleted object (zones). If so, a 403 on delete does not show
     /// whether the object exists.
     pub absent_is_forbidden: bool,
-    /// Set for [`super::Grouping::ParentDocument`] kinds where each resource is one rule of a ruleset.
-    pub ruleset: Option<Ruleset>,
-    /// Set for [`super::Grouping::ParentDocument`] kinds where one resource defines the document.
-    pub whole: Option<Singleton>,
-}
-
-/// Describes a rule kind: each resource is one rule in its zone's entry point ruleset for a phase. In the kind's paths,
-/// `{ruleset}` is the entry point's ID.
-#[derive(Clone, Copy, Debug)]
-pub struct Ruleset {
-    /// The phases, as (value of `phase_field`, phase). Without `phase_field`, there is one, with an empty value.
-    pub phases: &'static [(&'static str, &'static str)],
-    /// The immutable spec field that selects the phase.
-    pub phase_field: Option<&'static str>,
-    /// The action of every rule, if the spec does not choose one.
-    pub action: Option<&'static str>,
-    /// Whether the entry point is deleted with its last rule, because an empty one disables Cloudflare's default.
-    pub deletes_emptied: bool,
-    /// JSON pointer to a value that only one rule of the entry point may have. A second rule reports
-    /// [`super::Identity::conflict`].
-    pub exclusive: Option<&'static str>,
-}
-
-/// A singleton document of a parent. One resource defines it: the current owner, or else the oldest. It is read and
-/// written at [`Routes::item`], has the parent's ID, and always exists.
-#[derive(Clone, Copy, Debug)]
-pub enum Singleton {
-    /// The resource defines one list, such as a tunnel's rules. The document is written with PUT.
-    List {
-        /// JSON pointer to the list. The rest of the document is preserved.
-        entries: &'static str,
-        /// The JSON list that is written when the resource is deleted. A list with no more entries than this one is
-        /// considered empty and can be overwritten without adoption.
-        empty: &'static str,
-    },
-    /// Every field is a list of `{id, enabled}`, and only the listed IDs are managed. The document is written with
-    /// PATCH, and a DELETE turns everything off.
-    Switches,
 }
 
 /// The way in which Cloudflare divides a list into pages.
@@ -148,20 +108,6 @@ impl Paging {
             Self::Single => 1,
         }
     }
-}
-
-/// Describes an object whose content is not compared, such as a Worker. One multipart PUT to [`Routes::item`]
-/// creates or replaces it. It is in sync if neither the content nor its modification time has changed since then.
-#[derive(Clone, Copy, Debug)]
-pub struct UploadRoute {
-    /// Path template of the GET request for the settings, which an upload may have to preserve.
-    pub settings: &'static str,
-    /// Path template of the GET request for the files. Only `kflare export` reads them.
-    pub content: &'static str,
-    /// Path template of the DELETE request for a secret. Its placeholders are the parent, the ID and the secret's name.
-    pub secret: &'static str,
-    /// JSON pointer to the modification time in Cloudflare's object. A status field must copy it.
-    pub modified: &'static str,
 }
 
 /// The type of request that an [`ErrorRule`] applies to.

@@ -16,7 +16,7 @@ impl Cache {
     /// lists that Cloudflare refuses to delete while a rule uses them.
     pub(crate) fn waiting_on_lists(&self, change: &Change) -> Vec<MemberId> {
         let Some(kind) = kinds::kind(change.member.kind) else { return Vec::new() };
-        let (is_list, is_rule) = (kind.list_name.is_some(), kind.routes.ruleset.is_some());
+        let (is_list, is_rule) = (kind.list_name.is_some(), kind.traits().uses_lists);
         match (&change.before, &change.after) {
             (before, Some(after)) if is_list && before.as_ref() != Some(after) => {
                 // A rule whose edit has just been rejected is still Ready until its reconcile ends.
@@ -57,7 +57,7 @@ impl Cache {
         stores
             .filter(
                 |store| {
-                    if lists { store.kind.list_name.is_some() } else { store.kind.routes.ruleset.is_some() }
+                    if lists { store.kind.list_name.is_some() } else { store.kind.traits().uses_lists }
                 },
             )
             .flat_map(|store| store.rows.iter().map(|(key, row)| (store.kind, key, row)))

@@ -29,7 +29,7 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
         let canonical = |wire: &Value| (member.kind.hooks.canonical)(wire, &parents);
         let known = |id: &str| last_known(member, id, &parents).map(|wire| canonical(&wire));
         let (id, before, after) = match &part.write {
-            Write::Create(body) if member.kind.routes.ruleset.is_some() => {
+            Write::Create(body) if member.kind.shape.ruleset().is_some() => {
                 (created_rule_id(outcome, body), None, Some(canonical(body)))
             }
             Write::Create(body) => {
@@ -187,12 +187,11 @@ fn describe(member: &Member, canonical: Option<&Value>, parents: &Parents<'_>) -
         .map(|canonical| (hooks.loose_key)(&canonical))
         .unwrap_or_default();
     let part = |name: &str| key.get(name).map(String::as_str).filter(|part| !part.is_empty());
-    let parent =
-        || parents.get(kind.parent()?.field)?.spec_str("/name").filter(|_| kind.routes.ruleset.is_none());
+    let parent = || parents.get(kind.parent()?.field)?.spec_str("/name").filter(|_| kind.has_key());
     let only_part = || {
         key.keys()
             .next()
-            .filter(|_| key.len() == 1 && kind.routes.whole.is_none())
+            .filter(|_| key.len() == 1 && !kind.traits().is_part_of_parent)
             .and_then(|name| part(name))
     };
     let name = part("name").or_else(only_part);

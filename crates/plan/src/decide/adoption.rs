@@ -89,7 +89,7 @@ pub(crate) fn take_over(
             ),
         ));
     }
-    let step = if let Some(external) = adopt_id.filter(|_| member.kind.routes.whole.is_none()) {
+    let step = if let Some(external) = adopt_id.filter(|_| !member.kind.traits().is_part_of_parent) {
         ensure_no_conflict(snapshot, id, external)?;
         adopt_named(member, context, desired, external, adoption)?
     } else {
@@ -303,7 +303,7 @@ fn already_exists(member: &Member, external: &str, holds: Option<String>) -> Hol
     };
     let (kind, policy) = (member.kind.name, names::ADOPTION_POLICY);
     let effect = match member.kind {
-        kind if kind.routes.upload.is_some() => {
+        kind if kind.content_routes().is_some() => {
             "replaces its code and bindings with those of the spec".to_owned()
         }
         kind if kind.holds_data => format!(

@@ -6,13 +6,12 @@ use std::fmt::Write as _;
 
 use cf_api::error::{ApiError, Class};
 use kinds::Reason;
-use kinds::table::{Call, ErrorRule, Permission};
+use kinds::table::{Call, ErrorRule, Permission, Traits};
 
 use crate::limits;
 use crate::model::act::{Part, Write};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Member, ReadFault};
-use crate::shape::switches::is_switches;
 
 /// Describes a failed request for an error message.
 struct FailedCall<'w> {
@@ -75,11 +74,12 @@ pub(crate) fn hold_from_rejected_write(
 
 /// Describes a write in a form that follows "cannot".
 pub(crate) fn doing(member: &Member, write: &Write) -> String {
+    let Traits { noun, verbs: [create, update, delete], .. } = member.kind.traits();
     match write {
-        Write::Delete(_) if is_switches(member.kind) => "reset the settings".to_owned(),
-        Write::Create(_) | Write::Update(..) if is_switches(member.kind) => "change the settings".to_owned(),
-        Write::DeleteEntryPoint(_) => write.doing(),
-        _ if member.kind.routes.ruleset.is_some() => format!("{} the rule", write.verb()),
+        Write::Create(_) => format!("{create} the {noun}"),
+        Write::Update(..) => format!("{update} the {noun}"),
+        Write::Delete(_) => format!("{delete} the {noun}"),
+        Write::Move(_) => format!("move the {noun}"),
         _ => write.doing(),
     }
 }

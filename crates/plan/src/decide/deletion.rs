@@ -75,7 +75,7 @@ pub(crate) fn step(
         return Ok(release(member));
     }
     guards::BEFORE_READING.iter().try_for_each(|guard| guard(snapshot, id, member, now))?;
-    if member.kind.routes.ruleset.is_some() {
+    if member.kind.shape.ruleset().is_some() {
         return ruleset::delete(snapshot, id, member, &context?, now);
     }
     let (owned, mark) = match named(member)? {

@@ -5,8 +5,8 @@
 
 use cf_api::request::Method;
 use jiff::Timestamp;
-use kinds::table::Lifecycle;
-use kinds::{Reason, names};
+use kinds::table::{Lifecycle, Shape, Traits};
+use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
 use crate::decide::adoption::{adopt_replacement, recorded, take_over};
@@ -105,7 +105,7 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     // A claim on a name also holds while its object is missing, or another resource could take the name over.
     member.kind.name_id(&member.object).map_or(Ok(()), |name| ensure_no_conflict(snapshot, id, name))?;
     let desired = context::desired(member, &context)?;
-    if member.kind.routes.ruleset.is_some() {
+    if member.kind.shape.ruleset().is_some() {
         return ruleset::apply(snapshot, id, member, &context, desired, now);
     }
     if let Some(step) = sub_resource::await_operation(snapshot, member)? {
@@ -154,7 +154,7 @@ pub(crate) fn ensure_no_conflict(snapshot: &Snapshot, id: &MemberId, external: &
 /// Builds the hold for an object that the resource `other` already manages.
 pub(crate) fn conflict(snapshot: &Snapshot, id: &MemberId, other: &MemberId) -> Hold {
     let kind = snapshot.members.get(id).map(|member| member.kind);
-    let what = if kind.is_some_and(switches::is_switches) { "these settings" } else { "this object" };
+    let what = kind.map_or(Traits::PLAIN, Kind::traits).this;
     let advice = if id.key.namespace == other.key.namespace {
         "change or delete one of the two resources".to_owned()
     } else {
@@ -288,8 +288,8 @@ pub(crate) fn duplicates<'f>(
             snapshot.claims.get(external).and_then(|claims| holder(claims)).is_none_or(|other| other == id);
         let key = desired.map_or(mark.key.as_str(), |desired| mark.names(desired));
         // A singleton document keeps the creation time of its first write, so that time says nothing about this create.
-        let is_new =
-            member.kind.routes.whole.is_some() || mark.may_have_created(object, member.kind.identity.created);
+        let is_new = member.kind.traits().is_part_of_parent
+            || mark.may_have_created(object, member.kind.identity.created);
         // A tenant can write the annotation, so it proves nothing outside the tenant's hostnames.
         let ours = free
             && is_new
@@ -306,7 +306,7 @@ fn delete_duplicate(member: &Member, context: &Context<'_>, duplicate: &str) -> 
 
 /// Plans the delete of one object, or the request that must precede it. A singleton document is reset instead.
 pub(crate) fn delete(member: &Member, context: &Context<'_>, external: &str, proof: Proof) -> Step {
-    if let Some(shape) = &member.kind.routes.whole {
+    if let Shape::Singleton(shape) = &member.kind.shape {
         let reset = singleton::reset(member, context, shape, external, proof);
         return reset.unwrap_or_else(|| deletion::release(member));
     }
@@ -421,9 +421,11 @@ fn create(
 
 fn send_create(member: &Member, context: &Context<'_>, desired: &Desired) -> Result<Step, Hold> {
     let routes = &member.kind.routes;
-    let (method, path, body) = match &routes.whole {
-        Some(shape) => (singleton::method(shape), routes.item, singleton::body(member, shape, desired)),
-        None => (Method::Post, routes.collection, create_body(member.kind, &desired.body, context.parent)),
+    let (method, path, body) = match &member.kind.shape {
+        Shape::Singleton(shape) => {
+            (singleton::method(shape), routes.item, singleton::body(member, shape, desired))
+        }
+        _ => (Method::Post, routes.collection, create_body(member.kind, &desired.body, context.parent)),
     };
     if let Some(content) = &desired.upload {
         return upload::create(member, context, content, body);
@@ -432,7 +434,7 @@ fn send_create(member: &Member, context: &Context<'_>, desired: &Desired) -> Res
         .ok_or_else(|| unusable_id(context.parent))?
         .body(request_body(member.kind, body.clone()))
         .generated(routes.generated);
-    let (write, batchable) = (Write::Create(body), routes.whole.is_none());
+    let (write, batchable) = (Write::Create(body), method == Method::Post);
     let planned = Planned { write, call, batchable, why: Vec::new(), proof: Proof::NotNeeded };
     Ok(Step::Cloudflare(context.cred.clone(), vec![planned]))
 }

@@ -22,7 +22,7 @@ pub(crate) fn guard(member: &Member, step: &mut Step) {
         planned.iter().flat_map(|planned| &planned.why).map(|diff| diff.field).collect();
     let fields = Vec::from_iter(fields).join(", ");
     let is_incomparable =
-        member.kind.routes.upload.is_some() && member.kind.uploaded_at(&member.object).is_none();
+        member.kind.traits().has_opaque_content && member.kind.uploaded_at(&member.object).is_none();
     let note =
         if is_incomparable { " (code that was uploaded outside kflare cannot be compared)" } else { "" };
     let message = format!("Cloudflare differs from the spec in {fields}{note}; {}", unchanged(member));

@@ -114,7 +114,7 @@ fn reserve_target(taken: &mut BTreeSet<String>, member: &Member, patch: &Patch) 
 /// creates the object, and the others then find it claimed.
 fn reserve_key(taken: &mut BTreeSet<String>, member: &Member) -> bool {
     match member.desired.get() {
-        Some(Ok(desired)) if member.kind.routes.ruleset.is_none() => taken.insert(desired.key.clone()),
+        Some(Ok(desired)) if member.kind.has_key() => taken.insert(desired.key.clone()),
         _ => true,
     }
 }

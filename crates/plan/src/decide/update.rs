@@ -4,7 +4,7 @@
 use cf_api::request::Method;
 use kinds::Reason;
 use kinds::hooks::put;
-use kinds::table::{Field, OwnCall, Sent, Update};
+use kinds::table::{Field, OwnCall, Sent, Shape, Update};
 use serde_json::{Value, json};
 
 use crate::decide::difference::{remove, replacement_body, request_body, update_body};
@@ -98,9 +98,11 @@ impl Target<'_> {
     fn together(&self, why: Vec<FieldDiff>) -> Option<Planned> {
         let Self { member, desired, live, .. } = *self;
         let (kind, resource) = (member.kind, &member.object);
-        let (method, body) = match (kind.routes.update, kind.routes.whole) {
-            (_, Some(shape)) => (singleton::method(&shape), singleton::body(member, &shape, desired)),
-            (Update::Put, None) => (Method::Put, replacement_body(kind, resource, desired, live, &why)),
+        let (method, body) = match (kind.routes.update, kind.shape) {
+            (_, Shape::Singleton(shape)) => {
+                (singleton::method(&shape), singleton::body(member, &shape, desired))
+            }
+            (Update::Put, _) => (Method::Put, replacement_body(kind, resource, desired, live, &why)),
             _ => (Method::Patch, update_body(kind, resource, desired, live, &why)),
         };
         let mut call = request(method, kind.routes.item, self.context, self.external)?;

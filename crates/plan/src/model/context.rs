@@ -187,7 +187,7 @@ pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desi
             }
             let key_parts = (hooks.key)(&canonical);
             let mut upload = None;
-            if member.kind.routes.upload.is_some() && !member.object.is_deleting() {
+            if member.kind.traits().has_opaque_content && !member.object.is_deleting() {
                 let built = (hooks.upload)(&member.object.spec, &context.parents, &inputs::resolve(member)?);
                 upload = Some(Box::new(built.map_err(invalid)?));
             }

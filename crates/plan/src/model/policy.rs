@@ -148,7 +148,7 @@ pub fn retains_object(member: &Member, default: Deletion) -> Result<bool, Hold> 
 /// Returns true if any Cloudflare object that the resource refers to was adopted.
 #[must_use]
 pub fn is_adopted(kind: &Kind, resource: &Resource) -> bool {
-    if kind.routes.ruleset.is_some() {
+    if kind.traits().has_ref {
         return adopted_rules(resource).next().is_some();
     }
     let named = [kind.external_id(resource), resource.status_str(kind.identity.status)];
@@ -175,8 +175,8 @@ pub(crate) fn adopted_object(resource: &Resource, external: &str) -> bool {
 /// Like [`adopted_object`], but false if this reconcile has replaced the adopted object with a new one of the same ID,
 /// as happens where the name is the ID.
 pub(crate) fn is_still_adopted(member: &Member, external: &str) -> bool {
-    match member.kind.routes.ruleset {
-        Some(_) => adopted_rules(&member.object).any(|adopted| adopted == external),
-        None => !member.progress.created && adopted_object(&member.object, external),
+    match member.kind.traits().has_ref {
+        true => adopted_rules(&member.object).any(|adopted| adopted == external),
+        false => !member.progress.created && adopted_object(&member.object, external),
     }
 }

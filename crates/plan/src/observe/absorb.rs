@@ -186,7 +186,7 @@ fn patched(snapshot: &mut Snapshot, part: &Part, object: &Resource, now: Timesta
 
 /// Makes the object that was just claimed the member's live object. A rule was already assigned when its phase was read.
 fn taken(member: &mut Member) {
-    let claimed = member.external_id().filter(|_| member.kind.routes.ruleset.is_none());
+    let claimed = member.external_id().filter(|_| member.kind.shape.ruleset().is_none());
     let Some(external) = claimed.map(str::to_owned) else { return };
     let is_it = |object: &&Value| {
         object.pointer(member.kind.identity.wire).and_then(Value::as_str) == Some(&external)
@@ -234,7 +234,7 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
     lag::record_applied_fields(&mut snapshot.memory, member, part, true);
     let field = part.why.first().and_then(|diff| member.kind.field(diff.field));
     let own_list = field.filter(|field| field.is_separate_set()).and_then(|field| field.own_call);
-    let is_upload = member.kind.routes.upload.is_some() && own_list.is_none();
+    let is_upload = member.kind.content_routes().is_some() && own_list.is_none();
     match &part.write {
         Write::Create(_) => match result.pointer(member.kind.identity.wire) {
             Some(_) => {

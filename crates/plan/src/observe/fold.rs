@@ -134,7 +134,7 @@ fn item_seen(
 fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Observed<Vec<Value>> {
     match answer {
         // An upload overwrites an existing object, so only a complete list proves that the name is free.
-        ReadResponse::Many { one_page: false, .. } if member.kind.routes.upload.is_some() => {
+        ReadResponse::Many { one_page: false, .. } if member.kind.content_routes().is_some() => {
             Observed::Failed(unexpected_response())
         }
         ReadResponse::Many { items, .. } => {

@@ -99,7 +99,7 @@ fn single_request(
         Need::Recorded(external) => item(ReadTarget::Recorded, &external)?,
         Need::ToAdopt(external) => item(ReadTarget::ToAdopt, &external)?,
         // A singleton has one object per parent, so it is read directly instead of listed.
-        Need::Lookup if routes.whole.is_some() => item(ReadTarget::Lookup, context.parent)?,
+        Need::Lookup if member.kind.traits().is_part_of_parent => item(ReadTarget::Lookup, context.parent)?,
         Need::Lookup => match routes.list {
             None => {
                 item(ReadTarget::Lookup, context::desired(member, context).ok()?.key_parts.values().next()?)?
@@ -143,7 +143,7 @@ fn stays(snapshot: &Snapshot, member: &Member) -> bool {
 
 /// Returns true if a request can be built for the next read that the member needs.
 pub(crate) fn is_readable(snapshot: &Snapshot, member: &Member) -> bool {
-    if member.kind.routes.ruleset.is_some() {
+    if member.kind.shape.ruleset().is_some() {
         return true;
     }
     let Ok(context) = reading_context(member) else { return false };
@@ -198,7 +198,7 @@ pub(crate) fn is_settled(member: &Member) -> bool {
 }
 
 pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) -> Need {
-    if is_idle(snapshot, member) || member.kind.routes.ruleset.is_some() {
+    if is_idle(snapshot, member) || member.kind.shape.ruleset().is_some() {
         return Need::Nothing;
     }
     if member.object.is_deleting() {
@@ -264,7 +264,7 @@ fn acquisition_need(snapshot: &Snapshot, member: &Member, context: &Context<'_>)
     let Ok(desired) = context::desired(member, context) else { return Need::Nothing };
     let adopted =
         member.object.annotation(kinds::names::ADOPT_ID).filter(|external| is_id_of(member.kind, external));
-    let adopted = adopted.filter(|_| member.kind.routes.whole.is_none());
+    let adopted = adopted.filter(|_| !member.kind.traits().is_part_of_parent);
     if let (Some(external), Observed::Unread) = (adopted, &member.live) {
         return Need::Item(external.to_owned());
     }

@@ -115,7 +115,8 @@ impl Search<'_> {
     /// Returns the settings of an uploaded object.
     fn settings(&mut self, kind: &Kind, id: &str) -> Option<Value> {
         let context = Context { headers: Vec::new(), ..self.context.clone() };
-        let read = request(Method::Get, kind.routes.upload?.settings, &context, id).map(|call| (call, None));
+        let read =
+            request(Method::Get, kind.content_routes()?.settings, &context, id).map(|call| (call, None));
         let fault = match self.response(kind, read)? {
             ReadResponse::One(settings) if settings.is_object() => return Some(settings),
             ReadResponse::Failed(ReadFault::Api(error)) if error.class() == ErrorClass::NotFound => {
@@ -131,7 +132,7 @@ impl Search<'_> {
     fn add(&mut self, kind: &Kind, object: &Value) {
         let id = id_of(kind, object).to_owned();
         // A document always exists, and has no description while it is empty.
-        let name = if kind.routes.whole.is_some() {
+        let name = if kind.traits().is_part_of_parent {
             (kind.hooks.described)(object)
         } else {
             Some(kind.title(object))
@@ -158,7 +159,7 @@ impl Search<'_> {
     fn add_users(&mut self) {
         let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
         let can_bind = |user: &&&Kind| {
-            user.routes.upload.is_some() && user.references.iter().any(|it| it.kind == kind.name)
+            user.traits().has_bindings && user.references.iter().any(|it| it.kind == kind.name)
         };
         for list in
             kinds::KINDS.iter().filter(can_bind).flat_map(|user| ObjectList::all(user, account, account))

@@ -23,7 +23,6 @@ use crate::model::step::Step;
 use crate::model::unit::MemberId;
 use crate::ownership::fingerprint::digest;
 use crate::report::Event;
-use crate::shape::switches::is_switches;
 
 /// A resource that can take over an object.
 #[derive(Clone, Debug, PartialEq)]
@@ -128,10 +127,7 @@ pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
 /// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.
 fn needs_the_place(rule: &Member) -> bool {
     let mut parents = rule.references.values().filter_map(|parent| parent.found());
-    rule.kind
-        .routes
-        .ruleset
-        .is_some_and(|it| it.exclusive.is_some() || rule.object.has_reason(Reason::TerminalError))
+    (rule.kind.exclusive_value().is_some() || rule.object.has_reason(Reason::TerminalError))
         && parents.all(|parent| parent.ready() == Some("True") && !parent.is_deleting())
 }
 
@@ -179,13 +175,14 @@ fn described(member: &Member) -> Option<String> {
     let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
     let place = (account, parent_kind.shown_id(parent)?, kind.partition(object));
     // A rule has no key, and switches that a successor does not list would stay on.
-    let content = (!kind.hands_over() || is_switches(kind)).then_some(&canonical);
+    let content = (!kind.hands_over() || kind.traits().is_partly_managed).then_some(&canonical);
     Some(json!([place, (kind.hooks.key)(&canonical), fields.collect::<Vec<_>>(), content]).to_string())
 }
 
 /// Returns the ID of the object that the member can pass on.
 pub(crate) fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) -> Option<&'m str> {
-    let is_foreign = member.object.has_reason(Reason::AlreadyExists) && member.kind.routes.upload.is_some();
+    let is_foreign =
+        member.object.has_reason(Reason::AlreadyExists) && member.kind.traits().detects_replacement;
     let may_pass =
         member.kind.hands_over() && !policy::is_observed(member) && !member.progress.deleted && !is_foreign;
     member.external_id().filter(|external| may_pass && ensure_no_conflict(snapshot, id, external).is_ok())

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use cf_api::request::Method;
 use kinds::Reason;
 use kinds::hooks::put;
-use kinds::table::Singleton;
+use kinds::table::{Shape, Singleton};
 use serde_json::{Map, Value};
 
 use crate::decide::lifecycle::ensure_no_conflict;
@@ -31,7 +31,7 @@ pub(crate) fn named_id<'m>(member: &'m Member, context: &Context<'_>) -> Option<
 
 /// Returns `false` if the kind is a singleton and `external` identifies another parent's document.
 pub(crate) fn is_of(member: &Member, context: &Context<'_>, external: &str) -> bool {
-    member.kind.routes.whole.is_none() || external == context.parent
+    !member.kind.traits().is_part_of_parent || external == context.parent
 }
 
 /// Checks that this member may manage the document: either it holds the claim, or the document is unclaimed and this is
@@ -41,7 +41,7 @@ pub(crate) fn ensure_may_manage(
     member: &Member,
     context: &Context<'_>,
 ) -> Result<(), Hold> {
-    if member.kind.routes.whole.is_none() {
+    if !member.kind.traits().is_part_of_parent {
         return Ok(());
     }
     let id = &MemberId::new(member.kind, member.object.key());
@@ -98,9 +98,9 @@ pub(crate) fn adoption_candidates<'f>(member: &Member, found: &'f [Value]) -> Co
         Singleton::List { entries, empty } => length(live.pointer(entries)) > length(Some(&parsed(empty))),
         Singleton::Switches => switches::is_any_on(member.kind, live),
     };
-    match &member.kind.routes.whole {
-        Some(shape) => found.iter().filter(|live| is_configured(shape, live)).cloned().collect(),
-        None => Cow::Borrowed(found),
+    match &member.kind.shape {
+        Shape::Singleton(shape) => found.iter().filter(|live| is_configured(shape, live)).cloned().collect(),
+        _ => Cow::Borrowed(found),
     }
 }
 

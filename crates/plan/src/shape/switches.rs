@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 
 use kinds::hooks::put;
-use kinds::table::Singleton;
+use kinds::table::{Shape, Singleton};
 use kinds::{Kind, Reason};
 use serde_json::{Value, json};
 
@@ -17,7 +17,7 @@ use crate::model::snapshot::Member;
 
 /// Returns true if the kind's document consists of switches.
 pub(crate) const fn is_switches(kind: &Kind) -> bool {
-    matches!(kind.routes.whole, Some(Singleton::Switches))
+    matches!(kind.shape, Shape::Singleton(Singleton::Switches))
 }
 
 fn list<'v>(document: &'v Value, wire: &str) -> &'v [Value] {

@@ -29,7 +29,7 @@ const LEFTOVER: &str = "secret";
 
 /// Returns the upload that the object needs, unless it is in sync.
 fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(UploadRoute, &'d Upload)> {
-    let (route, upload) = member.kind.routes.upload.zip(desired.upload.as_deref())?;
+    let (route, upload) = member.kind.content_routes().zip(desired.upload.as_deref())?;
     let status = &member.object.status;
     let is_same = upload.receipt.iter().all(|(field, value)| status[field] == *value)
         || upload.go_receipt.as_ref().is_some_and(|(field, value)| status[field] == *value);
@@ -43,7 +43,7 @@ fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(
 /// wrote one from the other. The Secrets are then assumed to hold the values that the object has.
 pub(crate) fn is_as_exported(member: &Member, live: &Value) -> bool {
     let hash = || {
-        let modified = live.pointer(member.kind.routes.upload?.modified)?.as_str()?;
+        let modified = live.pointer(member.kind.content_routes()?.modified)?.as_str()?;
         Some(member.upload()?.exported_hash(modified))
     };
     member.kind.uploaded_at(&member.object).is_none()
@@ -87,7 +87,7 @@ pub(crate) fn is_replaced(member: &Member, live: &Value) -> bool {
 /// Returns the read of the object's settings if an upload or the check after it needs them, and nothing once they are
 /// known. Returns `None` if neither is due.
 pub(crate) fn need(member: &Member, desired: &Desired, live: &Value, external: &str) -> Option<Need> {
-    let route = member.kind.routes.upload?;
+    let route = member.kind.content_routes()?;
     let is_due = outdated(member, desired, live).is_some() || !leftovers(member).is_empty();
     is_due.then(|| match member.detail(route.settings) {
         Observed::Unread => Need::Detail(route.settings, external.to_owned(), None),
@@ -116,7 +116,7 @@ pub(crate) fn written(member: &mut Member, part: &Part) {
             member.progress.uploaded = true;
             member
                 .details
-                .retain(|path, _| member.kind.routes.upload.is_none_or(|route| route.settings != *path));
+                .retain(|path, _| member.kind.content_routes().is_none_or(|route| route.settings != *path));
         }
     }
 }
@@ -124,7 +124,8 @@ pub(crate) fn written(member: &mut Member, part: &Part) {
 /// Returns the secrets that this reconcile's upload omitted and that the object may still have.
 fn leftovers(member: &Member) -> Vec<String> {
     let is_update = member.progress.uploaded && !member.progress.created;
-    let Some((route, upload)) = member.kind.routes.upload.zip(member.upload()).filter(|_| is_update) else {
+    let Some((route, upload)) = member.kind.content_routes().zip(member.upload()).filter(|_| is_update)
+    else {
         return Vec::new();
     };
     let mut names =
@@ -146,7 +147,9 @@ pub(crate) fn remove_leftovers(
     external: &str,
     proof: &Proof,
 ) -> Result<Option<Step>, Hold> {
-    let Some((route, name)) = member.kind.routes.upload.zip(leftovers(member).pop()) else { return Ok(None) };
+    let Some((route, name)) = member.kind.content_routes().zip(leftovers(member).pop()) else {
+        return Ok(None);
+    };
     if settings(member, &route)?.is_none() {
         return Ok(Some(Step::Reading));
     }

@@ -21,7 +21,7 @@ struct Bodies<'b> {
 }
 
 pub(super) fn compare(table: &Table, endpoints: &Endpoints, report: &mut Report) {
-    let is_upload = table.routes.upload.is_some();
+    let api = table.api_use();
     let listed = endpoints.list.as_ref().map(|list| list.result.item.as_deref().unwrap_or(&list.result));
     let mut described = |name: &str, shape: Option<_>| {
         let shape: &Shape = shape?;
@@ -30,7 +30,7 @@ pub(super) fn compare(table: &Table, endpoints: &Endpoints, report: &mut Report)
         }
         Some(shape).filter(|shape| !shape.properties.is_empty())
     };
-    let update = endpoints.update.as_ref().filter(|_| !is_upload);
+    let update = endpoints.update.as_ref().filter(|_| api.updates_with_json);
     let listed = described("the objects in a list", listed);
     let bodies = Bodies {
         create: described("the body of a create", endpoints.create.as_ref().map(|create| &create.body)),
@@ -42,12 +42,10 @@ pub(super) fn compare(table: &Table, endpoints: &Endpoints, report: &mut Report)
     for field in table.spec.iter().filter(|field| field.own_call.is_none()) {
         spec_field(table, field, &bodies, report);
     }
-    // Switches have no ID of their own: kflare adds the parent's, which is all that the status shows.
-    let is_switches = table.routes.whole.as_ref().is_some_and(|whole| whole.switches);
-    if let Some(object) = bodies.object.filter(|_| !is_switches) {
+    if let Some(object) = bodies.object.filter(|_| api.has_id) {
         let mut pointers = vec![("identity.wire", &table.identity.wire)];
         pointers.extend(table.routes.tombstone.iter().map(|pointer| ("routes.tombstone", pointer)));
-        pointers.extend(table.routes.upload.iter().map(|upload| ("routes.upload", &upload.modified)));
+        pointers.extend(api.pointers);
         // An object need not have a time of creation, so the default may be absent.
         pointers.extend(
             [("identity.created", &table.identity.created)].into_iter().filter(|it| it.1 != "/created_on"),
@@ -57,8 +55,7 @@ pub(super) fn compare(table: &Table, endpoints: &Endpoints, report: &mut Report)
         }
         status_fields("status", &table.status, object, report);
     }
-    // The body of a rule has the properties of every action, most of which belong to other kinds.
-    if !table.is_rule() {
+    if !api.shares_body {
         other_properties(table, &bodies, report);
     }
 }
@@ -96,8 +93,9 @@ fn spec_field(table: &Table, field: &Field, bodies: &Bodies<'_>, report: &mut Re
     // A reference is sent as an ID, and hooks, those of rules included, may convert a list or an object.
     let is_reference = table.references.iter().any(|reference| reference.field == field.name);
     let is_scalar = matches!(field.type_, Type::String | Type::Integer | Type::Boolean);
-    if let Some(shape) =
-        found.first().filter(|_| !is_reference && (is_scalar || !(table.hooks || table.is_rule())))
+    if let Some(shape) = found
+        .first()
+        .filter(|_| !is_reference && (is_scalar || !(table.hooks || table.api_use().shares_body)))
     {
         values(&place, field, shape, report);
     }

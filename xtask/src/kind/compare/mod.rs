@@ -6,7 +6,7 @@ use std::fmt;
 
 use anyhow::Result;
 use kindgen::project::Kind;
-use kindgen::table::{Lifecycle, List, ReadBy, Table, Update};
+use kindgen::table::{List, Table, Update};
 
 use super::openapi::{Document, Endpoint};
 
@@ -61,22 +61,18 @@ impl Comparison<'_> {
     fn main_routes(&mut self) -> Result<Endpoints> {
         let routes = &self.table.routes;
         let (collection, item) = (&routes.collection, &routes.item);
-        // A rule is read only as part of its ruleset.
-        let is_rule = self.table.is_rule();
-        let is_document = is_rule || routes.whole.is_some();
-        let has_objects = self.table.lifecycle == Lifecycle::Managed && routes.whole.is_none();
-        let has_reset = routes.whole.as_ref().is_some_and(|whole| whole.switches);
+        let api = self.table.api_use();
         let mut route = |is_called: bool, place: &str, method: &str, path: &str| {
             if is_called { self.route(place, method, path) } else { Ok(None) }
         };
         let method = if routes.update == Update::Put { "PUT" } else { "PATCH" };
         let endpoints = Endpoints {
-            list: route(routes.list != List::None && !is_document, "routes.collection", "GET", collection)?,
-            create: route(has_objects && routes.upload.is_none(), "routes.collection", "POST", collection)?,
-            read: route(routes.read == ReadBy::Item && !is_rule, "routes.item", "GET", item)?,
+            list: route(api.lists, "routes.collection", "GET", collection)?,
+            create: route(api.creates, "routes.collection", "POST", collection)?,
+            read: route(api.reads, "routes.item", "GET", item)?,
             update: route(routes.update != Update::Never, "routes.update", method, item)?,
         };
-        route(has_objects || has_reset, "routes.item", "DELETE", item)?;
+        route(api.deletes, "routes.item", "DELETE", item)?;
         Ok(endpoints)
     }
 
@@ -87,14 +83,14 @@ impl Comparison<'_> {
             ("routes.batch", "POST", routes.batch.as_ref().map(|batch| &batch.path)),
             ("routes.batch.usage", "GET", usage.map(|usage| &usage.path)),
             ("routes.before_delete", "DELETE", routes.before_delete.as_ref().map(|call| &call.path)),
-            ("routes.upload", "GET", routes.upload.as_ref().map(|upload| &upload.settings)),
-            ("routes.upload", "GET", routes.upload.as_ref().map(|upload| &upload.content)),
-            ("routes.upload", "DELETE", routes.upload.as_ref().map(|upload| &upload.secret)),
             ("secret.verify", "GET", table.secret.as_ref().map(|secret| &secret.verify)),
             ("issued.path", "GET", table.issued.as_ref().map(|issued| &issued.path)),
         ];
         for (place, method, path) in fixed {
             path.map(|path| self.route(place, method, path)).transpose()?;
+        }
+        for (place, method, path) in table.api_use().requests {
+            self.route(place, method, path)?;
         }
         for field in &table.spec {
             let Some(call) = &field.own_call else { continue };

@@ -53,7 +53,7 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
     let mut calls = vec![
         routes.list.map(|_| ("GET", routes.collection)),
         (!routes.read_by_list).then_some(("GET", routes.item)),
-        Some(routes.upload.map_or(("POST", routes.collection), |upload| ("GET", upload.settings))),
+        Some(kind.content_routes().map_or(("POST", routes.collection), |upload| ("GET", upload.settings))),
         update.map(|method| (method, routes.item)),
         Some(("DELETE", routes.item)),
     ];
@@ -68,7 +68,7 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
 /// The Kubernetes requests for the rule kinds and ManagedTransform. Their Cloudflare requests are in `routes.txt`.
 pub(super) fn of_rule_kinds() -> BTreeSet<Request> {
     let kinds =
-        kinds::KINDS.iter().filter(|kind| kind.routes.ruleset.is_some() || kind.name == "ManagedTransform");
+        kinds::KINDS.iter().filter(|kind| kind.traits().is_ordered || kind.name == "ManagedTransform");
     kinds.flat_map(|kind| to_kubernetes(kind)).collect()
 }
 

@@ -5,7 +5,7 @@ use super::form;
 use crate::project::Kind;
 use crate::table::{
     BeforeDelete, ErrorRule, Field, Input, Issued, List, OwnCall, Permission, Purpose, ReadBy, Reference,
-    Routes, Ruleset, Secret, Singleton, Table, Type, Unset, Usage,
+    Routes, Ruleset, Secret, Singleton, Table, Type, Unset, Upload, Usage,
 };
 
 pub(super) fn of(kind: &Kind) -> String {
@@ -31,6 +31,7 @@ pub(super) fn of(kind: &Kind) -> String {
             ("inputs", Code::Slice(table.inputs.iter().map(input).collect())),
             ("secret", Code::option(table.secret.as_ref().map(secret))),
             ("issued", Code::option(table.issued.as_ref().map(issued))),
+            ("shape", shape(&table.routes)),
             ("routes", routes(&table.routes)),
             ("identity", identity(table)),
             ("errors", Code::Slice(table.errors.iter().map(error).collect())),
@@ -195,6 +196,21 @@ fn singleton(whole: &Singleton) -> Code {
     }
 }
 
+fn upload(upload: &Upload) -> Code {
+    let Upload { settings, content, secret, modified } = upload;
+    let fields = [("settings", settings), ("content", content), ("secret", secret), ("modified", modified)];
+    Code::Struct("UploadRoute", fields.map(|(name, value)| (name, Code::text(value))).into())
+}
+
+fn shape(routes: &Routes) -> Code {
+    match routes {
+        Routes { ruleset: Some(it), .. } => Code::Wrapped("Shape::Ruleset(", ruleset(it).into()),
+        Routes { whole: Some(it), .. } => Code::Wrapped("Shape::Singleton(", singleton(it).into()),
+        Routes { upload: Some(it), .. } => Code::Wrapped("Shape::Upload(", upload(it).into()),
+        _ => Code::atom("Shape::Object"),
+    }
+}
+
 fn routes(routes: &Routes) -> Code {
     let batch = routes.batch.as_ref().map(|batch| {
         let limit = Code::atom(format!("crate::limits::{}", batch.limit));
@@ -208,18 +224,6 @@ fn routes(routes: &Routes) -> Code {
             ],
         )
     });
-    let upload = routes.upload.as_ref().map(|upload| {
-        let settings = Code::text(&upload.settings);
-        Code::Struct(
-            "UploadRoute",
-            vec![
-                ("settings", settings),
-                ("content", Code::text(&upload.content)),
-                ("secret", Code::text(&upload.secret)),
-                ("modified", Code::text(&upload.modified)),
-            ],
-        )
-    });
     Code::Struct(
         "Routes",
         vec![
@@ -230,7 +234,6 @@ fn routes(routes: &Routes) -> Code {
             ("list", Code::option(paging(routes))),
             ("read_by_list", boolean(routes.read == ReadBy::List)),
             ("headers", pairs(&routes.headers)),
-            ("upload", Code::option(upload)),
             ("lookup", pairs(&routes.lookup)),
             ("filter", pairs(&routes.filter)),
             ("tombstone", Code::option(routes.tombstone.as_deref().map(Code::text))),
@@ -238,8 +241,6 @@ fn routes(routes: &Routes) -> Code {
             ("before_delete", Code::option(routes.before_delete.as_ref().map(before_delete))),
             ("parent_in_body", Code::option(routes.parent_in_body.as_deref().map(Code::text))),
             ("absent_is_forbidden", boolean(routes.absent_is_forbidden)),
-            ("ruleset", Code::option(routes.ruleset.as_ref().map(ruleset))),
-            ("whole", Code::option(routes.whole.as_ref().map(singleton))),
         ],
     )
 }
@@ -343,21 +344,21 @@ fn own_call(table: &Table, call: &OwnCall) -> Code {
 }
 
 /// What is copied is a value or a list of texts; the check saw that no other field has a wire place.
-const fn shape(type_: Type) -> Option<&'static str> {
+const fn json_type(type_: Type) -> Option<&'static str> {
     match type_ {
-        Type::Boolean => Some("Shape::Flag"),
-        Type::Integer => Some("Shape::Number"),
-        Type::List => Some("Shape::Texts"),
-        Type::String => Some("Shape::Text"),
+        Type::Boolean => Some("JsonType::Flag"),
+        Type::Integer => Some("JsonType::Number"),
+        Type::List => Some("JsonType::Texts"),
+        Type::String => Some("JsonType::Text"),
         Type::Object | Type::Map | Type::Free | Type::Any => None,
     }
 }
 
 fn copied(above: &str, field: &Field) -> Vec<Code> {
     let status = format!("{above}/{}", field.name);
-    let own = field.wire.as_deref().zip(shape(field.type_)).map(|(wire, shape)| {
-        let (status, wire, shape) = (Code::text(&status), Code::text(wire), Code::atom(shape));
-        Code::Struct("StatusField", vec![("status", status), ("wire", wire), ("shape", shape)])
+    let own = field.wire.as_deref().zip(json_type(field.type_)).map(|(wire, json_type)| {
+        let (status, wire, json_type) = (Code::text(&status), Code::text(wire), Code::atom(json_type));
+        Code::Struct("StatusField", vec![("status", status), ("wire", wire), ("json_type", json_type)])
     });
     own.into_iter().chain(field.fields.iter().flat_map(|inner| copied(&status, inner))).collect()
 }

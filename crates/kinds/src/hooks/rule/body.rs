@@ -11,7 +11,7 @@ use crate::table::{Form, Member};
 /// Returns the whole rule, except for its `ref` and `position`.
 pub(crate) fn body(kind: &Kind, spec: &Value) -> Value {
     let mut rule = Value::Object(Map::new());
-    if let Some(action) = kind.routes.ruleset.and_then(|ruleset| ruleset.action) {
+    if let Some(action) = kind.shape.ruleset().and_then(|ruleset| ruleset.action) {
         put(&mut rule, "/action", action.into());
     }
     for field in kind.fields {

@@ -8,7 +8,7 @@ use crate::table::{Form, Member};
 
 pub(crate) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let (kind, action) = (export.kind, text(wire, "action"));
-    if kind.routes.ruleset.and_then(|ruleset| ruleset.action).is_some_and(|only| only != action) {
+    if kind.shape.ruleset().and_then(|ruleset| ruleset.action).is_some_and(|only| only != action) {
         return Err(format!("its action is {action:?}, which {} does not support", kind.name));
     }
     let fields = kind.fields.iter().map(|it| Member { name: it.name, wire: it.wire, form: it.form });

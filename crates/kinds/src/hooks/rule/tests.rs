@@ -244,7 +244,7 @@ fn the_forms_of_a_query_selection_are_equal() {
 fn values_of_the_wrong_type_are_converted_and_normalized_without_a_panic() {
     let odd =
         json!([null, 1.5, "x", [], {}, [null, { "a": null }, "1", 1, [[]]], { "a": { "b": [] }, "list": 1 }]);
-    for kind in KINDS.iter().filter(|kind| kind.routes.ruleset.is_some()) {
+    for kind in KINDS.iter().filter(|kind| kind.shape.ruleset().is_some()) {
         for value in odd.as_array().expect("a list") {
             assert_eq!(canonical(kind.name, value)["enabled"], true);
             for field in kind.fields {

@@ -115,7 +115,7 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
         let blocked = cache.blocked_by_cloudflare(change.member.kind, after.wants);
         woken.extend(blocked.filter(|other| *other != change.member));
         // An upload may have dropped a binding by ID, for which the deletion of a sibling waits.
-        if kinds::kind(change.member.kind).is_some_and(|kind| kind.routes.upload.is_some()) {
+        if kinds::kind(change.member.kind).is_some_and(|kind| kind.traits().has_bindings) {
             let siblings = after.references.iter().flat_map(|(kind, key)| cache.unready_children(kind, key));
             woken.extend(siblings.filter(|it| cache.is_going(it) && it.kind != change.member.kind).cloned());
         }

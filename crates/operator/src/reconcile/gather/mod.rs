@@ -101,7 +101,7 @@ pub fn from_caches<'d>(
         };
         claiming = claiming.or(kind.identity.spec.is_none().then_some(kind.name));
         let mut member = Member::new(kind, object, due.class);
-        member.is_due = !due.is_joined || kind.routes.ruleset.is_none();
+        member.is_due = !due.is_joined || !kind.traits().is_ordered;
         known.fill(&mut member);
         member.sharers = known.sharers(&member, kind.external_id(&member.object));
         if kind.secret.is_some() {

@@ -107,8 +107,9 @@ impl<'c> CacheView<'c> {
                 continue;
             }
             member.dependents.push(child.to_string());
-            // Only an upload keeps using what its spec no longer references.
-            if let Some(Lookup::Found(child)) = of.routes.upload.map(|_| cache.get(of.name, &child.key)) {
+            if let Some(Lookup::Found(child)) =
+                of.traits().has_bindings.then(|| cache.get(of.name, &child.key))
+            {
                 let is_named =
                     blocking(of).flat_map(|it| it.targets(&child)).any(|(_, target)| target == key);
                 member.former_dependents += usize::from(!is_named);

@@ -113,9 +113,9 @@ impl Overlay {
                 let written = inner.documents.get(&read.request.path).cloned();
                 written.or_else(|| is_new().then(|| json!([]))).map(ReadResponse::One)
             }
-            // A singleton: each parent has exactly one, stored under the parent's ID.
+            // Each parent has exactly one, stored under the parent's ID.
             ReadTarget::Item | ReadTarget::Recorded | ReadTarget::ToAdopt | ReadTarget::Lookup
-                if is_singleton(place.0) =>
+                if kinds::kind(place.0).is_some_and(|kind| kind.traits().is_part_of_parent) =>
             {
                 match inner.objects.get(place).and_then(|objects| objects.get(&place.1)) {
                     Some(Some(object)) => Some(ReadResponse::One(object.clone())),
@@ -370,11 +370,6 @@ fn place(member: &Member) -> Collection {
         kinds::kind(reference.kind)?.shown_id(parent)
     });
     (member.kind.name, format!("{}{}", parent.unwrap_or_default(), member.kind.partition(&member.object)))
-}
-
-/// Returns true for a singleton kind, where one resource defines the parent's whole document.
-fn is_singleton(kind: &str) -> bool {
-    kinds::kind(kind).is_some_and(|kind| kind.routes.whole.is_some())
 }
 
 fn collection_of(snapshot: &Snapshot, read: &Read) -> Option<Collection> {

@@ -56,7 +56,7 @@ impl Overlay {
         let part =
             act.parts.first().filter(|part| matches!(part.write, Write::Create(_) | Write::Update(..)))?;
         let member = snapshot.members.get(&part.member)?;
-        if !self.validates_rules || member.kind.routes.ruleset.is_none() {
+        if !self.validates_rules || !member.kind.traits().has_dry_run {
             return None;
         }
         let mut lists = cache.lists_named(&member.kind.lists(&member.object)).into_iter();

@@ -118,7 +118,7 @@ fn ensure_not_made_by_kflare(live: &Value) -> Result<(), Hold> {
 /// Keeps a kind with a fixed action from overwriting another type of rule in its phase, such as a WAF exception.
 fn ensure_same_action(member: &Member, live: &Value) -> Result<(), Hold> {
     let action = text(live, "action");
-    let Some(only) = member.kind.routes.ruleset.and_then(|it| it.action).filter(|only| *only != action)
+    let Some(only) = member.kind.shape.ruleset().and_then(|it| it.action).filter(|only| *only != action)
     else {
         return Ok(());
     };

@@ -144,7 +144,7 @@ pub(super) fn spec_priority(member: &Member) -> i64 {
 
 /// Records the priority of a rule that is in sync. One with a position is not ordered among the others, and has none.
 pub(crate) fn record_priority(member: &Member, status: &mut Value) {
-    let Some(status) = status.as_object_mut().filter(|_| member.kind.routes.ruleset.is_some()) else {
+    let Some(status) = status.as_object_mut().filter(|_| member.kind.shape.ruleset().is_some()) else {
         return;
     };
     if member.object.spec[POSITION].is_null() {

@@ -119,7 +119,7 @@ pub(crate) fn delete(
         }
         _ => {}
     }
-    let deletes_emptied = member.kind.routes.ruleset.is_some_and(|ruleset| ruleset.deletes_emptied);
+    let deletes_emptied = member.kind.shape.ruleset().is_some_and(|ruleset| ruleset.deletes_emptied);
     match snapshot.phase.entry_point.seen() {
         Some(emptied) if deletes_emptied && emptied.rules.is_empty() => {
             ensure_due(member)?;
@@ -214,7 +214,7 @@ fn ensure_exclusive(
     member: &Member,
     desired: &Desired,
 ) -> Result<(), Hold> {
-    let Some(pointer) = member.kind.routes.ruleset.and_then(|ruleset| ruleset.exclusive) else {
+    let Some(pointer) = member.kind.exclusive_value() else {
         return Ok(());
     };
     let Some(value) = desired.body.pointer(pointer) else { return Ok(()) };

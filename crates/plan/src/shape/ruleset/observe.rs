@@ -51,7 +51,7 @@ pub(crate) fn read(snapshot: &Snapshot) -> Option<Read> {
 /// Returns true if the member's next step depends on the entry point.
 pub(crate) fn needs_entry_point(snapshot: &Snapshot, member: &Member) -> bool {
     let is_released = member.object.is_deleting() && !member.object.has_finalizer();
-    member.kind.routes.ruleset.is_some() && !is_idle(snapshot, member) && !is_released
+    member.kind.shape.ruleset().is_some() && !is_idle(snapshot, member) && !is_released
 }
 
 /// Applies the response to the read of the entry point.

@@ -259,7 +259,7 @@ impl World {
     pub(super) fn gather(&mut self, kind: &'static kinds::Kind) -> Snapshot {
         let unit = match kind.name {
             "DNSRecord" => UnitKey::Children { kind: kind.name, parent: ZONE.to_owned() },
-            _ if kind.routes.whole.is_some() => {
+            _ if kind.traits().is_part_of_parent => {
                 UnitKey::Children { kind: kind.name, parent: TUNNEL.to_owned() }
             }
             _ => UnitKey::Object(MemberId::new(kind, Key::default())),

@@ -1,0 +1,176 @@
+//! [`Shape`]: the way in which Cloudflare stores the objects of a kind, and the [`Traits`] that follow from it.
+
+/// The way in which Cloudflare stores the objects of a kind. Only this crate and `plan::shape` look at it. All other code
+/// asks for [`Traits`], so that a new shape does not change it.
+#[derive(Clone, Copy, Debug)]
+pub enum Shape {
+    /// A JSON object in a collection.
+    Object,
+    /// A document that each parent has once.
+    Singleton(Singleton),
+    /// A rule in a ruleset.
+    Ruleset(Ruleset),
+    /// Files and settings that are uploaded together.
+    Upload(UploadRoute),
+}
+
+/// What holds for all objects of one [`Shape`], and the words that messages use for them.
+#[derive(Clone, Copy, Debug)]
+pub struct Traits {
+    /// The objects of a parent have an order, which `spec.priority` sets.
+    pub is_ordered: bool,
+    /// An object carries a ref that is derived from its resource's name. Only an adopted one is known by its ID.
+    pub has_ref: bool,
+    /// A spec can use the lists of its account, as `$name`.
+    pub uses_lists: bool,
+    /// Cloudflare can validate a write without storing it.
+    pub has_dry_run: bool,
+    /// The object is a part of its parent: it always exists, and goes by the parent's ID and name.
+    pub is_part_of_parent: bool,
+    /// A resource manages only the entries that it lists, and the others keep their state.
+    pub is_partly_managed: bool,
+    /// The object has content that a reconcile builds with [`super::Hooks::upload`] and never reads back.
+    pub has_opaque_content: bool,
+    /// The object binds other objects, and uses them until its next write even if the spec has dropped them.
+    pub has_bindings: bool,
+    /// kflare notices if someone replaces the object with another of the same ID, and reports `AlreadyExists`.
+    pub detects_replacement: bool,
+    /// Names the object after "the".
+    pub noun: &'static str,
+    /// Names the object after "already manages".
+    pub this: &'static str,
+    /// The verbs for a create, an update and a delete.
+    pub verbs: [&'static str; 3],
+    /// Describes a create after "will be".
+    pub created: &'static str,
+    /// Describes the delete of the object with this title, after "will".
+    pub deletion: fn(title: &str) -> String,
+}
+
+impl Traits {
+    /// The traits of a plain object.
+    pub const PLAIN: Self = Self {
+        is_ordered: false,
+        has_ref: false,
+        uses_lists: false,
+        has_dry_run: false,
+        is_part_of_parent: false,
+        is_partly_managed: false,
+        has_opaque_content: false,
+        has_bindings: false,
+        detects_replacement: false,
+        noun: "object",
+        this: "this object",
+        verbs: ["create", "update", "delete"],
+        created: "created",
+        deletion: |title| format!("delete {title} from Cloudflare"),
+    };
+}
+
+impl super::Kind {
+    /// Returns what follows from the kind's shape.
+    #[must_use]
+    pub const fn traits(&self) -> Traits {
+        match self.shape {
+            Shape::Object => Traits::PLAIN,
+            Shape::Singleton(Singleton::List { .. }) => Traits {
+                is_part_of_parent: true,
+                deletion: |title| format!("clear the configuration of {title}"),
+                ..Traits::PLAIN
+            },
+            Shape::Singleton(Singleton::Switches) => Traits {
+                is_part_of_parent: true,
+                is_partly_managed: true,
+                noun: "settings",
+                this: "these settings",
+                verbs: ["change", "change", "reset"],
+                created: "set",
+                deletion: |_| "reset these settings in Cloudflare".to_owned(),
+                ..Traits::PLAIN
+            },
+            Shape::Ruleset(_) => Traits {
+                is_ordered: true,
+                has_ref: true,
+                uses_lists: true,
+                has_dry_run: true,
+                noun: "rule",
+                deletion: |title| format!("delete the rule {title} from Cloudflare"),
+                ..Traits::PLAIN
+            },
+            Shape::Upload(_) => Traits {
+                has_opaque_content: true,
+                has_bindings: true,
+                detects_replacement: true,
+                ..Traits::PLAIN
+            },
+        }
+    }
+
+    /// Returns the endpoints for an object's content, if a read of the object does not show it.
+    #[must_use]
+    pub const fn content_routes(&self) -> Option<UploadRoute> {
+        if let Shape::Upload(routes) = self.shape { Some(routes) } else { None }
+    }
+
+    /// Returns the JSON pointer to a value that only one object of a parent may have, although it is no key.
+    #[must_use]
+    pub fn exclusive_value(&self) -> Option<&'static str> {
+        self.shape.ruleset()?.exclusive
+    }
+}
+
+impl Shape {
+    /// Returns the description of a rule kind.
+    #[must_use]
+    pub const fn ruleset(self) -> Option<Ruleset> {
+        if let Self::Ruleset(ruleset) = self { Some(ruleset) } else { None }
+    }
+}
+
+/// Describes a rule kind: each resource is one rule in its zone's entry point ruleset for a phase. In the kind's paths,
+/// `{ruleset}` is the entry point's ID.
+#[derive(Clone, Copy, Debug)]
+pub struct Ruleset {
+    /// The phases, as (value of `phase_field`, phase). Without `phase_field`, there is one, with an empty value.
+    pub phases: &'static [(&'static str, &'static str)],
+    /// The immutable spec field that selects the phase.
+    pub phase_field: Option<&'static str>,
+    /// The action of every rule, if the spec does not choose one.
+    pub action: Option<&'static str>,
+    /// Whether the entry point is deleted with its last rule, because an empty one disables Cloudflare's default.
+    pub deletes_emptied: bool,
+    /// JSON pointer to a value that only one rule of the entry point may have. A second rule reports
+    /// [`super::Identity::conflict`].
+    pub exclusive: Option<&'static str>,
+}
+
+/// A singleton document of a parent. One resource defines it: the current owner, or else the oldest. It is read and
+/// written at [`super::Routes::item`], has the parent's ID, and always exists.
+#[derive(Clone, Copy, Debug)]
+pub enum Singleton {
+    /// The resource defines one list, such as a tunnel's rules. The document is written with PUT.
+    List {
+        /// JSON pointer to the list. The rest of the document is preserved.
+        entries: &'static str,
+        /// The JSON list that is written when the resource is deleted. A list with no more entries than this one is
+        /// considered empty and can be overwritten without adoption.
+        empty: &'static str,
+    },
+    /// Every field is a list of `{id, enabled}`, and only the listed IDs are managed. The document is written with
+    /// PATCH, and a DELETE turns everything off.
+    Switches,
+}
+
+/// Describes an object whose content is not compared, such as a Worker. One multipart PUT to [`super::Routes::item`]
+/// creates or replaces it. It is in sync if neither the content nor its modification time has changed since then.
+#[derive(Clone, Copy, Debug)]
+pub struct UploadRoute {
+    /// Path template of the GET request for the settings, which an upload may have to preserve.
+    pub settings: &'static str,
+    /// Path template of the GET request for the files. Only `kflare export` reads them.
+    pub content: &'static str,
+    /// Path template of the DELETE request for a secret. Its placeholders are the parent, the ID and the secret's name.
+    pub secret: &'static str,
+    /// JSON pointer to the modification time in Cloudflare's object. A status field must copy it.
+    pub modified: &'static str,
+}
