@@ -12,6 +12,34 @@ pub(super) enum Code {
     Wrapped(&'static str, Box<Code>),
 }
 
+/// Builds a struct literal. A field without a value copies the field of the same name from `$source`.
+macro_rules! literal {
+    (@value $source:ident $field:ident) => { $source.$field.code() };
+    (@value $source:ident $field:ident $value:expr) => { $value };
+    ($source:ident => $name:ident { $($field:ident $(: $value:expr)?),* $(,)? }) => {
+        Code::Struct(stringify!($name), vec![$((stringify!($field), literal!(@value $source $field $($value)?))),*])
+    };
+}
+pub(super) use literal;
+
+/// A value of a table that the generated code repeats.
+pub(super) trait ToCode: std::fmt::Debug {
+    fn code(&self) -> Code {
+        Code::Atom(format!("{self:?}"))
+    }
+}
+
+impl ToCode for bool {}
+impl ToCode for String {}
+impl ToCode for Option<String> {}
+impl ToCode for (String, String) {}
+
+impl<T: ToCode> ToCode for Vec<T> {
+    fn code(&self) -> Code {
+        Code::Slice(self.iter().map(T::code).collect())
+    }
+}
+
 impl Code {
     pub(super) fn atom(text: impl Into<String>) -> Self {
         Self::Atom(text.into())
