@@ -27,6 +27,12 @@ const WORDS: &[(&str, &str)] = &[
 /// Directories that are not ours to judge.
 const FOREIGN: &[&str] = &["target", "testdata", "node_modules"];
 
+/// The kinds and fields that only the Ingress source may name within `plan`.
+const INGRESS_WORDS: &[&str] =
+    &["Ingress", "ingress", "INGRESS", "loadBalancer", "pathType", "defaultBackend"];
+/// Other meanings of the word: cloudflared's list of rules, another product, and a released metric label.
+const OTHER_INGRESSES: &[&str] = &["\"ingress\"", "STRRL's ingress controller", "\"IngressTunnel\""];
+
 /// Fails with every complaint.
 pub(crate) fn check(root: &Path) -> Result<()> {
     let complaints = complaints(root)?;
@@ -49,6 +55,7 @@ fn complaints(root: &Path) -> Result<Vec<String>> {
         words(&path, &text, &mut complaints);
         if path.ends_with(".rs") {
             source(&path, &text, &mut complaints);
+            ingress_words(&path, &text, &mut complaints);
         }
     }
     crates(root, &mut complaints)?;
@@ -99,6 +106,23 @@ fn source(path: &str, text: &str, complaints: &mut Vec<String>) {
     }
 }
 
+/// Keeps routing usable by other sources. Comments, tests and the list of sources may name Ingresses.
+fn ingress_words(path: &str, text: &str, complaints: &mut Vec<String>) {
+    let exempt = ["/routing/source/ingress/", "/routing/source/mod.rs", "/tests/", "/tests.rs"];
+    if !path.starts_with("crates/plan/src/") || exempt.iter().any(|part| path.contains(part)) {
+        return;
+    }
+    let lines = text.lines().take_while(|line| *line != "mod tests {").zip(1..);
+    for (line, number) in lines.filter(|(line, _)| !line.trim_start().starts_with("//")) {
+        let line = OTHER_INGRESSES.iter().fold(line.to_owned(), |line, other| line.replace(other, ""));
+        if let Some(word) = INGRESS_WORDS.iter().find(|word| line.contains(**word)) {
+            complaints.push(format!(
+                "{path}:{number}: `{word}` belongs in routing/source/ingress; use `RouteSource`"
+            ));
+        }
+    }
+}
+
 fn crates(root: &Path, complaints: &mut Vec<String>) -> Result<()> {
     let home = root.join("crates");
     let mut names = Vec::new();
@@ -141,6 +165,18 @@ mod tests {
         let long = format!("//! Docs.\n{}", "\n".repeat(LINES_MAX));
         assert_eq!(of_source("a/b.rs", &long).len(), 1);
         assert_eq!(of_source("a/b.rs", &format!("// From x {}.\n{long}", kindgen::MARK)), [""; 0]);
+    }
+
+    #[test]
+    fn only_its_source_names_an_ingress() {
+        let count = |path: &str, text| {
+            let mut complaints = Vec::new();
+            ingress_words(&format!("crates/plan/src/routing/{path}"), text, &mut complaints);
+            complaints.len()
+        };
+        let code = "use super::ingress;\nstruct IngressState;\nstatus[\"loadBalancer\"][\"ingress\"]";
+        assert_eq!((count("dns/mod.rs", code), count("source/ingress/mod.rs", code)), (3, 0));
+        assert_eq!(count("dns/mod.rs", "// An Ingress.\nconfig[\"ingress\"]"), 0);
     }
 
     #[test]

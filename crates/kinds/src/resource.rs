@@ -82,6 +82,14 @@ pub struct Resource {
     pub status: Value,
 }
 
+impl Meta {
+    /// The value of an annotation, even if it is empty.
+    #[must_use]
+    pub fn raw_annotation(&self, key: &str) -> Option<&str> {
+        self.annotations.get(key).map(String::as_str)
+    }
+}
+
 impl Resource {
     /// Namespace and name.
     #[must_use]
@@ -110,7 +118,7 @@ impl Resource {
     /// An annotation's value; an empty one counts as absent.
     #[must_use]
     pub fn annotation(&self, key: &str) -> Option<&str> {
-        self.metadata.annotations.get(key).map(String::as_str).filter(|value| !value.is_empty())
+        self.metadata.raw_annotation(key).filter(|value| !value.is_empty())
     }
 
     /// A string field by JSON pointer below `spec`.

@@ -24,7 +24,7 @@ use crate::credentials::Credentials;
 use crate::credentials::entropy::Entropy;
 use crate::credentials::first_seen::SeenTokens;
 use crate::ingress::observer::Observer;
-use crate::ingress::{ConnectorWatch, Index, IngressConfig, Watched, predecessor};
+use crate::ingress::{ConnectorWatch, Index, RoutingConfig, Watched, predecessor};
 use crate::leader::{self, Candidate, LeaderConfig, Leadership, Lease};
 use crate::limits::CONCURRENCY;
 use crate::queue::{Queue, RequeueCause};
@@ -80,7 +80,7 @@ pub struct Config {
     /// Limits on how many members of a large unit a reconcile loads at a time.
     pub portions: Portions,
     /// Settings of the Ingress controller. `None` disables it.
-    pub ingress: Option<IngressConfig>,
+    pub ingress: Option<RoutingConfig>,
     /// The source of randomness for the secrets that kflare generates.
     pub entropy: Entropy,
 }
@@ -292,7 +292,7 @@ fn initial_metrics(config: &Config) -> Arc<Metrics> {
         metrics.expect_drift(kind.name);
     }
     if config.ingress.is_some() {
-        metrics.expect_drift(plan::model::act::Target::Ingress.name());
+        plan::routing::source::SOURCES.iter().for_each(|source| metrics.expect_drift(source.owner.kind));
     }
     Arc::new(metrics)
 }
@@ -316,7 +316,7 @@ fn watch_all(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut J
 fn watch_ingress_side(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut JoinSet<()>) {
     let Some(ingress) = &config.ingress else { return };
     let (timings, seed) = (&config.timings, config.seed);
-    for of in Watched::ALL {
+    for of in Watched::all() {
         let shared = Arc::clone(shared);
         tasks.spawn(informer::watch_ingress_side(kube.clone(), of, shared, timings.clone(), seed));
     }

@@ -139,9 +139,9 @@ pub fn on_account(account: &Meta) -> impl Iterator<Item = Attempt> {
     all.filter(|attempt| attempt.protection != Protection::Pause)
 }
 
-/// Returns the attempts on an IngressClass.
-pub fn on_class(class: &Meta) -> impl Iterator<Item = Attempt> {
-    entries(class).flat_map(|entry| recognized(entry, Some(("IngressClass", &class.name))))
+/// Returns the attempts on a class of this kind, such as an IngressClass.
+pub fn on_class(kind: &str, class: &Meta) -> impl Iterator<Item = Attempt> {
+    entries(class).flat_map(move |entry| recognized(entry, Some((kind, &class.name))))
 }
 
 /// Returns the attempts on a Namespace, given its [`namespace_labels`].

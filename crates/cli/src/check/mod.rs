@@ -23,11 +23,12 @@ use kube::{Api, Client};
 use operator::cache::object::token_place;
 use operator::cloudflare::reader::Reader;
 use operator::credentials::{Credentials, SecretRead};
-use operator::ingress::{DefaultTunnelAccess, Watched};
+use operator::ingress::DefaultTunnelAccess;
 use operator::telemetry::log;
 use operator::watch::scope::Scope;
 use operator::{Config, Transport};
 use plan::decide::deletion::listed;
+use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 
 pub use self::arguments::CheckArguments;
 use self::report::{Report, Verdict};
@@ -142,11 +143,11 @@ impl Check {
     async fn ingresses(&self) -> Result<Vec<Resource>, ClusterError> {
         let Some(config) = &self.config.ingress else { return Ok(Vec::new()) };
         let read = |of| list::watched(&self.client, &self.server, of, &self.config.scope.namespaces);
-        let (classes, mut ingresses) = (read(Watched::Class).await?, read(Watched::Ingress).await?);
+        let (classes, mut ingresses) = (read(INGRESS_CLASS).await?, read(INGRESS).await?);
         ingresses.retain(|it| {
             it.metadata.finalizers.iter().any(|it| it == names::ingress::FINALIZER)
                 || list::class_of(it, &classes)
-                    .is_some_and(|it| it.spec["controller"] == config.controller_class)
+                    .is_some_and(|it| it.spec["controller"] == config.sources.controller_class)
         });
         Ok(ingresses)
     }

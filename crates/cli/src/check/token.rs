@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cf_api::dns::{TokenKind, verify};
 use cf_api::request::{Method, Request};
 use jiff::{SignedDuration, Timestamp};
-use kinds::names::ingress::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
 use kinds::{Kind, Resource};
 use operator::cloudflare::reader::{Reader, is_temporary};
 use plan::ReadResponse;

@@ -11,7 +11,7 @@ use futures::{StreamExt, stream};
 use http::header::CONTENT_TYPE;
 use kinds::export::{Download, DownloadedFile, Export};
 use kinds::hooks::put;
-use kinds::names::ingress::CONFIGURATION_KIND;
+use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::{Lifecycle, Paging, Parents, UploadRoute};
 use kinds::{Kind, Resource};
 use operator::cloudflare::reader::{Reader, is_temporary};

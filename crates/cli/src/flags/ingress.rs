@@ -6,10 +6,11 @@ use anyhow::{Context, bail};
 use cf_api::token::Secret;
 use clap::Args;
 use kinds::names::ingress as names;
-use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, IngressConfig};
+use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use plan::routing::dns::comment::Template;
 use plan::routing::domain_filter::{Domain, DomainFilter};
 use plan::routing::host_ownership::HostOwnership;
+use plan::routing::source::SourceSettings;
 
 use crate::flags::text::trimmed;
 
@@ -107,7 +108,7 @@ impl IngressArguments {
     /// # Errors
     /// Fails like [`Self::config`], but only if `is_asked_for` and a tunnel name are set. Otherwise incomplete flags are
     /// ignored, because `kflare export` and other tools use the same environment variables.
-    pub fn dry_run_config(&self, namespace: &str, is_asked_for: bool) -> anyhow::Result<IngressConfig> {
+    pub fn dry_run_config(&self, namespace: &str, is_asked_for: bool) -> anyhow::Result<RoutingConfig> {
         let flags = match self.flags() {
             Err(_) if !is_asked_for || self.cloudflare_tunnel_name.is_none() => None,
             flags => flags?,
@@ -124,7 +125,7 @@ impl IngressArguments {
         &self,
         namespace: &str,
         connector: Option<ConnectorConfig>,
-    ) -> anyhow::Result<IngressConfig> {
+    ) -> anyhow::Result<RoutingConfig> {
         Ok(self.with(self.flags()?, namespace, connector))
     }
 
@@ -133,14 +134,16 @@ impl IngressArguments {
         flags: Option<DefaultTunnel>,
         namespace: &str,
         connector: Option<ConnectorConfig>,
-    ) -> IngressConfig {
+    ) -> RoutingConfig {
         let comments = Template::read(&self.dns_comment_template).unwrap_or_else(|error| {
             tracing::warn!("--dns-comment-template: {error}");
             None
         });
-        IngressConfig {
-            ingress_class: self.ingress_class.clone(),
-            controller_class: self.controller_class.clone(),
+        RoutingConfig {
+            sources: SourceSettings {
+                ingress_class: self.ingress_class.clone(),
+                controller_class: self.controller_class.clone(),
+            },
             flags,
             namespace: namespace.to_owned(),
             lease: kinds::names::LEASE,

@@ -5,20 +5,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use kinds::names::DELETION_POLICY;
-use kinds::names::ingress::{CONFIGURATION_KIND, FINALIZER, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::table::Scope;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::Config;
 use operator::cache::object::{self, Object};
-use operator::ingress::{DefaultTunnelAccess, IngressConfig, Watched, names_tunnels, watched_resource};
+use operator::ingress::{DefaultTunnelAccess, RoutingConfig, Watched, names_tunnels, watched_resource};
 use operator::preview::{Extent, IngressObjects};
 use operator::watch::scope::{self, EVERYWHERE};
-use plan::MemberId;
-use plan::model::snapshot::Lookup;
 use plan::predict::placeholder_id;
-use plan::routing::source::ingress::class::{ClassNames, Classes, of_class};
-use plan::routing::source::ingress::objects::{Ingress, IngressClass, ParseError};
-use plan::routing::{Selection, select};
+use plan::routing::backend::SERVICE;
+use plan::routing::source::ingress::INGRESS_CLASS;
+use plan::routing::source::{Objects, Role, RouteSource, Selection, class_tunnels};
+use plan::{MemberId, OwnerKey};
 use serde_json::{Value, json};
 
 use super::PlanRequest;
@@ -32,16 +32,13 @@ type Named<T> = BTreeMap<(&'static str, Key), T>;
 
 /// The manifest's kind, if it is an Ingress, an IngressClass or a Service.
 pub(super) fn kind_of(manifest: &Manifest) -> Option<Watched> {
-    let is = |of: &Watched| {
-        manifest.object["kind"] == of.kind()
-            && manifest.object["apiVersion"] == watched_resource(*of).api_version
-    };
-    Watched::ALL.into_iter().find(is)
+    Watched::of(manifest.object["kind"].as_str()?)
+        .filter(|of| manifest.object["apiVersion"] == of.api_version)
 }
 
 /// Whether the manifests contain an Ingress or an IngressClass. A Service alone may have nothing to do with Ingresses.
 pub(super) fn is_asked_for(manifests: &[Manifest]) -> bool {
-    manifests.iter().filter_map(kind_of).any(|of| of != Watched::Service)
+    manifests.iter().filter_map(kind_of).any(|of| of.role != Role::Backend)
 }
 
 /// The Ingresses, IngressClasses and Services in the cluster.
@@ -60,7 +57,7 @@ impl Live {
         handle: &ProgressHandle,
     ) -> Result<Self, ClusterError> {
         let mut live = Self::default();
-        for of in Watched::ALL {
+        for of in Watched::all() {
             let resource = watched_resource(of);
             let name = match resource.group.as_str() {
                 "" => resource.plural.clone(),
@@ -68,7 +65,7 @@ impl Live {
             };
             for object in list(&scope::ingress_apis(client, of, namespaces), server, &name).await? {
                 let key = Resource::from(object.clone()).key();
-                live.0.insert((of.kind(), key), object);
+                live.0.insert((of.kind, key), object);
             }
             handle.set_message(|| {
                 format!("reading the cluster: {} Ingresses, IngressClasses and Services", live.0.len())
@@ -82,26 +79,24 @@ impl Live {
 #[derive(Debug, Default)]
 pub(super) struct Overlaid {
     live: Named<Object>,
-    objects: Named<Resource>,
+    objects: Objects,
     /// The Ingresses that a manifest affects, directly or through their class or Service, each with the location of
     /// that manifest.
-    pub(super) named: BTreeMap<Key, Location>,
+    pub(super) named: BTreeMap<OwnerKey, Location>,
 }
 
 impl Overlaid {
     /// Starts from the cluster's objects.
     pub(super) fn over(Live(live): Live) -> Self {
-        let objects =
-            live.iter().map(|(name, object)| (name.clone(), Resource::from(object.clone()))).collect();
-        Self { live, objects, named: BTreeMap::new() }
+        Self { objects: resources(&live), live, named: BTreeMap::new() }
     }
 
     /// The cluster's current version of a manifest's object, as the API server returns it.
     pub(super) fn base(&self, of: Watched, manifest: &Manifest) -> Option<Value> {
-        let object = self.live.get(&(of.kind(), key_of(manifest)))?;
+        let object = self.live.get(&(of.kind, key_of(manifest)))?;
         let mut whole = serde_json::to_value(object).unwrap_or_default();
-        whole["apiVersion"] = json!(watched_resource(of).api_version);
-        whole["kind"] = json!(of.kind());
+        whole["apiVersion"] = json!(of.api_version);
+        whole["kind"] = json!(of.kind);
         Some(whole)
     }
 
@@ -109,7 +104,7 @@ impl Overlaid {
     pub(super) fn apply(&mut self, of: Watched, manifest: &Manifest, stored: Object, now: Timestamp) {
         let key = key_of(manifest);
         let mut resource = Resource::from(stored);
-        match self.objects.get(&(of.kind(), key.clone())) {
+        match self.objects.get(&(of.kind, key.clone())) {
             Some(before) => {
                 let metadata = before.metadata.clone();
                 let finalizers = match metadata.deletion_timestamp {
@@ -121,19 +116,19 @@ impl Overlaid {
                 resource.status = before.status.clone();
             }
             None => {
-                let member = MemberId { kind: of.kind(), key: key.clone() };
+                let member = MemberId { kind: of.kind, key: key.clone() };
                 resource.metadata.uid = placeholder_id(&member);
                 resource.metadata.resource_version = placeholder_id(&member);
                 resource.metadata.creation_timestamp = Some(now);
             }
         }
         self.name(of, &key, &manifest.location);
-        self.objects.insert((of.kind(), key), resource);
+        self.objects.insert((of.kind, key), resource);
     }
 
     /// Deletes an object, or sets its deletion timestamp if it has finalizers. Returns whether it existed.
     pub(super) fn delete(&mut self, of: Watched, key: &Key, location: &Location, now: Timestamp) -> bool {
-        let name = (of.kind(), key.clone());
+        let name = (of.kind, key.clone());
         // It may already have been deleted with its namespace.
         let Some(resource) = self.objects.get_mut(&name) else { return self.live.contains_key(&name) };
         if resource.metadata.finalizers.is_empty() {
@@ -147,9 +142,9 @@ impl Overlaid {
 
     /// Deletes every object in a namespace.
     pub(super) fn delete_namespace(&mut self, namespace: &str, location: &Location, now: Timestamp) {
-        for of in Watched::ALL {
+        for of in Watched::all() {
             let within =
-                self.objects.keys().filter(|(kind, key)| *kind == of.kind() && key.namespace == namespace);
+                self.objects.keys().filter(|(kind, key)| *kind == of.kind && key.namespace == namespace);
             for (_, key) in within.cloned().collect::<Vec<_>>() {
                 self.delete(of, &key, location, now);
             }
@@ -165,7 +160,7 @@ impl Overlaid {
         let live =
             self.live.iter().filter(|((kind, key), it)| is_pruned(kind, key, &object::labels(&it.metadata)));
         for (of, key) in
-            live.filter_map(|((kind, key), _)| Some((watched(kind)?, key.clone()))).collect::<Vec<_>>()
+            live.filter_map(|((kind, key), _)| Some((Watched::of(kind)?, key.clone()))).collect::<Vec<_>>()
         {
             self.delete(of, &key, &Location::PRUNED, now);
         }
@@ -173,35 +168,32 @@ impl Overlaid {
 
     /// Records the Ingresses that a manifest affects: the Ingress itself, or those that use the class or Service.
     fn name(&mut self, of: Watched, key: &Key, location: &Location) {
-        if of == Watched::Ingress {
-            self.named.insert(key.clone(), location.clone());
+        if let Some(source) = RouteSource::of(of.kind) {
+            self.named.insert(source.key(key.clone()), location.clone());
             return;
         }
-        let is_about = |ingress: &Resource| match of {
-            Watched::Class => ingress.spec["ingressClassName"] == key.name,
-            _ => ingress.metadata.namespace == key.namespace && names_service(&ingress.spec, &key.name),
-        };
-        let about = self
-            .objects
-            .iter()
-            .filter(|((kind, _), ingress)| *kind == Watched::Ingress.kind() && is_about(ingress));
-        for ((_, ingress), _) in about {
-            self.named.entry(ingress.clone()).or_insert_with(|| location.clone());
+        // kustomize can give a namespace to a cluster-scoped object.
+        let key = &Key::new(if of.scope == Scope::Cluster { "" } else { &key.namespace }, &key.name);
+        for (source, owner) in owners(&self.objects) {
+            if (source.references)(owner, of).contains(key) {
+                self.named.entry(source.key(owner.key())).or_insert_with(|| location.clone());
+            }
         }
     }
 
     /// For `--no-cluster`: adds the IngressClass named by `--ingress-class` if an Ingress uses it and no manifest
     /// defines it. Returns a note if it did.
-    pub(super) fn assume_class(&mut self, ingress: &IngressConfig) -> Option<String> {
-        let name = &ingress.ingress_class;
-        let key = (Watched::Class.kind(), Key::new("", name.clone()));
-        let mut ingresses = self.objects.iter().filter(|((kind, _), _)| *kind == Watched::Ingress.kind());
-        let is_named = ingresses.any(|(_, ingress)| ingress.spec["ingressClassName"] == name.as_str());
+    pub(super) fn assume_class(&mut self, ingress: &RoutingConfig) -> Option<String> {
+        let name = &ingress.sources.ingress_class;
+        let key = (INGRESS_CLASS.kind, Key::new("", name.clone()));
+        let is_named = self.objects.values().any(|object| object.spec["ingressClassName"] == name.as_str());
         if !is_named || self.objects.contains_key(&key) {
             return None;
         }
-        let mut class =
-            Resource { spec: json!({ "controller": ingress.controller_class }), ..Resource::default() };
+        let mut class = Resource {
+            spec: json!({ "controller": ingress.sources.controller_class }),
+            ..Resource::default()
+        };
         class.metadata.name.clone_from(name);
         self.objects.insert(key, class);
         Some(format!("IngressClass {name} is not among the manifests; assuming that kflare serves it"))
@@ -210,17 +202,10 @@ impl Overlaid {
     /// The Tunnel resources that IngressClasses refer to and that do not exist in Cloudflare yet.
     pub(super) fn pending_tunnels(
         &self,
-        ingress: &IngressConfig,
+        ingress: &RoutingConfig,
         objects: &[(&'static Kind, Resource)],
     ) -> BTreeSet<MemberId> {
-        let tunnel = |((kind, key), class): (&(&str, Key), &Resource)| {
-            let class = IngressClass::read(&serde_json::to_value(class).ok()?).ok()?;
-            match of_class(&key.name, &class, &ingress.controller_class) {
-                Selection::Tunnel(tunnel) if *kind == Watched::Class.kind() => Some(tunnel),
-                _ => None,
-            }
-        };
-        let named: BTreeSet<Key> = self.objects.iter().filter_map(tunnel).collect();
+        let named = class_tunnels(&self.objects, &ingress.sources);
         let is_to_come = |(kind, object): &&(&'static Kind, Resource)| {
             kind.name == PARAMETERS_KIND && named.contains(&object.key()) && kind.shown_id(object).is_none()
         };
@@ -229,89 +214,62 @@ impl Overlaid {
 
     /// The tunnel IDs in the status addresses of Ingresses that have kflare's finalizer and are not paused.
     pub(super) fn addressed(&self) -> BTreeSet<String> {
-        let tunnel = |ingress: &Resource| {
-            let id = addressed_tunnel(ingress)?;
-            let is_ours = ingress.metadata.finalizers.iter().any(|name| name == FINALIZER);
-            (is_ours && ingress.annotation(kinds::names::PAUSED) != Some("true")).then(|| id.to_owned())
-        };
-        self.objects.values().filter_map(tunnel).collect()
+        let active = owners(&self.objects).filter(|(source, owner)| {
+            source.is_prepared(owner) && owner.annotation(kinds::names::PAUSED) != Some("true")
+        });
+        active.filter_map(|(source, owner)| addressed_tunnel(source, owner)).map(str::to_owned).collect()
     }
 
     /// The merged objects, as input for the dry run.
     pub(super) fn traffic(&self, extent: Extent) -> IngressObjects {
-        let objects = self.objects.iter();
-        let objects = objects.filter_map(|((kind, _), object)| Some((watched(kind)?, object.clone())));
-        let replaced =
-            self.named.keys().filter_map(|key| self.live.get(&(Watched::Ingress.kind(), key.clone())));
-        let replaced = replaced.cloned().map(Resource::from).collect();
-        IngressObjects { objects: Some(objects.collect()), replaced, extent }
+        let named = self.named.keys().map(|owner| (owner.kind, owner.key()));
+        let replaced = resources(named.filter_map(|name| self.live.get_key_value(&name)));
+        IngressObjects { objects: Some(self.objects.clone()), replaced, extent }
     }
 
     /// The objects without the manifests applied, as input for a dry run that only needs to know which tunnels
     /// Ingresses use.
     pub(super) fn before(&self) -> IngressObjects {
-        let objects = self.live.iter();
-        let objects = objects.filter_map(|((kind, _), object)| Some((watched(kind)?, object.clone().into())));
-        IngressObjects {
-            objects: Some(objects.collect()),
-            replaced: Vec::new(),
-            extent: Extent::OwnershipOnly,
-        }
+        IngressObjects { objects: Some(resources(&self.live)), ..IngressObjects::default() }
     }
 
     /// For `kflare uninstall`: treats every Ingress with kflare's finalizer as being deleted, and drops the other
     /// Ingresses. With `keeps_records`, their CNAME records are retained.
     pub(super) fn leaving(mut self, now: Timestamp, keeps_records: bool) -> Self {
-        let is_ingress = |kind: &str| kind == Watched::Ingress.kind();
         self.objects.retain(|(kind, _), object| {
-            !is_ingress(kind) || object.metadata.finalizers.iter().any(|name| name == FINALIZER)
-        });
-        for (_, ingress) in self.objects.iter_mut().filter(|((kind, _), _)| is_ingress(kind)) {
-            ingress.metadata.deletion_timestamp.get_or_insert(now);
+            let Some(source) = RouteSource::of(kind) else { return true };
+            object.metadata.deletion_timestamp.get_or_insert(now);
             if keeps_records {
-                ingress.metadata.annotations.insert(DELETION_POLICY.to_owned(), "retain".to_owned());
+                object.metadata.annotations.insert(DELETION_POLICY.to_owned(), "retain".to_owned());
             }
-        }
+            source.is_prepared(object)
+        });
         self
     }
 
     /// Drops the Ingresses that another operator may serve: those whose class refers to a Tunnel, and those of another
     /// class that have a tunnel's address.
-    pub(super) fn of_default_tunnel(mut self, config: &IngressConfig) -> Self {
-        let classes = self.classes();
-        let is_others = |object: &Resource| {
-            let class = object.spec["ingressClassName"].as_str().and_then(|name| classes.get(name));
-            match selection(object, &classes, config) {
-                Ok(Selection::Tunnel(_) | Selection::NoTunnel(_)) => true,
+    pub(super) fn of_default_tunnel(mut self, config: &RoutingConfig) -> Self {
+        let others = owners(&self.objects).filter(|(source, owner)| {
+            match (source.select)(owner, &self.objects, &config.sources) {
+                Selection::Tunnel(_) | Selection::NoTunnel(_) => true,
+                Selection::Foreign => addressed_tunnel(source, owner).is_some(),
                 // No operator serves an Ingress whose class was deleted.
-                Ok(Selection::Foreign) => {
-                    class != Some(&Lookup::Missing) && addressed_tunnel(object).is_some()
-                }
-                Ok(Selection::Flags | Selection::Unknown(_)) | Err(_) => false,
+                Selection::ClassMissing | Selection::DefaultTunnel | Selection::Unknown(_) => false,
             }
-        };
-        self.objects.retain(|(kind, _), object| *kind != Watched::Ingress.kind() || !is_others(object));
+        });
+        let others: BTreeSet<_> = others.map(|(source, owner)| (source.owner.kind, owner.key())).collect();
+        self.objects.retain(|name, _| !others.contains(name));
         self
     }
 
-    /// The IngressClasses that Ingresses name.
-    fn classes(&self) -> Classes {
-        let class = |name: &str| match self.objects.get(&(Watched::Class.kind(), Key::new("", name))) {
-            Some(class) => IngressClass::read(&json!(class))
-                .map_or_else(|error| Lookup::Unknown(error.to_string()), Lookup::Found),
-            None => Lookup::Missing,
-        };
-        let named = self.objects.values().filter_map(|object| object.spec["ingressClassName"].as_str());
-        named.map(|name| (name.to_owned(), class(name))).collect()
-    }
-
     /// A note that names the Ingresses of the default tunnel, if the plan was given none and so leaves them out.
-    pub(super) fn omitted(&self, config: &IngressConfig) -> Option<String> {
-        let classes = config.flags.is_none().then(|| self.classes())?;
-        let ingresses = self.objects.iter().filter(|((kind, _), object)| {
-            *kind == Watched::Ingress.kind() && selection(object, &classes, config) == Ok(Selection::Flags)
+    pub(super) fn omitted(&self, config: &RoutingConfig) -> Option<String> {
+        let omitted = owners(&self.objects).filter(|(source, owner)| {
+            config.flags.is_none()
+                && (source.select)(owner, &self.objects, &config.sources) == Selection::DefaultTunnel
         });
-        let names: Vec<String> = ingresses.map(|((_, key), _)| key.to_string()).collect();
+        let names: Vec<String> = omitted.map(|(_, owner)| owner.key().to_string()).collect();
         (!names.is_empty()).then(|| format!(
             "the plan leaves out the Ingresses of the default tunnel ({}); to include them, pass \
              --cloudflare-tunnel-name, with --cloudflare-account-id and CLOUDFLARE_API_TOKEN or with --cloudflare-account",
@@ -321,31 +279,29 @@ impl Overlaid {
 
     /// Whether there is any Ingress.
     pub(super) fn has_ingresses(&self) -> bool {
-        self.objects.keys().any(|(kind, _)| *kind == Watched::Ingress.kind())
+        owners(&self.objects).next().is_some()
     }
 }
 
-fn selection(ingress: &Resource, classes: &Classes, config: &IngressConfig) -> Result<Selection, ParseError> {
-    let flags =
-        ClassNames { ingress_class: &config.ingress_class, controller_class: &config.controller_class };
-    Ok(select(&Ingress::read(&json!(ingress))?, classes, flags))
+/// The objects that declare hosts, each with its source.
+fn owners(objects: &Objects) -> impl Iterator<Item = (&'static RouteSource, &Resource)> {
+    objects.iter().filter_map(|((kind, _), object)| Some((RouteSource::of(kind)?, object)))
 }
 
-/// The ID of the tunnel in an Ingress's status address.
-fn addressed_tunnel(ingress: &Resource) -> Option<&str> {
-    let address = ingress.status_str("/loadBalancer/ingress/0/hostname")?;
-    address.strip_suffix(kinds::names::ingress::TUNNEL_DOMAIN)?.strip_suffix('.')
+fn resources<'l>(live: impl IntoIterator<Item = (&'l (&'static str, Key), &'l Object)>) -> Objects {
+    live.into_iter().map(|(name, object)| (name.clone(), object.clone().into())).collect()
 }
 
-fn watched(kind: &str) -> Option<Watched> {
-    Watched::ALL.into_iter().find(|of| of.kind() == kind)
+/// The ID of the tunnel in an owner's status address.
+fn addressed_tunnel<'o>(source: &RouteSource, owner: &'o Resource) -> Option<&'o str> {
+    (source.address)(owner)?.strip_suffix(kinds::names::routing::TUNNEL_DOMAIN)?.strip_suffix('.')
 }
 
 /// How much of the Ingress state the plan needs, or `None` if it does not depend on Ingresses.
 fn need(
     question: &PlanRequest<'_>,
     inventory: Option<&Inventory>,
-    ingress: &IngressConfig,
+    ingress: &RoutingConfig,
 ) -> Option<Extent> {
     let named = question.manifests.iter().filter_map(|manifest| manifest.object["kind"].as_str());
     let named: BTreeSet<&str> = named.collect();
@@ -361,7 +317,7 @@ fn need(
         return Some(if question.all { Extent::Everywhere } else { Extent::Hosts });
     }
     // Deleting a namespace deletes its Ingresses, and a Service may be the backend of an Ingress.
-    let is_beneath = |kind: &&str| ["Namespace", Watched::Service.kind()].contains(kind);
+    let is_beneath = |kind: &&str| ["Namespace", SERVICE.kind].contains(kind);
     let speaks = |kind: &&str| is_about_tunnels(kind) || names_tunnels(kind) || is_beneath(kind);
     let is_used = has_tunnels
         || matches!(access, Some(DefaultTunnelAccess::Account(_)))
@@ -414,11 +370,4 @@ impl IngressInputs {
 pub(super) fn key_of(manifest: &Manifest) -> Key {
     let text = |field: &str| manifest.object["metadata"][field].as_str().unwrap_or_default();
     Key::new(text("namespace"), text("name"))
-}
-
-fn names_service(spec: &Value, name: &str) -> bool {
-    let rules = spec["rules"].as_array().into_iter().flatten();
-    let paths = rules.flat_map(|rule| rule["http"]["paths"].as_array().into_iter().flatten());
-    let mut backends = paths.map(|path| &path["backend"]).chain([&spec["defaultBackend"]]);
-    backends.any(|backend| backend["service"]["name"] == name)
 }

@@ -3,10 +3,9 @@
 
 use cf_api::request::File;
 use kinds::names;
-use operator::ingress::Watched;
 use operator::preview::PhaseOrder;
-use plan::model::unit::Projection;
 use plan::predict::{KNOWN_AFTER_APPLY, shown, shown_value};
+use plan::routing::source::RouteSource;
 use plan::shape::ruleset::ListedRule;
 use plan::{Act, FieldDiff, MemberId, Request};
 use serde_json::{Value, json};
@@ -77,8 +76,7 @@ fn object(object: &Finding) -> Value {
 /// Identifies a resource by kind, namespace and name.
 pub(super) fn name(member: &MemberId) -> Value {
     // Ingresses have an internal member kind. Report them under their Kubernetes kind.
-    let is_ingress = member.kind == Projection::IngressObject.name();
-    let kind = if is_ingress { Watched::Ingress.kind() } else { member.kind };
+    let kind = RouteSource::of_member(member).map_or(member.kind, |source| source.owner.kind);
     let mut value = json!({ "kind": kind, "name": member.key.name });
     if !member.key.namespace.is_empty() {
         value["namespace"] = json!(member.key.namespace);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use anyhow::bail;
 use clap::ValueEnum;
 use kinds::Kind;
-use operator::ingress::{ConnectorConfig, DefaultTunnelAccess, IngressConfig};
+use operator::ingress::{ConnectorConfig, DefaultTunnelAccess, RoutingConfig};
 
 use super::RunArguments;
 
@@ -28,7 +28,7 @@ pub struct EnabledControllers {
     /// The custom resource kinds to reconcile.
     pub kinds: &'static [&'static Kind],
     /// The configuration of the Ingress controller, if it is enabled.
-    pub ingress: Option<IngressConfig>,
+    pub ingress: Option<RoutingConfig>,
 }
 
 impl EnabledControllers {

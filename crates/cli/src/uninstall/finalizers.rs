@@ -12,8 +12,9 @@ use kube::api::{ApiResource, Patch, PatchParams};
 use kube::{Api, Client};
 use operator::Config;
 use operator::cache::object::{self, Object};
-use operator::ingress::{Watched, watched_resource};
+use operator::ingress::watched_resource;
 use operator::watch::scope::{self, Scope};
+use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 use serde_json::json;
 
 use super::{ROUNDS_MAX, UninstallArguments};
@@ -67,13 +68,12 @@ impl Finalizers<'_> {
     /// Lists the objects to release. Tokens come last, so that an operator can still continue after an interruption.
     pub(super) async fn find(&self) -> anyhow::Result<Vec<Held>> {
         let (client, server, scope) = (self.client, self.server, &self.config.scope);
-        let classes = list::watched(client, server, Watched::Class, &scope.namespaces).await?;
-        let ingresses = list::watched(client, server, Watched::Ingress, &scope.namespaces).await?;
+        let classes = list::watched(client, server, INGRESS_CLASS, &scope.namespaces).await?;
+        let ingresses = list::watched(client, server, INGRESS, &scope.namespaces).await?;
         let ingresses =
             ingresses.into_iter().filter(|it| list::class_of(it, &classes).is_none_or(|it| self.covers(it)));
-        let mut found: Vec<Held> = ingresses
-            .map(|it| Held { of: watched_resource(Watched::Ingress), metadata: it.metadata })
-            .collect();
+        let mut found: Vec<Held> =
+            ingresses.map(|it| Held { of: watched_resource(INGRESS), metadata: it.metadata }).collect();
         if !self.arguments.default_tunnel_only {
             let mut shared_tokens = BTreeSet::new();
             for kind in kinds::KINDS.iter().rev() {

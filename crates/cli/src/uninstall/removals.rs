@@ -11,7 +11,7 @@ use plan::model::act::Target;
 use plan::model::unit::Projection;
 use plan::routing::Rule;
 use plan::routing::acts::taken;
-use plan::routing::exposure::IngressState;
+use plan::routing::exposure::OwnerState;
 use plan::routing::tunnel::rules::Source;
 use plan::{Act, MemberId, Request, Write};
 
@@ -42,13 +42,14 @@ impl Removals {
         spared: Vec<ConnectorObject>,
     ) -> Self {
         // The dry run plans to create the default tunnel if it is missing. Skip that write.
-        let makes =
-            |act: &Act| act.parts.iter().any(|part| part.member.kind == Projection::IngressTunnel.name());
+        let makes = |act: &Act| act.parts.iter().any(|part| part.member.kind == Projection::Tunnel.name());
         let (mut cloudflare_writes, mut finalizers) = (Vec::new(), Vec::new());
         for act in acts {
             match &act.request {
                 Request::Cloudflare { .. } if !makes(&act) => cloudflare_writes.push(act),
-                Request::Kubernetes(patch) if patch.target == Target::Ingress && removes_finalizer(&act) => {
+                Request::Kubernetes(patch)
+                    if matches!(patch.target, Target::Owner(_)) && removes_finalizer(&act) =>
+                {
                     finalizers.push(act);
                 }
                 Request::Cloudflare { .. } | Request::Kubernetes(_) => {}
@@ -61,7 +62,7 @@ impl Removals {
         let noted = tunnels.iter().filter(|(_, tunnel)| tunnel.annotation(TUNNEL_TAKEN).is_some());
         let notes = noted
             .filter(|(key, _)| !is_kept(Some(key)))
-            .map(|(key, tunnel)| taken(&Projection::IngressTunnel.member(key.clone()), tunnel, None));
+            .map(|(key, tunnel)| taken(&Projection::Tunnel.member(key.clone()), tunnel, None));
         let notes = notes.collect();
         Self { routes, cloudflare_writes, finalizers, connectors, notes, spared }
     }
@@ -115,7 +116,7 @@ fn keeps_rules(tunnel: &TunnelRoutes) -> bool {
 /// The Ingresses that the uninstall leaves in place.
 pub(super) fn stays(routes: &Routes) -> Vec<Key> {
     let exposed = routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
-    let held = exposed.filter(|one| one.standing != IngressState::Going).map(|one| &one.owner.key);
+    let held = exposed.filter(|one| one.standing != OwnerState::Going).map(|one| &one.owner.key);
     let all: BTreeSet<&plan::OwnerKey> = held.chain(&routes.foreign).collect();
     all.into_iter().map(plan::OwnerKey::key).collect()
 }

@@ -8,13 +8,14 @@ use http::Response;
 use kinds::names::ingress as names;
 use operator::cloudflare::transport::{self, Transport};
 use operator::credentials::entropy::Entropy;
-use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, IngressConfig};
+use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use operator::{Config, LeaderConfig};
 use plan::connector::{Pods, Replicas};
 use plan::model::policy::Deletion;
 use plan::routing::dns::comment::Template;
 use plan::routing::domain_filter::{Domain, DomainFilter};
 use plan::routing::host_ownership::HostOwnership;
+use plan::routing::source::SourceSettings;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::Cloudflare;
 use sandbox::kubernetes::ApiServer;
@@ -67,7 +68,7 @@ pub(crate) fn config(options: &Options, clock: &Clock, number: u32) -> Config {
 }
 
 /// As the flags of `kflare run` have it by default, but for the template of comments.
-fn ingress(template: &str, options: &Options) -> IngressConfig {
+fn ingress(template: &str, options: &Options) -> RoutingConfig {
     let access = match options.flags {
         DefaultTunnelFlags::None => None,
         DefaultTunnelFlags::Token => Secret::parse(TOKEN.as_bytes())
@@ -75,9 +76,11 @@ fn ingress(template: &str, options: &Options) -> IngressConfig {
             .map(|token| DefaultTunnelAccess::Given { account: ACCOUNT_ID.to_owned(), token }),
         DefaultTunnelFlags::Account => Some(DefaultTunnelAccess::Account(ACCOUNT.to_owned())),
     };
-    IngressConfig {
-        ingress_class: "cloudflare-tunnel".to_owned(),
-        controller_class: names::CONTROLLER.to_owned(),
+    RoutingConfig {
+        sources: SourceSettings {
+            ingress_class: "cloudflare-tunnel".to_owned(),
+            controller_class: names::CONTROLLER.to_owned(),
+        },
         flags: access.map(|access| DefaultTunnel { name: TUNNEL.to_owned(), access }),
         namespace: SECRET_NAMESPACE.to_owned(),
         lease: kinds::names::LEASE,

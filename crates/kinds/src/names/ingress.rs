@@ -1,22 +1,15 @@
 //! Names and annotation keys used for Ingresses. Most exactly match those of STRRL's ingress controller, which kflare
 //! replaces. Existing manifests and DNS records contain them, so they must never change.
 
+pub use super::routing::{CONTROLLER, DISABLE_DNS_MANAGEMENT, MARK_PREFIX, TUNNEL_DOMAIN, old_comment};
 pub use super::{ALLOW_DOT_SEGMENTS, ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH};
 
-/// The value of `controller` in an IngressClass and in an ownership TXT record.
-pub const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";
 /// Finalizer that stays on an Ingress until its tunnel rules and DNS records are deleted.
 pub const FINALIZER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller-controlled";
 /// The Lease of STRRL's ingress controller. kflare holds it while writing to that controller's tunnel.
 pub const OLD_LEASE: &str = "cloudflare-tunnel-ingress-controller.strrl.dev";
 /// The deprecated annotation that selected an Ingress class before `spec.ingressClassName`.
 pub const LEGACY_CLASS: &str = "kubernetes.io/ingress.class";
-/// The kind that manages DNS records, in the same zones as the records of Ingress hosts.
-pub const RECORD_KIND: &str = "DNSRecord";
-/// The kind that manages a tunnel's entire list of rules.
-pub const CONFIGURATION_KIND: &str = "TunnelConfiguration";
-/// The kind that an IngressClass may reference in `spec.parameters`.
-pub const PARAMETERS_KIND: &str = "Tunnel";
 
 /// URL scheme of the origin. Defaults to `http`.
 pub const BACKEND_PROTOCOL: &str = "cloudflare-tunnel-ingress-controller.strrl.dev/backend-protocol";
@@ -28,9 +21,6 @@ pub const NO_TLS_VERIFY: &str = "cloudflare-tunnel-ingress-controller.strrl.dev/
 pub const HTTP_HOST_HEADER: &str = "cloudflare-tunnel-ingress-controller.strrl.dev/http-host-header";
 /// The hostname that an https origin's certificate must be valid for.
 pub const ORIGIN_SERVER_NAME: &str = "cloudflare-tunnel-ingress-controller.strrl.dev/origin-server-name";
-/// If `true`, kflare does not manage the host's DNS records.
-pub const DISABLE_DNS_MANAGEMENT: &str =
-    "cloudflare-tunnel-ingress-controller.strrl.dev/disable-dns-management";
 /// Timeout for connecting to the origin, as a Go duration in whole seconds.
 pub const CONNECT_TIMEOUT: &str = "cloudflare-tunnel-ingress-controller.strrl.dev/connect-timeout";
 /// Timeout for the TLS handshake with the origin, as a Go duration in whole seconds.
@@ -73,17 +63,6 @@ pub const ANNOTATIONS: &[&str] = &[
     DNS_COMMENT,
     DNS_TAGS,
 ];
-
-/// Prefix added to a hostname to form the name of its ownership TXT record.
-pub const MARK_PREFIX: &str = "_ctic_managed.";
-/// The domain of tunnel hostnames, which have the form `<tunnel ID>.cfargotunnel.com`.
-pub const TUNNEL_DOMAIN: &str = "cfargotunnel.com";
-
-/// The record comment that early versions of STRRL's ingress controller wrote instead of an ownership TXT record.
-#[must_use]
-pub fn old_comment(tunnel: &str) -> String {
-    format!("managed by {CONTROLLER}, tunnel [{tunnel}]")
-}
 
 /// The default template for DNS record comments, in Go template syntax.
 pub const COMMENT_TEMPLATE: &str =

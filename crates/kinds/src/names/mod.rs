@@ -3,6 +3,7 @@
 
 pub mod connector;
 pub mod ingress;
+pub mod routing;
 
 /// kflare's API group, and the prefix of its annotations, labels and finalizers.
 pub const GROUP: &str = "kflare.dev";

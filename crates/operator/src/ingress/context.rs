@@ -4,15 +4,15 @@
 use std::sync::Arc;
 
 use cf_api::budget::Class;
-use kinds::names::ingress::{CONFIGURATION_KIND, PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND, RECORD_KIND};
 use plan::audit::Action;
 use plan::model::act::Target;
 use plan::model::unit::Projection;
-use plan::routing::reconcile as decisions;
-use plan::routing::reconcile::Effects;
+use plan::routing::reconcile::{Effects, UnitContext};
+use plan::routing::source::RouteSource;
 use plan::{Act, MemberId, Outcome, Request, Write};
 
-use super::{IngressConfig, Watched, watched_resource, zone_kind};
+use super::{RoutingConfig, Watched, watched_resource, zone_kind};
 use crate::credentials::Tokens;
 use crate::reconcile::overlay::Collection;
 use crate::reconcile::{self, Context};
@@ -22,7 +22,7 @@ use crate::timings::deadline::ReconcileTimer;
 /// The state and clients of one Ingress reconcile.
 pub(crate) struct ReconcileContext<'c> {
     pub(crate) context: &'c Context,
-    pub(crate) config: Arc<IngressConfig>,
+    pub(crate) config: Arc<RoutingConfig>,
     pub(crate) member: MemberId,
     pub(crate) class: Class,
     pub(super) time: ReconcileTimer,
@@ -40,7 +40,7 @@ impl<'c> ReconcileContext<'c> {
     }
 
     /// Runs a step of `plan` under the state lock, then publishes its effects.
-    pub(crate) fn plan<T>(&self, step: impl FnOnce(&mut decisions::Context<'_>) -> T) -> Option<T> {
+    pub(crate) fn plan<T>(&self, step: impl FnOnce(&mut UnitContext<'_>) -> T) -> Option<T> {
         let mut effects = Effects::default();
         let result =
             self.context.shared.lock().ingress_step(self.context.old_lease.may_send(), &mut effects, step);
@@ -50,24 +50,21 @@ impl<'c> ReconcileContext<'c> {
     }
 
     fn publish(&self, Effects { changes, events, warnings, served_paths, is_overwritten, .. }: Effects) {
-        let (context, ingress) = (self.context, || watched_resource(Watched::Ingress));
-        context.record(&changes, |_, key| {
-            Some((ingress(), context.shared.lock().ingress.as_ref()?.ingress(key)?))
+        let context = self.context;
+        context.record(&changes, |kind, key| {
+            let owner = context.shared.lock().ingress.as_ref()?.object(kind, key)?;
+            Some((watched_resource(Watched::of(kind)?), owner))
         });
         let is_of_records = self.member.kind == Projection::HostRecords.name();
         for change in changes.iter().filter(|change| is_of_records && change.is_confirmed) {
             self.metrics().wrote(record_operation(change.action), &change.object_type);
         }
         for (object, event) in events.iter().filter(|_| context.effects.overlay().is_none()) {
-            let (namespace, name) = (&object.metadata.namespace, &object.metadata.name);
-            tracing::info!(
-                namespace,
-                name,
-                reason = event.reason.name(),
-                note = event.note,
-                "published Ingress event"
-            );
-            context.publish(&ingress(), object, event);
+            let Some(RouteSource { owner, .. }) = RouteSource::of_member(&self.member) else { break };
+            let (namespace, name, reason) =
+                (&object.metadata.namespace, &object.metadata.name, event.reason.name());
+            tracing::info!(namespace, name, reason, note = event.note, "published {} event", owner.kind);
+            context.publish(&watched_resource(*owner), object, event);
         }
         warnings.iter().for_each(|warning| self.warn(warning));
         if let Some(paths) = served_paths {

@@ -6,7 +6,7 @@ use k8s_openapi::ByteString;
 use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::core::v1::Secret;
 use kinds::names::connector;
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use kube::Api;
 use kube::api::ListParams;
@@ -14,8 +14,9 @@ use plan::connector::{inline_token, predecessor};
 use plan::model::snapshot::{Claim, ReadFault};
 use plan::routing::index::{Resources, TunnelSource, account_kind};
 use plan::routing::reconcile::{
-    Access, Answer, ClusterQuery, Endpoint, Flow, NO_CONFIGURATION, Observed, Query, ReconcileError, Step,
+    Access, Answer, Answers, ClusterQuery, Endpoint, Flow, NO_CONFIGURATION, NextStep, Query, ReconcileError,
 };
+use plan::routing::source::{Role, RouteSource};
 use plan::{Lookup, MemberId, Read, ReadResponse};
 use serde_json::{Value, json};
 use tokio::time::Instant;
@@ -52,14 +53,14 @@ impl ReconcileContext<'_> {
     /// Performs the reads that `look` asks for until it has its value.
     pub(super) async fn resolve<T>(
         &mut self,
-        observed: &mut Observed,
-        look: impl Fn(&Observed) -> Flow<T>,
+        observed: &mut Answers,
+        look: impl Fn(&Answers) -> Flow<T>,
     ) -> Result<T, ReconcileError> {
         loop {
             let query = match look(observed) {
                 Ok(value) => return Ok(value),
-                Err(Step::Read(query)) => query,
-                Err(Step::Done(Err(error))) => return Err(error),
+                Err(NextStep::Read(query)) => query,
+                Err(NextStep::Done(Err(error))) => return Err(error),
                 Err(step) => return Err(ReconcileError::fault(format!("a read ended with {step:?}"))),
             };
             observed.fold(self.read(query).await);
@@ -138,12 +139,12 @@ impl ReconcileContext<'_> {
                 })
             }
             ClusterQuery::ManagedFields => {
-                let Key { namespace, name } = &self.member.key;
-                let api: Api<Object> =
-                    Api::namespaced_with(client, namespace, &watched_resource(Watched::Ingress));
-                let ingress =
-                    with_kubernetes_timeout(self, "read the Ingress", api.get_metadata_opt(name)).await?;
-                json!(ingress.map(|ingress| ingress.metadata.managed_fields))
+                let Some(source) = RouteSource::of_member(&self.member) else { return Ok(Value::Null) };
+                let (Key { namespace, name }, of) = (&self.member.key, watched_resource(source.owner));
+                let api: Api<Object> = Api::namespaced_with(client, namespace, &of);
+                let doing = format!("read the {}", of.kind);
+                let owner = with_kubernetes_timeout(self, &doing, api.get_metadata_opt(name)).await?;
+                json!(owner.map(|owner| owner.metadata.managed_fields))
             }
         })
     }
@@ -151,7 +152,7 @@ impl ReconcileContext<'_> {
     /// Whether an uncached list of Ingresses and IngressClasses matches the cache, and neither has changed since the
     /// change counter was `at`.
     pub(super) async fn is_cache_current(&self, at: u64) -> Result<bool, ReconcileError> {
-        for of in [Watched::Ingress, Watched::Class] {
+        for of in Watched::all().filter(|of| of.role != Role::Backend) {
             let listed = self.versions(of).await?;
             let state = self.context.shared.lock();
             if !state
@@ -175,7 +176,7 @@ impl ReconcileContext<'_> {
         let mut versions = BTreeMap::new();
         for api in apis {
             versions
-                .append(&mut self.list(&api, &format!("list objects of kind {}", of.kind()), version).await?);
+                .append(&mut self.list(&api, &format!("list objects of kind {}", of.kind), version).await?);
         }
         Ok(versions)
     }

@@ -13,13 +13,14 @@ pub mod predecessor;
 mod tests;
 
 use cf_api::budget::Class;
-use kube::core::ApiResource;
+use kube::core::{ApiResource, GroupVersionKind};
 pub use plan::connector::ConnectorConfig;
 use plan::model::unit::Projection;
-pub use plan::routing::index::{Index, Watched, names_tunnels, zone_kind};
+pub use plan::routing::index::{Index, names_tunnels, zone_kind};
 pub use plan::routing::preview::{LiveState, Routes, TunnelRoutes, UrlMatch};
-use plan::routing::reconcile::{Reconcile, Step};
-pub use plan::routing::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};
+use plan::routing::reconcile::{NextStep, Reconcile};
+pub use plan::routing::source::Watched;
+pub use plan::routing::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use plan::{MemberId, NextCheck, UnitKey};
 
 pub(crate) use self::connector::objects::api_resource;
@@ -54,12 +55,12 @@ async fn rounds(
     };
     loop {
         match work.plan(|cx| reconcile.decide(cx))? {
-            Step::Read(query) => reconcile.observed.fold(work.read(query).await),
-            Step::Send(act) => {
+            NextStep::Read(query) => reconcile.observed.fold(work.read(query).await),
+            NextStep::Send(act) => {
                 let outcome = detach::send(work, of, &act, &mut reconcile, detached).await;
                 work.plan(|cx| reconcile.absorb(&act, outcome, cx))?;
             }
-            Step::Done(result) => return work.plan(|cx| reconcile.report(result, cx)),
+            NextStep::Done(result) => return work.plan(|cx| reconcile.report(result, cx)),
         }
     }
 }
@@ -67,12 +68,9 @@ async fn rounds(
 /// The group, version and plural name of a watched kind, for use with a dynamic `kube::Api`.
 #[must_use]
 pub fn watched_resource(of: Watched) -> ApiResource {
-    let (group, api_version, plural) = match of {
-        Watched::Ingress => ("networking.k8s.io", "networking.k8s.io/v1", "ingresses"),
-        Watched::Class => ("networking.k8s.io", "networking.k8s.io/v1", "ingressclasses"),
-        Watched::Service => ("", "v1", "services"),
-    };
-    let [group, version, api_version, kind, plural] =
-        [group, "v1", api_version, of.kind(), plural].map(str::to_owned);
-    ApiResource { group, version, api_version, kind, plural }
+    let (group, version) = of.api_version.split_once('/').unwrap_or(("", of.api_version));
+    ApiResource::from_gvk_with_plural(
+        &GroupVersionKind::gvk(group, version, of.kind),
+        &of.plural.to_lowercase(),
+    )
 }

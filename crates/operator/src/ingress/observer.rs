@@ -4,10 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kinds::{Key, Resource};
+use kinds::Resource;
 use kube::Client;
 use plan::routing::observation;
-use plan::{Event, Lookup, Request};
+use plan::{Event, Lookup, OwnerKey, Request};
 use tokio::sync::watch;
 use tokio::time::Instant;
 
@@ -46,7 +46,7 @@ impl Observer {
         let timings = &self.config.timings;
         let longest = timings.pause(OBSERVATION_INTERVAL);
         let interval = self.config.drift_check_interval.map_or(longest, |drift| drift.min(longest));
-        let (mut last, mut told, mut repeated) = (None, BTreeMap::new(), Instant::now());
+        let (mut last, mut published, mut repeated) = (None, BTreeMap::new(), Instant::now());
         loop {
             tokio::time::sleep(timings.hold_off_max).await;
             let Some(version) = version(&self.shared.lock()).filter(|_| self.lease.may_send()) else {
@@ -60,15 +60,17 @@ impl Observer {
             }
             last = Some((version, Instant::now()));
             if repeated.elapsed() >= timings.pause(OBSERVATION_REPEAT) {
-                told.values_mut().for_each(|events: &mut Vec<Event>| events.retain(|event| event.normal));
+                published
+                    .values_mut()
+                    .for_each(|events: &mut Vec<Event>| events.retain(|event| event.normal));
                 repeated = Instant::now();
             }
-            told = self.compare(&told).await;
+            published = self.compare(&published).await;
         }
     }
 
-    /// Publishes the Events that are not in `told`, and returns all that apply, by the UID of their Ingress.
-    async fn compare(&self, told: &BTreeMap<String, Vec<Event>>) -> BTreeMap<String, Vec<Event>> {
+    /// Publishes the Events that are not in `published`, and returns all that apply, by the UID of their Ingress.
+    async fn compare(&self, published: &BTreeMap<String, Vec<Event>>) -> BTreeMap<String, Vec<Event>> {
         let (world, observed) = world(&self.shared.lock());
         let (kubernetes, cloudflare) = (Some(self.kubernetes.clone()), self.cloudflare.clone());
         let scope = Scope::Around(BTreeSet::new());
@@ -86,12 +88,12 @@ impl Observer {
             &observed,
             self.config.settings.observes_only,
         ) {
-            let Some(ingress) = observed.get(&key) else { continue };
-            let before = told.get(&ingress.metadata.uid).map_or(&[][..], Vec::as_slice);
+            let Some((owner, of)) = observed.get(&key).zip(Watched::of(key.kind)) else { continue };
+            let before = published.get(&owner.metadata.uid).map_or(&[][..], Vec::as_slice);
             for event in events.iter().filter(|event| !before.contains(event)) {
-                self.events.publish_as(&watched_resource(Watched::Ingress), ingress, event);
+                self.events.publish_as(&watched_resource(of), owner, event);
             }
-            current.insert(ingress.metadata.uid.clone(), events);
+            current.insert(owner.metadata.uid.clone(), events);
         }
         current
     }
@@ -106,11 +108,11 @@ fn version(state: &State) -> Option<(u64, Vec<String>)> {
 }
 
 /// Copies the caches for a dry run. Also returns the observed Ingresses.
-fn world(state: &State) -> (World, BTreeMap<Key, Resource>) {
+fn world(state: &State) -> (World, BTreeMap<OwnerKey, Resource>) {
     let cache = &state.cache;
     let (objects, observed) = state.ingress.as_ref().map(Index::as_managed).unwrap_or_default();
     let traffic =
-        Some(IngressObjects { objects: Some(objects), extent: Extent::Hosts, replaced: Vec::new() });
+        Some(IngressObjects { objects: Some(objects), extent: Extent::Hosts, replaced: BTreeMap::new() });
     let mut world =
         World { traffic, complete: true, namespaces: cache.namespaces().clone(), ..World::default() };
     for kind in cache.kinds() {

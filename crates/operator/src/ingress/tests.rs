@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use cf_api::token::Secret;
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use plan::Lookup;
 use plan::routing::index::{ConnectorNeed, TunnelSource, account_kind};
+use plan::routing::source::SourceSettings;
+use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 use serde_json::{Value, json};
 
 use super::*;
@@ -18,12 +20,14 @@ use crate::timings::Timings;
 
 const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";
 
-fn config(flags: bool) -> IngressConfig {
+fn config(flags: bool) -> RoutingConfig {
     let token = Secret::parse(b"tokenOfFortyCharactersForTestsAlone00000").unwrap();
     let access = DefaultTunnelAccess::Given { account: "ac".to_owned(), token };
-    IngressConfig {
-        ingress_class: "cloudflare-tunnel".to_owned(),
-        controller_class: CONTROLLER.to_owned(),
+    RoutingConfig {
+        sources: SourceSettings {
+            ingress_class: "cloudflare-tunnel".to_owned(),
+            controller_class: CONTROLLER.to_owned(),
+        },
         flags: flags.then(|| DefaultTunnel { name: "edge".to_owned(), access }),
         namespace: "kflare-system".to_owned(),
         lease: kinds::names::LEASE,
@@ -103,8 +107,9 @@ fn shared_without_namespaces(flags: bool, tunnels: &[Resource], others: &[(Watch
         let held = state.cache.all(kind.name).map(|member| member.key).collect();
         state.take_list(kind, &held);
     }
-    for of in Watched::ALL {
-        let held = others.iter().filter(|(one, _)| *one == of).map(|(_, object)| object.key()).collect();
+    for of in Watched::all() {
+        let held =
+            others.iter().filter(|(one, _)| one.kind == of.kind).map(|(_, object)| object.key()).collect();
         state.update_ingress_index(|index, wakes| index.take_list(of, &held, wakes));
     }
     drop(state);
@@ -128,7 +133,7 @@ fn of(name: &str) -> TunnelSource {
 #[tokio::test(start_paused = true)]
 async fn each_tunnel_that_a_class_names_belongs_to_ingresses_and_no_other() {
     let tunnels = [tunnel("one", "1", false, 1), tunnel("two", "2", false, 1)];
-    let shared = shared(false, &tunnels, &[(Watched::Class, class("one", "one"))]);
+    let shared = shared(false, &tunnels, &[(INGRESS_CLASS, class("one", "one"))]);
     assert_eq!(sources(&shared), [of("one")]);
     assert_eq!(
         owner(&shared, "1"),
@@ -139,7 +144,7 @@ async fn each_tunnel_that_a_class_names_belongs_to_ingresses_and_no_other() {
 
 #[tokio::test(start_paused = true)]
 async fn tunnels_are_found_also_when_the_namespaces_are_listed_last() {
-    let others = [(Watched::Class, class("one", "one"))];
+    let others = [(INGRESS_CLASS, class("one", "one"))];
     let shared = shared_without_namespaces(false, &[tunnel("one", "1", false, 1)], &others);
     assert!(sources(&shared).is_empty());
     assert!(matches!(owner(&shared, "1"), Lookup::Unknown(_)));
@@ -162,7 +167,7 @@ async fn a_tunnel_that_was_taken_stays_ours_until_the_record_of_it_goes() {
 async fn a_record_of_another_tunnel_takes_nothing() {
     let mut one = tunnel("one", "1", true, 1);
     one.status = json!({"tunnelID": "9"});
-    let shared = shared(false, &[one], &[(Watched::Class, class("one", "one"))]);
+    let shared = shared(false, &[one], &[(INGRESS_CLASS, class("one", "one"))]);
     let state = shared.lock();
     let need = state.ingress.as_ref().unwrap().connector_need("9", None, true, &state.cache);
     assert!(matches!(need, ConnectorNeed::Untaken), "{need:?}");
@@ -182,7 +187,7 @@ async fn whose_a_tunnel_is_nobody_knows_before_all_was_listed() {
 
 #[tokio::test(start_paused = true)]
 async fn a_tunnel_of_the_flags_name_is_that_of_the_flags() {
-    let shared = shared(true, &[tunnel("edge", "1", false, 1)], &[(Watched::Class, class("one", "edge"))]);
+    let shared = shared(true, &[tunnel("edge", "1", false, 1)], &[(INGRESS_CLASS, class("one", "edge"))]);
     assert!(sources(&shared).is_empty(), "the Tunnel is not managed a second time");
     assert_eq!(
         owner(&shared, "1"),
@@ -194,9 +199,9 @@ async fn a_tunnel_of_the_flags_name_is_that_of_the_flags() {
 async fn a_tunnel_waits_for_its_own_ingresses_alone() {
     let tunnels = [tunnel("one", "1", false, 1), tunnel("two", "2", false, 1)];
     let others = [
-        (Watched::Class, class("one", "one")),
-        (Watched::Class, class("two", "two")),
-        (Watched::Ingress, ingress("a", "one")),
+        (INGRESS_CLASS, class("one", "one")),
+        (INGRESS_CLASS, class("two", "two")),
+        (INGRESS, ingress("a", "one")),
     ];
     let shared = shared(false, &tunnels, &others);
     let waits = |name: &str| {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::{Key, Resource};
+use plan::routing::source::Objects;
 
 use crate::cache::Source;
 use crate::ingress::Watched;
@@ -13,9 +14,9 @@ use crate::state::Shared;
 pub struct IngressObjects {
     /// The objects with their kinds. `None` means that they could not be read, which must not be treated as an empty
     /// list.
-    pub objects: Option<Vec<(Watched, Resource)>>,
+    pub objects: Option<Objects>,
     /// The cluster's versions of the Ingresses that the manifests affect.
-    pub replaced: Vec<Resource>,
+    pub replaced: Objects,
     /// How much of the Ingress configuration to preview.
     pub extent: Extent,
 }
@@ -43,8 +44,9 @@ impl IngressObjects {
             known.deletion_guards = guards;
             namespaces.iter().for_each(|(name, labels)| known.take_namespace(name, Some(labels), wakes));
         });
-        for of in Watched::ALL {
-            let of_kind = || objects.iter().filter(|(one, _)| *one == of).map(|(_, object)| object);
+        for of in Watched::all() {
+            let of_kind =
+                || objects.iter().filter(|((kind, _), _)| *kind == of.kind).map(|(_, object)| object);
             let held: BTreeSet<Key> = of_kind().map(Resource::key).collect();
             state.update_ingress_index(|known, wakes| {
                 of_kind().for_each(|object| known.take(of, object.clone(), Source::List, wakes));

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use kinds::names::ingress::RECORD_KIND;
+use kinds::names::routing::RECORD_KIND;
 use kinds::table::Grouping;
 use plan::UnitKey;
 use tokio::sync::watch;

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
 use kinds::Key;
-use kinds::names::ingress::{CONFIGURATION_KIND, RECORD_KIND};
-use plan::model::unit::Projection;
+use kinds::names::routing::{CONFIGURATION_KIND, RECORD_KIND};
 use plan::routing::index::{Index, Wakes, zone_kind};
-use plan::routing::reconcile::{Context, Effects};
+use plan::routing::reconcile::{Effects, UnitContext};
+use plan::routing::source::unit_of;
 use plan::{Lookup, MemberId, UnitKey};
 use tokio::time::Instant;
 
@@ -20,14 +20,22 @@ impl State {
         &mut self,
         holds_old_lease: bool,
         effects: &mut Effects,
-        step: impl FnOnce(&mut Context<'_>) -> T,
+        step: impl FnOnce(&mut UnitContext<'_>) -> T,
     ) -> Option<T> {
         let Self { ingress, queue, cache, started, .. } = self;
         let (now, is_running) =
             (queue.timings().age(started.elapsed()), &|member: &MemberId| queue.is_running(member));
         let mut wakes = Wakes::new();
         let result = ingress.as_mut()?.update(cache, &mut wakes, |index, wakes| {
-            step(&mut Context { index, resources: cache, is_running, holds_old_lease, now, wakes, effects })
+            step(&mut UnitContext {
+                index,
+                resources: cache,
+                is_running,
+                holds_old_lease,
+                now,
+                wakes,
+                effects,
+            })
         });
         let zones = cache.claims(zone_kind(), effects.freed_zone.as_deref());
         let waiting =
@@ -35,7 +43,7 @@ impl State {
         wakes.extend(waiting.filter(|child| child.kind == RECORD_KIND).cloned());
         let mut resources = BTreeSet::new();
         for member in wakes {
-            match Projection::unit_of(&member) {
+            match unit_of(&member) {
                 Some(unit) => queue.add(&unit, member, Class::User, Instant::now()),
                 None => resources.insert(member),
             };

@@ -69,7 +69,8 @@ pub fn kind_apis(client: &Client, kind: &Kind, namespaces: &BTreeSet<String>) ->
 /// Like [`apis`], for a kind that the Ingress controller watches.
 #[must_use]
 pub fn ingress_apis(client: &Client, of: Watched, namespaces: &BTreeSet<String>) -> Vec<Api<Object>> {
-    apis(client, &watched_resource(of), if of == Watched::Class { &EVERYWHERE } else { namespaces })
+    let is_global = of.scope == kinds::table::Scope::Cluster;
+    apis(client, &watched_resource(of), if is_global { &EVERYWHERE } else { namespaces })
 }
 
 /// Like [`apis`], for the metadata of a core kind such as Secret.

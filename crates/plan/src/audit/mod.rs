@@ -6,11 +6,10 @@
 pub(crate) mod fields;
 pub mod resources;
 
-use kinds::{Key, Reason};
+use kinds::Reason;
 use serde_json::Value;
 
 pub use self::fields::Fields;
-use crate::OwnerKey;
 use crate::limits;
 use crate::model::act::{Outcome, Reply};
 use crate::model::unit::MemberId;
@@ -130,8 +129,4 @@ pub(crate) fn created_id(outcome: &Outcome, position: usize, pointer: &str) -> S
     };
     let id = result.and_then(|result| result.pointer(pointer)).and_then(Value::as_str);
     fields::bounded(id.unwrap_or_default())
-}
-
-pub(crate) fn ingress(key: Option<&OwnerKey>) -> MemberId {
-    key.map_or_else(|| OwnerKey::ingress(Key::default()).member(), OwnerKey::member)
 }

@@ -13,9 +13,9 @@ use super::settings::{Layout, Location};
 use super::step::{Removal, Step, Target};
 
 /// Returns the next action that removes the connector. The Deployment is deleted first, because its Pods use the
-/// Secret.
+/// Secret. `class` names the kind that references Tunnels.
 #[must_use]
-pub fn remove(location: &Location, standing: &LiveObjects) -> Decision {
+pub fn remove(location: &Location, standing: &LiveObjects, class: &str) -> Decision {
     let next = || -> Result<Option<Removal>, Hold> {
         let layout = Layout::of(location)?;
         known(&standing.deployments, "the connector's Deployment")?;
@@ -24,13 +24,8 @@ pub fn remove(location: &Location, standing: &LiveObjects) -> Decision {
         let ours =
             objects(&layout, standing).find(|(_, object)| layout.owns(object) && !is_terminating(object));
         let (label, id) = &layout.proof;
-        Ok(ours.and_then(|found| {
-            removal(
-                &layout,
-                found,
-                format!("no IngressClass references its Tunnel, and its label {label} is {id}"),
-            )
-        }))
+        let proof = format!("no {class} references its Tunnel, and its label {label} is {id}");
+        Ok(ours.and_then(|found| removal(&layout, found, proof)))
     };
     match next() {
         Ok(Some(removal)) => Decision::Step(Box::new(Step::Remove(removal))),

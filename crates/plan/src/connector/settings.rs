@@ -137,7 +137,7 @@ impl Layout {
                     template_name: None,
                     owner: Some(json!({
                         "apiVersion": names::API_VERSION,
-                        "kind": names::ingress::PARAMETERS_KIND,
+                        "kind": names::routing::PARAMETERS_KIND,
                         "name": tunnel.name,
                         "uid": uid,
                         "controller": true,

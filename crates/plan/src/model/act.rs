@@ -153,10 +153,10 @@ pub enum Target {
     Kind(&'static str),
     /// A core/v1 Secret. For a Secret that a user provides, kflare changes only the metadata.
     Secret,
-    /// An Ingress.
-    Ingress,
-    /// The status of an Ingress.
-    IngressStatus,
+    /// An object of this kind that declares hosts, such as an Ingress.
+    Owner(&'static str),
+    /// The status of such an object.
+    OwnerStatus(&'static str),
     /// kflare's Lease, which records the ownership of the default tunnel.
     Lease,
 }
@@ -166,10 +166,9 @@ impl Target {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Kind(kind) => kind,
+            Self::Kind(kind) | Self::Owner(kind) | Self::OwnerStatus(kind) => kind,
             Self::Secret => "Secret",
             Self::Lease => "Lease",
-            Self::Ingress | Self::IngressStatus => "Ingress",
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::OwnerKey;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ownership {
     /// This ownership TXT record exists for the same host.
-    Mark(String),
+    Record(String),
     /// The CNAME has the comment that early versions of STRRL's ingress controller wrote.
     LegacyComment,
 }

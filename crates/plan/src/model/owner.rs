@@ -4,7 +4,6 @@ use std::fmt;
 
 use kinds::Key;
 
-use super::act::Target;
 use super::unit::MemberId;
 
 /// The kind, namespace and name of an object that declares hosts. Objects of different kinds can share a name.
@@ -19,12 +18,6 @@ pub struct OwnerKey {
 }
 
 impl OwnerKey {
-    /// Identifies an Ingress.
-    #[must_use]
-    pub fn ingress(Key { namespace, name }: Key) -> Self {
-        Self { namespace, name, kind: Target::Ingress.name() }
-    }
-
     /// The namespace and name.
     #[must_use]
     pub fn key(&self) -> Key {

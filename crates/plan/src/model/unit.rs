@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use kinds::names::ingress;
+use kinds::names::routing;
 use kinds::{Key, Kind};
 use serde::Serialize;
 
@@ -32,7 +32,7 @@ impl fmt::Display for MemberId {
     }
 }
 
-/// A kind of Ingress-related state that is derived from many Kubernetes objects instead of one custom resource.
+/// A kind of routing state that is derived from many Kubernetes objects instead of one custom resource.
 /// Reconciling it computes the desired state from all cached objects and compares that with the observed state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Projection {
@@ -40,10 +40,10 @@ pub enum Projection {
     TunnelRules,
     /// The DNS records of the Ingress hosts in one zone. Keyed by zone ID.
     HostRecords,
-    /// The results of the other projections, as reported on one Ingress. Keyed by the Ingress's namespace and name.
-    IngressObject,
+    /// The results of the other projections, as reported on one owner. Named by its source, and keyed like the owner.
+    Owner(&'static str),
     /// The tunnel that serves Ingresses, which is looked up or created. Keyed by tunnel name.
-    IngressTunnel,
+    Tunnel,
     /// The zones that Ingress hosts can belong to. Keyed by account ID.
     HostZones,
     /// The cloudflared connector that runs in the cluster. Keyed by tunnel ID.
@@ -51,15 +51,9 @@ pub enum Projection {
 }
 
 impl Projection {
-    /// Every projection.
-    pub const ALL: [Self; 6] = [
-        Self::TunnelRules,
-        Self::HostRecords,
-        Self::IngressObject,
-        Self::IngressTunnel,
-        Self::HostZones,
-        Self::Connector,
-    ];
+    /// The projections that all sources share.
+    pub const SHARED: [Self; 5] =
+        [Self::TunnelRules, Self::HostRecords, Self::Tunnel, Self::HostZones, Self::Connector];
 
     /// The name used in member IDs, metrics and logs.
     #[must_use]
@@ -67,27 +61,20 @@ impl Projection {
         match self {
             Self::TunnelRules => "TunnelRules",
             Self::HostRecords => "HostRecords",
-            Self::IngressObject => "IngressObject",
-            Self::IngressTunnel => "IngressTunnel",
+            Self::Owner(name) => name,
+            Self::Tunnel => "IngressTunnel",
             Self::HostZones => "HostZones",
             Self::Connector => "Connector",
         }
-    }
-
-    /// Returns the unit of a projection's member, or `None` if the member does not belong to a projection.
-    #[must_use]
-    pub fn unit_of(member: &MemberId) -> Option<UnitKey> {
-        let of = Self::ALL.into_iter().find(|of| of.name() == member.kind)?;
-        Some(of.unit(member.key.clone()))
     }
 
     /// The custom resource kind, if any, that writes to the same tunnel or zone from its own units.
     #[must_use]
     pub const fn beside(self) -> Option<&'static str> {
         match self {
-            Self::TunnelRules => Some(ingress::CONFIGURATION_KIND),
-            Self::HostRecords => Some(ingress::RECORD_KIND),
-            Self::IngressObject | Self::IngressTunnel | Self::HostZones | Self::Connector => None,
+            Self::TunnelRules => Some(routing::CONFIGURATION_KIND),
+            Self::HostRecords => Some(routing::RECORD_KIND),
+            Self::Owner(_) | Self::Tunnel | Self::HostZones | Self::Connector => None,
         }
     }
 

@@ -3,12 +3,13 @@
 //! Each `Act` holds the exact API request and the proof that the write is allowed.
 
 use cf_api::request::{Method, PathError, Request as Call};
-use kinds::names::{TUNNEL_TAKEN, ingress as names};
+use kinds::names::{TUNNEL_TAKEN, routing as names};
 use kinds::{Key, Resource};
 use serde_json::{Map, Value, json};
 
 use super::dns::HostPlan;
 use super::dns::record::{RecordWrite, tunnel_target};
+use super::source::RouteSource;
 use crate::model::act::{Act, CredId, Part, Patch, Proof, Request, Target, Verb, Write};
 use crate::model::unit::MemberId;
 
@@ -26,9 +27,6 @@ pub const TUNNEL_TOKEN: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/to
 pub const RECORDS: &str = "/zones/{zone_id}/dns_records";
 const RECORD: &str = "/zones/{zone_id}/dns_records/{dns_record_id}";
 const BATCH: &str = "/zones/{zone_id}/dns_records/batch";
-
-/// The port that clients connect to, as reported in the Ingress status.
-const PORT: u16 = 443;
 
 /// The proof that kflare owns all rules of the tunnel with this ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -141,37 +139,23 @@ fn part_of(write: &RecordWrite) -> (Write, Proof) {
     }
 }
 
-/// Adds or removes kflare's finalizer on an Ingress. Returns `None` if no change is needed. The patch includes the
-/// `resourceVersion`, so it fails if `ingress` is stale.
-#[must_use]
-pub fn finalizer(member: &MemberId, ingress: &Resource, wanted: bool) -> Option<Act> {
-    let metadata = &ingress.metadata;
-    let stands = metadata.finalizers.iter().any(|name| name == names::FINALIZER);
-    if stands == wanted {
+/// Adds or removes kflare's finalizer on an owner. Returns `None` if no change is needed.
+pub(crate) fn finalizer(source: &RouteSource, owner: &Resource, wanted: bool) -> Option<Act> {
+    if source.is_prepared(owner) == wanted {
         return None;
     }
-    let mut finalizers = metadata.finalizers.clone();
-    finalizers.retain(|name| name != names::FINALIZER);
-    finalizers.extend(wanted.then(|| names::FINALIZER.to_owned()));
+    let mut finalizers = owner.metadata.finalizers.clone();
+    finalizers.retain(|name| name != source.finalizer);
+    finalizers.extend(wanted.then(|| source.finalizer.to_owned()));
     let write = if wanted { Write::Prepare } else { Write::Release };
-    Some(patch(member, ingress, Target::Ingress, write, json!({ "metadata": { "finalizers": finalizers } })))
+    let body = json!({ "metadata": { "finalizers": finalizers } });
+    Some(patch(source, owner, Target::Owner(source.owner.kind), write, body))
 }
 
-/// Sets the tunnel's hostname in the Ingress status if `leads` is true, and removes it otherwise. Returns `None` if no
-/// change is needed.
-#[must_use]
-pub fn address(member: &MemberId, ingress: &Resource, tunnel: &str, leads: bool) -> Option<Act> {
-    let hostname = tunnel_target(tunnel);
-    let shown = ingress.status.pointer("/loadBalancer/ingress").and_then(Value::as_array);
-    let (ours, others): (Vec<&Value>, Vec<&Value>) =
-        shown.into_iter().flatten().partition(|one| one["hostname"] == hostname.as_str());
-    if ours.is_empty() != leads {
-        return None;
-    }
-    let entry = || json!({ "hostname": hostname, "ports": [{ "port": PORT, "protocol": "TCP" }] });
-    let entries = if leads { json!([entry()]) } else { json!(others) };
-    let body = json!({ "status": { "loadBalancer": { "ingress": entries } } });
-    Some(patch(member, ingress, Target::IngressStatus, Write::Claim, body))
+/// Shows in an owner's status whether the tunnel serves it. Returns `None` if no change is needed.
+pub(crate) fn address(source: &RouteSource, owner: &Resource, tunnel: &str, leads: bool) -> Option<Act> {
+    let body = json!({ "status": (source.status)(owner, &tunnel_target(tunnel), leads)? });
+    Some(patch(source, owner, Target::OwnerStatus(source.owner.kind), Write::Claim, body))
 }
 
 /// Annotates a Tunnel resource with the ID of the Cloudflare tunnel whose whole configuration kflare manages for
@@ -181,26 +165,25 @@ pub fn taken(member: &MemberId, object: &Resource, tunnel: Option<&str>) -> Act 
     let annotations = json!({ TUNNEL_TAKEN: tunnel });
     let body = json!({ "metadata": { "uid": object.metadata.uid, "annotations": annotations } });
     let write = if tunnel.is_some() { Write::Claim } else { Write::UpdateAnnotations };
-    let part = Part { member: member.clone(), write, why: Vec::new(), proof: Proof::NotNeeded };
-    let patch = Patch::merge(Target::Kind(names::PARAMETERS_KIND), object.key(), body);
-    Act { request: Request::Kubernetes(patch), parts: vec![part], send_by: None }
+    kubernetes(member, write, Patch::merge(Target::Kind(names::PARAMETERS_KIND), object.key(), body))
 }
 
 /// Sets the same annotation for the default tunnel on kflare's Lease, which is created unless it `exists`.
 #[must_use]
 pub fn taken_on_lease(member: &MemberId, lease: Key, exists: bool, tunnel: Option<&str>) -> Act {
     let body = json!({ "metadata": { "name": lease.name, "annotations": { TUNNEL_TAKEN: tunnel } } });
-    let part = Part { member: member.clone(), write: Write::Claim, why: Vec::new(), proof: Proof::NotNeeded };
     let verb = if exists { Verb::Patch } else { Verb::Create };
-    let patch = Patch { verb, ..Patch::merge(Target::Lease, lease, body) };
-    Act { request: Request::Kubernetes(patch), parts: vec![part], send_by: None }
+    kubernetes(member, Write::Claim, Patch { verb, ..Patch::merge(Target::Lease, lease, body) })
 }
 
-fn patch(member: &MemberId, ingress: &Resource, target: Target, write: Write, mut body: Value) -> Act {
-    body["metadata"]["uid"] = json!(ingress.metadata.uid);
-    body["metadata"]["resourceVersion"] = json!(ingress.metadata.resource_version);
+/// The patch includes the `resourceVersion`, so it fails if `owner` is stale.
+fn patch(source: &RouteSource, owner: &Resource, target: Target, write: Write, mut body: Value) -> Act {
+    body["metadata"]["uid"] = json!(owner.metadata.uid);
+    body["metadata"]["resourceVersion"] = json!(owner.metadata.resource_version);
+    kubernetes(&source.member(&owner.key()), write, Patch::merge(target, owner.key(), body))
+}
+
+fn kubernetes(member: &MemberId, write: Write, patch: Patch) -> Act {
     let part = Part { member: member.clone(), write, why: Vec::new(), proof: Proof::NotNeeded };
-    let key = Key::new(ingress.metadata.namespace.clone(), ingress.metadata.name.clone());
-    let request = Request::Kubernetes(Patch::merge(target, key, body));
-    Act { request, parts: vec![part], send_by: None }
+    Act { request: Request::Kubernetes(patch), parts: vec![part], send_by: None }
 }

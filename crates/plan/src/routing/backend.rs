@@ -1,11 +1,14 @@
-//! Resolves an Ingress backend to the hostname and port that cloudflared connects to.
+//! Resolves a port of a Service to the hostname and port that cloudflared connects to.
 
 use std::collections::BTreeMap;
 
-use kinds::Key;
+use kinds::table::Scope;
+use kinds::{Key, Resource};
+use serde::Deserialize;
+use serde_json::Value;
 
 use super::host::is_dns_name;
-use super::source::ingress::objects::{Backend, BackendPort, Service, ServicePort, TargetPort};
+use super::source::{Role, Watched};
 use crate::model::snapshot::Lookup;
 
 /// The rule `service` for a path whose backend is unavailable.
@@ -13,7 +16,73 @@ pub const UNAVAILABLE: &str = "http_status:503";
 
 /// Services by namespace and name. A key that is absent means "not looked up", which is different from
 /// [`Lookup::Missing`].
-pub type Services = BTreeMap<Key, Lookup<Service>>;
+pub type Services = BTreeMap<Key, Lookup<ServiceSpec>>;
+
+/// The kind Service.
+pub const SERVICE: Watched = Watched {
+    kind: "Service",
+    plural: "Services",
+    api_version: "v1",
+    scope: Scope::Namespaced,
+    role: Role::Backend,
+    prune,
+};
+
+fn prune(service: &mut Resource) {
+    service.status = Value::Null;
+    service.metadata.labels.clear();
+    service.metadata.annotations.clear();
+    service.metadata.finalizers.clear();
+    if let Some(spec) = service.spec.as_object_mut() {
+        spec.retain(|name, _| ["type", "clusterIP", "externalName", "ports"].contains(&&**name));
+    }
+}
+
+/// The fields of a Service that kflare uses.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct ServiceSpec {
+    #[serde(rename = "type")]
+    kind: String,
+    #[serde(rename = "clusterIP")]
+    cluster_ip: String,
+    external_name: String,
+    ports: Vec<ServicePort>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct ServicePort {
+    name: String,
+    port: i64,
+    target_port: Option<TargetPort>,
+    protocol: Option<String>,
+    app_protocol: Option<String>,
+}
+
+/// The port of a Service's Pods.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(untagged)]
+enum TargetPort {
+    Number(i64),
+    Name(String),
+}
+
+impl ServiceSpec {
+    /// The target of an ExternalName Service, without a trailing dot.
+    fn external_name(&self) -> Option<&str> {
+        let name = self.external_name.strip_suffix('.').unwrap_or(&self.external_name);
+        (self.kind == "ExternalName" || (self.kind.is_empty() && !name.is_empty())).then_some(name)
+    }
+}
+
+/// A reference to a port of a Service, by name or else by number.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct BackendPort {
+    pub(crate) name: String,
+    pub(crate) number: i64,
+}
 
 /// The reason why a path returns 503.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
@@ -74,15 +143,8 @@ pub(super) enum Resolved {
     Unknown(String),
 }
 
-/// Resolves a backend of an Ingress in `namespace`.
-pub(super) fn resolve(
-    namespace: &str,
-    backend: &Backend,
-    services: &Services,
-    cluster_domain: &str,
-) -> Resolved {
-    let Some(reference) = &backend.service else { return Resolved::Unavailable(Unavailable::NoService) };
-    let key = Key::new(namespace, reference.name.clone());
+/// Resolves a port of the Service with this key.
+pub(super) fn resolve(key: Key, wanted: &BackendPort, services: &Services, cluster_domain: &str) -> Resolved {
     let service = match services.get(&key) {
         Some(Lookup::Found(service)) => service,
         Some(Lookup::Missing) => return Resolved::Unavailable(Unavailable::ServiceMissing(key)),
@@ -93,9 +155,9 @@ pub(super) fn resolve(
     };
     let host = match service.external_name() {
         Some(name) => name.to_ascii_lowercase(),
-        None => format!("{}.{namespace}.svc.{cluster_domain}", reference.name),
+        None => format!("{}.{}.svc.{cluster_domain}", key.name, key.namespace),
     };
-    match port(&key, service, &reference.port) {
+    match port(&key, service, wanted) {
         Err(why) => Resolved::Unavailable(why),
         Ok(_) if !is_dns_name(&host) => Resolved::Unavailable(Unavailable::NoName(key)),
         Ok((port, is_https)) => Resolved::Reached { host, port, looks_like_tls: port == 443 || is_https },
@@ -104,22 +166,16 @@ pub(super) fn resolve(
 
 /// Resolves the TCP port to connect to, and whether it is declared as HTTPS. An ExternalName Service accepts any port number, even one
 /// that it does not list.
-fn port(key: &Key, service: &Service, wanted: &BackendPort) -> Result<(i64, bool), Unavailable> {
+fn port(key: &Key, service: &ServiceSpec, wanted: &BackendPort) -> Result<(i64, bool), Unavailable> {
     let is_named = !wanted.name.is_empty();
     let is_wanted =
         |port: &&ServicePort| if is_named { port.name == wanted.name } else { port.port == wanted.number };
     let is_https = |port: &ServicePort| port.name == "https" || port.app_protocol.as_deref() == Some("https");
     let is_tcp = |port: &ServicePort| port.protocol.as_deref().is_none_or(|protocol| protocol == "TCP");
-    match service
-        .spec
-        .ports
-        .iter()
-        .filter(|port| is_port(port.port))
-        .filter(is_wanted)
-        .min_by_key(|port| !is_tcp(port))
-    {
+    let ports = service.ports.iter().filter(|port| is_port(port.port));
+    match ports.filter(is_wanted).min_by_key(|port| !is_tcp(port)) {
         Some(port) if !is_tcp(port) => Err(Unavailable::NotTcp { service: key.clone(), port: port.port }),
-        Some(port) if service.is_headless() => Ok((target_port(key, port)?, is_https(port))),
+        Some(port) if service.cluster_ip == "None" => Ok((target_port(key, port)?, is_https(port))),
         Some(port) => Ok((port.port, is_https(port))),
         None if is_named => Err(Unavailable::NoPortNamed { service: key.clone(), port: wanted.name.clone() }),
         None if service.external_name().is_some() && is_port(wanted.number) => Ok((wanted.number, false)),

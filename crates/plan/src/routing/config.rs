@@ -5,15 +5,14 @@ use cf_api::token::Secret;
 use super::dns::comment::Template;
 use super::domain_filter::DomainFilter;
 use super::host_ownership::HostOwnership;
+use super::source::SourceSettings;
 use crate::connector::ConnectorConfig;
 
 /// Configuration of the Ingress controller.
 #[derive(Clone, Debug)]
-pub struct IngressConfig {
-    /// The value of the legacy `kubernetes.io/ingress.class` annotation that selects this controller.
-    pub ingress_class: String,
-    /// The value of an IngressClass's `spec.controller` that selects this controller.
-    pub controller_class: String,
+pub struct RoutingConfig {
+    /// The flags that select the objects to serve.
+    pub sources: SourceSettings,
     /// The default tunnel, for Ingresses whose class references no Tunnel. If `None`, they are left to another
     /// controller.
     pub flags: Option<DefaultTunnel>,

@@ -4,7 +4,7 @@ use kinds::hooks::domain_name;
 
 use super::dns::zone::is_below;
 use super::host::is_dns_name;
-use super::{ExposedIngress, Notice};
+use super::{Exposed, Notice};
 
 /// The domains that kflare may serve. Without any, it serves all.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -49,7 +49,7 @@ impl DomainFilter {
     }
 
     /// Removes the hosts that may not be served from an Ingress, with a warning for each.
-    pub(super) fn restrict(&self, exposed: &mut ExposedIngress) {
+    pub(super) fn restrict(&self, exposed: &mut Exposed) {
         if !self.0.is_empty() {
             exposed.deny_hosts(|host| {
                 (!self.includes(host)).then(|| Notice::HostFiltered { host: host.to_owned() })

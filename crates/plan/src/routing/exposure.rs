@@ -1,4 +1,4 @@
-//! Resolves one Ingress into the hosts and paths that it exposes, and the origin URL of each.
+//! Defines what a source resolves an owner into: the hosts and paths that it exposes, and the origin URL of each.
 //!
 //! An invalid path or a missing Service affects only that path. If the desired state cannot be determined, for example
 //! because an annotation is invalid or a Service lookup failed, the Ingress is held: its existing rules are kept.
@@ -9,21 +9,17 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 use kinds::names;
-use serde_json::Value;
 
 use super::backend::{Services, Unavailable};
 use super::dns::record::tunnel_target;
 use super::notice::Notice;
-use super::path::{Compiles, Path, PathError};
-use super::source::ingress::annotations::{IngressOptions, OriginSettings};
-use super::source::ingress::builder::ExposureBuilder;
-use super::source::ingress::foreign;
-use super::source::ingress::objects::{Ingress, Metadata};
+use super::options::{Options, OriginSettings};
+use super::path::{Compiles, Path};
 use super::tunnel::attribution::KnownRules;
 use crate::OwnerKey;
 use crate::connector::ConnectorConfig;
 
-/// The inputs of [`expose`] other than the Ingress itself.
+/// The inputs for resolving an owner, other than the owner itself.
 #[derive(Clone, Copy)]
 pub struct ExposureContext<'a> {
     /// The Services that Ingresses reference.
@@ -50,7 +46,7 @@ pub struct Owner {
 
 /// Determines whether the rules and DNS records of an Ingress are applied, deleted or left unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum IngressState {
+pub enum OwnerState {
     /// Its rules and records are applied.
     Served,
     /// It is being deleted or has left this tunnel, so its rules and records are removed.
@@ -112,7 +108,7 @@ pub enum PathOutcome {
     /// The path returns 503.
     Unavailable(Unavailable),
     /// The path is invalid and reaches no backend.
-    Refused(PathError),
+    Refused(String),
     /// The Service lookup failed, so the existing rule is kept.
     Unknown(String),
 }
@@ -139,15 +135,15 @@ pub enum ExternalTargets {
 
 /// The result of resolving one Ingress: its state, hosts, paths and notices.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ExposedIngress {
+pub struct Exposed {
     /// The identity and age of the Ingress.
     pub owner: Owner,
     /// Whether its rules and records are applied, deleted or left unchanged.
-    pub standing: IngressState,
+    pub standing: OwnerState,
     /// The hosts that it has paths or a default backend for. `None` if the Ingress cannot be parsed.
     pub hosts: Option<BTreeSet<String>>,
     /// The options from its annotations. `None` if they are invalid or the Ingress cannot be parsed.
-    pub options: Option<IngressOptions>,
+    pub options: Option<Options>,
     /// Whether its CNAME records are kept when it is deleted.
     pub retains: bool,
     /// The hostnames of its origins.
@@ -168,18 +164,17 @@ pub struct ExposedIngress {
     pub(super) catch_all: Option<DefaultBackend>,
     /// The service of its default backend if it names hosts. Earlier versions made that the tunnel's last rule.
     pub(super) host_default: Option<String>,
-    /// The hostname in its status.
+    /// The address in its status.
     pub(super) address: Option<String>,
     /// While it is held, the live rules that are known to be its own or another's.
     pub(super) known_rules: Option<Arc<KnownRules>>,
 }
 
-impl ExposedIngress {
+impl Exposed {
     /// An Ingress of which only the metadata is known.
-    pub(super) fn unknown(metadata: &Metadata, standing: IngressState) -> Self {
-        let is_canary = foreign::is_canary(metadata);
+    pub(super) fn unknown(owner: Owner, standing: OwnerState) -> Self {
         Self {
-            owner: Owner { is_canary, created: metadata.created(), key: OwnerKey::ingress(metadata.key()) },
+            owner,
             standing,
             hosts: None,
             options: None,
@@ -208,18 +203,18 @@ impl ExposedIngress {
     /// Whether it was last served through a tunnel other than `tunnel`, even one not yet known to be managed by kflare.
     #[must_use]
     pub fn was_served_elsewhere(&self, tunnel: Option<&str>) -> bool {
-        self.address.as_ref().is_some_and(|address| address.ends_with(names::ingress::TUNNEL_DOMAIN))
+        self.address.as_ref().is_some_and(|address| address.ends_with(names::routing::TUNNEL_DOMAIN))
             && !tunnel.is_some_and(|tunnel| self.was_served_through(tunnel))
     }
 
-    /// The exposures to apply. Empty unless the state is [`IngressState::Served`].
+    /// The exposures to apply. Empty unless the state is [`OwnerState::Served`].
     pub fn served(&self) -> &[Exposure] {
-        if self.standing == IngressState::Served { &self.exposures } else { &[] }
+        if self.standing == OwnerState::Served { &self.exposures } else { &[] }
     }
 
-    /// Its candidate for the tunnel's last rule. `None` unless the state is [`IngressState::Served`].
+    /// Its candidate for the tunnel's last rule. `None` unless the state is [`OwnerState::Served`].
     pub(super) fn served_catch_all(&self) -> Option<&DefaultBackend> {
-        self.catch_all.as_ref().filter(|_| self.standing == IngressState::Served)
+        self.catch_all.as_ref().filter(|_| self.standing == OwnerState::Served)
     }
 
     /// Every host that its rules name, including those that are skipped.
@@ -229,7 +224,7 @@ impl ExposedIngress {
 
     /// Whether it is served but nothing of it is left to serve.
     pub(super) fn is_empty(&self) -> bool {
-        self.standing == IngressState::Served
+        self.standing == OwnerState::Served
             && self.hosts.as_ref().is_some_and(BTreeSet::is_empty)
             && self.exposures.is_empty()
             && self.catch_all.is_none()
@@ -252,7 +247,7 @@ impl ExposedIngress {
 
     /// Whether its existing rules and records are left unchanged.
     pub const fn is_held(&self) -> bool {
-        matches!(self.standing, IngressState::Held(_))
+        matches!(self.standing, OwnerState::Held(_))
     }
 
     /// Returns a copy that asks for no rules.
@@ -276,21 +271,21 @@ impl ExposedIngress {
         self.without_hosts(|host| denied.contains_key(host));
         self.paths.retain(|path| !denied.contains_key(&path.host));
         self.denied_hosts.extend(denied.keys().cloned());
-        self.notices.extend(denied.into_values().filter(|_| self.standing == IngressState::Served));
+        self.notices.extend(denied.into_values().filter(|_| self.standing == OwnerState::Served));
     }
 
     /// Converts the Ingress for planning a tunnel that it does not use. It gets no rules there, and its leftover rules
     /// are not attributed to a held Ingress in the same namespace.
     #[must_use]
     pub fn elsewhere(self) -> Self {
-        Self { standing: IngressState::Going, is_elsewhere: true, ..self }
+        Self { standing: OwnerState::Going, is_elsewhere: true, ..self }
     }
 
     /// Holds the Ingress until it has kflare's finalizer.
     #[must_use]
     pub fn without_finalizer(mut self) -> Self {
-        if self.standing == IngressState::Served {
-            self.standing = IngressState::Held(HoldReason::MissingFinalizer);
+        if self.standing == OwnerState::Served {
+            self.standing = OwnerState::Held(HoldReason::MissingFinalizer);
         }
         self
     }
@@ -298,7 +293,7 @@ impl ExposedIngress {
     /// Holds the Ingress because its IngressClass could not be read.
     #[must_use]
     pub fn without_class(self, why: String) -> Self {
-        let is_news = self.standing != IngressState::Held(HoldReason::Paused);
+        let is_news = self.standing != OwnerState::Held(HoldReason::Paused);
         let mut held = self.without_tunnel();
         held.notices.extend(is_news.then_some(Notice::LookupFailed(why)));
         held
@@ -307,29 +302,10 @@ impl ExposedIngress {
     /// Holds the Ingress because its IngressClass currently resolves to no tunnel.
     #[must_use]
     pub fn without_tunnel(mut self) -> Self {
-        if self.standing != IngressState::Held(HoldReason::Paused) {
-            self.standing = IngressState::Held(HoldReason::LookupFailed);
+        if self.standing != OwnerState::Held(HoldReason::Paused) {
+            self.standing = OwnerState::Held(HoldReason::LookupFailed);
         }
         self
-    }
-}
-
-/// Resolves the Ingress in `object`. An Ingress that cannot be parsed is returned as held.
-#[must_use]
-pub fn expose(object: &Value, around: &ExposureContext<'_>) -> ExposedIngress {
-    let address = object.pointer("/status/loadBalancer/ingress/0/hostname");
-    let address = address.and_then(Value::as_str).map(str::to_owned);
-    match Ingress::read(object) {
-        Ok(ingress) => ExposedIngress { address, ..ExposureBuilder::new(&ingress, around).done() },
-        Err(error) => {
-            let standing = IngressState::Held(HoldReason::Unreadable);
-            let notices = vec![Notice::Unreadable(error.to_string())];
-            ExposedIngress {
-                notices,
-                address,
-                ..ExposedIngress::unknown(&Metadata::salvage(object), standing)
-            }
-        }
     }
 }
 

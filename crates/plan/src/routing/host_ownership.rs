@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::exposure::IngressState;
+use super::exposure::OwnerState;
 use super::tunnel::dot_segments;
 use super::tunnel::retained::{LiveRule, namespace_of};
 use super::tunnel::rules::NOT_FOUND;
-use super::{ExposedIngress, Notice};
+use super::{Exposed, Notice};
 use crate::OwnerKey;
 
 /// The hosts that a tunnel serves, each with an Ingress that it serves there.
@@ -29,13 +29,9 @@ pub enum HostOwnership {
 
 /// Removes from each Ingress the hosts that belong to another namespace, with a warning for each. `grants` has the value of
 /// `kflare.dev/allowed-namespaces` for the Ingresses that set it.
-pub(super) fn restrict(
-    all: &mut [&mut ExposedIngress],
-    grants: &BTreeMap<OwnerKey, String>,
-    tunnels: &[&Served],
-) {
+pub(super) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, String>, tunnels: &[&Served]) {
     let mut claims = Vec::new();
-    for exposed in all.iter().filter(|exposed| exposed.standing != IngressState::Going) {
+    for exposed in all.iter().filter(|exposed| exposed.standing != OwnerState::Going) {
         let (created, key) = (exposed.owner.created, &exposed.owner.key);
         for claim in exposed.named_hosts().map(|host| (host.to_owned(), key.clone())) {
             claims.push((!tunnels.iter().any(|served| served.contains(&claim)), created, claim.1, claim.0));
@@ -69,7 +65,8 @@ pub(super) fn restrict(
         let key = exposed.owner.key.clone();
         exposed.deny_hosts(|host| {
             if let Some(other) = too_late.get(&(&key, host)) {
-                return Some(Notice::HostAddedTooLate { host: host.to_owned(), other: (*other).clone() });
+                let (host, other) = (host.to_owned(), (*other).clone());
+                return Some(Notice::HostAddedTooLate { kind: key.kind, host, other });
             }
             let owner = owner_of(host, &owners)?;
             let mut allowed =
@@ -89,10 +86,10 @@ fn owner_of<'k>(host: &str, owners: &BTreeMap<&str, (usize, &'k OwnerKey)>) -> O
 /// Attributes the `live` rules to `all` Ingresses. Used after a restart, until the rules have been in sync.
 pub(super) fn served_by_rules<'e>(
     live: &[Value],
-    all: impl Iterator<Item = &'e ExposedIngress>,
+    all: impl Iterator<Item = &'e Exposed>,
     cluster_domain: &str,
 ) -> Served {
-    let mut naming: BTreeMap<&str, Vec<&ExposedIngress>> = BTreeMap::new();
+    let mut naming: BTreeMap<&str, Vec<&Exposed>> = BTreeMap::new();
     all.for_each(|one| one.named_hosts().for_each(|host| naming.entry(host).or_default().push(one)));
     let mut served = Served::new();
     for rule in live
@@ -107,7 +104,7 @@ pub(super) fn served_by_rules<'e>(
             naming.iter().filter(|one| Some(&*one.owner.key.namespace) == namespace).collect();
         if host.starts_with("*.") {
             // Of two Ingresses with the same rule, the older may have added it later to gain the hosts below it.
-            let has_rule = |one: &ExposedIngress| one.named().iter().any(|exposure| rule.is_by(exposure));
+            let has_rule = |one: &Exposed| one.named().iter().any(|exposure| rule.is_by(exposure));
             its = its
                 .into_iter()
                 .max_by_key(|one| (has_rule(one), !one.owner.is_canary, &one.owner))
@@ -120,8 +117,8 @@ pub(super) fn served_by_rules<'e>(
 }
 
 /// The hosts that a tunnel serves once its rules are in sync with these Ingresses.
-pub(super) fn served_by(all: &[ExposedIngress]) -> Served {
-    let all = all.iter().filter(|one| one.standing != IngressState::Going || one.is_elsewhere);
+pub(super) fn served_by(all: &[Exposed]) -> Served {
+    let all = all.iter().filter(|one| one.standing != OwnerState::Going || one.is_elsewhere);
     all.flat_map(|one| one.named_hosts().map(|host| (host.to_owned(), one.owner.key.clone()))).collect()
 }
 
@@ -132,7 +129,7 @@ pub(super) fn covering(host: &str) -> impl Iterator<Item = String> {
 }
 
 /// The warnings about hosts of other namespaces, each with its Ingress.
-pub(super) fn notices(all: &[ExposedIngress]) -> impl Iterator<Item = (OwnerKey, Notice)> {
+pub(super) fn notices(all: &[Exposed]) -> impl Iterator<Item = (OwnerKey, Notice)> {
     all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| {
         let denied = one.notices.iter().filter(|notice| notice.reason() == kinds::Reason::HostNotAllowed);
         denied.map(|notice| (one.owner.key.clone(), notice.clone()))

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::index::Moment;
+use super::source::OWNERS;
 use crate::MemberId;
 use crate::limits::{DERIVED_DELETES_MIN, DERIVED_DELETES_SHARE, MASS_REMOVAL_CONFIRM_DELAY};
 
@@ -52,7 +53,7 @@ impl PendingRemovals {
             .checked_sub(now)
             .filter(|left| !left.is_zero())?;
         self.0.insert(unit.clone(), (since.unwrap_or(now), hosts.clone()));
-        let warning = || format!("delaying a large removal of {} hosts to list Ingresses again", hosts.len());
+        let warning = || format!("delaying a large removal of {} hosts to list {OWNERS} again", hosts.len());
         Some(Delay { left, warning: since.is_none().then(warning) })
     }
 }

@@ -1,4 +1,7 @@
-//! Computes the tunnel rules and DNS records that serve Kubernetes Ingresses through a Cloudflare Tunnel.
+//! Computes the tunnel rules and DNS records that serve Kubernetes objects through a Cloudflare Tunnel.
+//!
+//! An *owner* is an object that declares hosts, and its *class* chooses the tunnel. Only their [`source`] knows their
+//! kinds and fields. Comments in the shared modules use Ingress and IngressClass as the example.
 //!
 //! All functions are pure. [`index`] holds what the controller knows, and [`reconcile`] decides each read and write from
 //! it. Start there to follow an Ingress edit. They are built from these steps:
@@ -25,15 +28,17 @@ pub mod index;
 mod mass_removal;
 pub mod notice;
 pub mod observation;
+pub mod options;
+pub(crate) mod parse;
 pub mod path;
 pub mod preview;
+mod protection;
 pub mod reconcile;
 pub mod source;
 pub mod tunnel;
 
-pub use self::config::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};
-pub use self::exposure::{ExposedIngress, ExposureContext, expose};
+pub use self::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
+pub use self::exposure::{Exposed, ExposureContext};
 pub use self::index::Index;
 pub use self::notice::Notice;
-pub use self::source::ingress::class::{Selection, select};
 pub use self::tunnel::rules::{Change, Rule, assemble, change};

@@ -4,94 +4,41 @@
 //! can skip those that it has already published.
 
 use kinds::Reason;
-use kinds::names::ingress as key;
+use kinds::names;
 
-use super::backend::Unavailable;
-use super::path::{PathError, PathNote};
-use super::source::ingress::annotations::AnnotationError;
-use super::source::ingress::foreign::Unenforced;
+use super::source::{OWNER, OWNERS};
 use crate::OwnerKey;
 use crate::model::unit::MemberId;
-use crate::unknown_annotation::UnknownAnnotation;
 
-/// A message about an Ingress, published as an Event.
+/// The effect of a source's own notice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Severity {
+    /// It is a `Normal` Event.
+    Normal,
+    /// It is a Warning, but the owner can still be in sync.
+    Advisory,
+    /// It is a Warning that visitors do not get what the manifest asks for.
+    Blocking,
+}
+
+/// A message about an owner, published as an Event.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Notice {
-    /// The Ingress has a `tls` section, which is ignored.
-    #[error(
-        "spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate"
-    )]
-    TlsIgnored,
+    /// A remark about the manifest, in the words of its source.
+    #[error("{2}")]
+    OfSource(Severity, Reason, String),
     /// The Ingress sets tags, but this zone's plan allows none.
-    #[error("annotation {key} is ignored in zone {0:?} because the Free plan allows no tags; remove it, or upgrade the zone", key = key::DNS_TAGS)]
+    #[error("annotation {key} is ignored in zone {0:?} because the Free plan allows no tags; remove it, or upgrade the zone", key = names::DNS_TAGS)]
     TagsIgnored(String),
-    /// A rule has no `http` section, and the Ingress has no default backend.
-    #[error("the rule for host {host:?} has no paths and is skipped; add http.paths or spec.defaultBackend")]
-    RuleSkipped {
-        /// The host of the rule.
-        host: String,
-    },
-    /// The host of a rule is not a valid DNS name.
-    #[error(
-        "the rule for host {host:?} is skipped: the host must be a DNS name, optionally prefixed with \"*.\""
-    )]
-    InvalidHost {
-        /// The host as written in the manifest.
-        host: String,
-    },
-    /// An annotation is invalid. The existing rules are kept.
-    #[error("{0}; the existing tunnel rules are kept")]
-    BadAnnotation(AnnotationError),
-    /// An annotation looks like one of kflare's but does not exist.
-    #[error("{0}")]
-    UnknownAnnotation(UnknownAnnotation),
     /// A protective annotation is misspelled or misplaced.
     #[error("{0}")]
     Misplaced(String),
-    /// Annotations of other ingress controllers restrict access or change routing, and kflare ignores them.
-    #[error("{0}")]
-    NotEnforced(Unenforced),
-    /// The Ingress cannot be parsed. The existing rules are kept.
+    /// The owner cannot be parsed, or has an invalid annotation. The existing rules are kept.
     #[error("{0}; the existing tunnel rules are kept")]
-    Unreadable(String),
+    Invalid(String),
     /// A referenced Service or IngressClass could not be read. The existing rules are kept.
     #[error("{0}; the existing tunnel rules are kept until it can be read")]
     LookupFailed(String),
-    /// A path returns 503 because its backend is unavailable.
-    #[error("path {path:?} of host {host:?} returns 503: {why}")]
-    PathUnavailable {
-        /// The host of the rule.
-        host: String,
-        /// The path as written in the manifest.
-        path: String,
-        /// The reason why the backend is unavailable.
-        why: Unavailable,
-    },
-    /// The default backend returns 503.
-    #[error("the default backend returns 503: {0}")]
-    DefaultUnavailable(Unavailable),
-    /// A path is invalid and reaches no backend.
-    #[error("path {path:?} of host {host:?} is skipped: {why}{}", closed_text(closed.as_deref()))]
-    PathRefused {
-        /// The host of the rule.
-        host: String,
-        /// The path as written in the manifest.
-        path: String,
-        /// The validation error.
-        why: PathError,
-        /// The start of the request paths that return 503 instead.
-        closed: Option<String>,
-    },
-    /// A path is not interpreted literally, or may not match what its author intended.
-    #[error("path {path:?} of host {host:?} {}", note_text(*note))]
-    PathNote {
-        /// The host of the rule.
-        host: String,
-        /// The path as written in the manifest.
-        path: String,
-        /// The remark about the path.
-        note: PathNote,
-    },
     /// An older Ingress has the same host and path.
     #[error("path {path:?} of host {host:?} is ignored because the older {} {winner} already uses it", .winner.kind)]
     PathConflict {
@@ -103,8 +50,10 @@ pub enum Notice {
         winner: OwnerKey,
     },
     /// The Ingress declares the same host and path more than once.
-    #[error("path {path:?} of host {host:?} appears more than once in this Ingress; only one entry is used")]
+    #[error("path {path:?} of host {host:?} appears more than once in this {kind}; only one entry is used")]
     DuplicatePath {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
         /// The host of the rule.
         host: String,
         /// The path of the rule.
@@ -113,9 +62,11 @@ pub enum Notice {
         differs: bool,
     },
     /// The Ingress is a canary for a host that another Ingress serves.
-    #[error("this canary Ingress gets no requests for host {host:?} because a tunnel cannot split traffic; {} {stable} serves that host", .stable.kind
+    #[error("this canary {kind} gets no requests for host {host:?} because a tunnel cannot split traffic; {} {stable} serves that host", .stable.kind
     )]
     CanaryIgnored {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
         /// The host of the rule.
         host: String,
         /// The oldest Ingress for the host that is not a canary.
@@ -136,17 +87,6 @@ pub enum Notice {
         /// The Ingress whose default backend is applied.
         winner: OwnerKey,
     },
-    /// Plain HTTP is sent to a port that usually expects TLS.
-    #[error(
-        "port {port} of Service {service:?} is accessed over plain HTTP; if it expects TLS, set annotation {} to \"https\"",
-        key::BACKEND_PROTOCOL
-    )]
-    PlainHttp {
-        /// The name of the Service.
-        service: String,
-        /// The port of the Service.
-        port: i64,
-    },
     /// A host is in none of the zones that the API token can access.
     #[error("host {host:?} is not in any zone that the API token can access, so no DNS record is created")]
     NoZone {
@@ -156,7 +96,7 @@ pub enum Notice {
     /// The host has a DNS record that kflare does not manage.
     #[error(
         "cannot create the DNS record for host {host:?}: {why}; use another host, or, if the record is no longer needed, set annotation {} to \"adopt\", which replaces it for good",
-        kinds::names::ADOPTION_POLICY
+        names::ADOPTION_POLICY
     )]
     DnsConflict {
         /// The host of the rule.
@@ -176,16 +116,20 @@ pub enum Notice {
     },
     /// A DNSRecord resource manages the host and takes precedence.
     #[error(
-        "a DNSRecord points host {host:?} elsewhere; traffic will not reach this Ingress until that DNSRecord points at the tunnel"
+        "a DNSRecord points host {host:?} elsewhere; traffic will not reach this {kind} until that DNSRecord points at the tunnel"
     )]
     HostClaimed {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
         /// The host of the rule.
         host: String,
     },
     /// An older Ingress routes the host through another tunnel.
-    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; traffic will not reach this Ingress", .winner.kind
+    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; traffic will not reach this {kind}", .winner.kind
     )]
     HostElsewhere {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
         /// The host of the rule.
         host: String,
         /// The Ingress that determines the DNS record.
@@ -205,12 +149,12 @@ pub enum Notice {
     },
     /// The tunnel already has rules, and kflare has not taken ownership of it.
     #[error(
-        "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no Ingress declares, in every tunnel for Ingresses"
+        "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no {OWNER} declares, in every tunnel for {OWNERS}"
     )]
     ForeignRules(String),
     /// The tunnel has rules for hosts that no Ingress here names, and a connector is serving them.
     #[error(
-        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no Ingress here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
+        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no {OWNER} here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
     )]
     TunnelInUse(String),
     /// Another writer keeps replacing the rules of a tunnel that kflare owns.
@@ -223,17 +167,19 @@ pub enum Notice {
     TunnelDeleted(String),
     /// Another controller keeps replacing the address in the status.
     #[error(
-        "field manager {manager:?} keeps changing the address in the status to {address:?}; if that is another kflare installation, give each its own --controller-class and --ingress-class"
+        "field manager {manager:?} keeps changing the address in the status to {address:?}; if that is another kflare installation, give each its own {flags}"
     )]
     AddressContested {
         /// The field manager of the latest write to the status.
         manager: String,
         /// The address that it wrote.
         address: String,
+        /// The flags that tell installations apart.
+        flags: &'static str,
     },
     /// The host belongs to another namespace.
-    #[error("host {host:?} is not served because it belongs to the namespace of {} {owner}; use another host, or ask for this namespace to be added to that Ingress's annotation {}", .owner.kind,
-        key::ALLOWED_NAMESPACES
+    #[error("host {host:?} is not served because it belongs to the namespace of {} {owner}; use another host, or ask for this namespace to be added to that {}'s annotation {}", .owner.kind, .owner.kind,
+        names::ALLOWED_NAMESPACES
     )]
     HostNotAllowed {
         /// The host of the rule.
@@ -242,8 +188,10 @@ pub enum Notice {
         owner: OwnerKey,
     },
     /// A host was added to an Ingress that is older than the one that already serves it, or a host below it.
-    #[error("host {host:?} is not served because this older Ingress would take over from {} {other}; put the host into a new Ingress", .other.kind)]
+    #[error("host {host:?} is not served because this older {kind} would take over from {} {other}; put the host into a new {kind}", .other.kind)]
     HostAddedTooLate {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
         /// The host of the rule.
         host: String,
         /// An Ingress of another namespace that would lose a host.
@@ -259,7 +207,7 @@ pub enum Notice {
     },
     /// Another resource, such as a TunnelConfiguration, manages all rules of the tunnel.
     #[error(
-        "cannot configure the tunnel: it is managed by {0}; use another tunnel for Ingresses, or delete that resource, which takes its hosts offline"
+        "cannot configure the tunnel: it is managed by {0}; use another tunnel for {OWNERS}, or delete that resource, which takes its hosts offline"
     )]
     TunnelHeld(MemberId),
     /// A read or write in Cloudflare failed.
@@ -276,10 +224,10 @@ pub enum Notice {
         why: String,
     },
     /// The Ingress is being deleted, but this annotation or flag forbids writes.
-    #[error("the deletion waits, and the hosts stay public, because {0} forbids writes; remove it to delete the tunnel rules and DNS records, after setting annotation {key} to \"retain\" if the CNAMEs should stay", key = kinds::names::DELETION_POLICY)]
+    #[error("the deletion waits, and the hosts stay public, because {0} forbids writes; remove it to delete the tunnel rules and DNS records, after setting annotation {key} to \"retain\" if the CNAMEs should stay", key = names::DELETION_POLICY)]
     DeletionFrozen(String),
     /// The Ingress is being deleted or released, but kflare cannot remove what still serves it.
-    #[error("the finalizer stays because {0}; to leave everything in Cloudflare instead, set annotation {key} to \"retain\"", key = kinds::names::DELETION_POLICY)]
+    #[error("the finalizer stays because {0}; to leave everything in Cloudflare instead, set annotation {key} to \"retain\"", key = names::DELETION_POLICY)]
     StillPublic(String),
     /// Cloudflare does not proxy the zone of a host.
     #[error("{0}")]
@@ -289,17 +237,17 @@ pub enum Notice {
         "host {0:?} stays on its previous tunnel until a cloudflared connects to the new one; start cloudflared, or change the class back"
     )]
     MoveWaits(String),
-    /// The Ingress was served, but its class is no longer one that kflare serves.
+    /// The Ingress was served, but its class is no longer one that kflare serves. Has its kind and the fields to check.
     #[error(
-        "kflare no longer serves this Ingress's class and has removed its tunnel rules and DNS records; if this is unintended, check spec.ingressClassName and the IngressClass"
+        "kflare no longer serves this {0}'s class and has removed its tunnel rules and DNS records; if this is unintended, check {1}"
     )]
-    Released,
+    Released(&'static str, &'static str),
     /// STRRL's ingress controller is still running in this Deployment.
     #[error("kflare makes no changes while Deployment {0:?} runs STRRL's ingress controller; scale it to 0")]
     Rival(String),
-    /// The IngressClass does not resolve to a usable tunnel.
-    #[error("cannot serve this Ingress, so any existing tunnel rules and DNS records are kept: {0}")]
-    NoTunnel(String),
+    /// The class of an owner of this kind does not resolve to a usable tunnel.
+    #[error("cannot serve this {0}, so any existing tunnel rules and DNS records are kept: {1}")]
+    NoTunnel(&'static str, String),
     /// The tunnel's connector has no available Pod.
     #[error("{0}")]
     ConnectorUnavailable(String),
@@ -313,20 +261,15 @@ impl Notice {
     #[must_use]
     pub const fn reason(&self) -> Reason {
         match self {
-            Self::TlsIgnored => Reason::TLSIgnored,
-            Self::RuleSkipped { .. } | Self::InvalidHost { .. } => Reason::RuleSkipped,
-            Self::BadAnnotation(_) | Self::Unreadable(_) => Reason::TransformFailed,
-            Self::UnknownAnnotation(_) | Self::Misplaced(_) => Reason::UnknownAnnotation,
-            Self::NotEnforced(_) | Self::TagsIgnored(_) => Reason::AnnotationNotEnforced,
+            Self::OfSource(_, reason, _) => *reason,
+            Self::Invalid(_) => Reason::TransformFailed,
+            Self::Misplaced(_) => Reason::UnknownAnnotation,
+            Self::TagsIgnored(_) => Reason::AnnotationNotEnforced,
             Self::LookupFailed(_) => Reason::LookupFailed,
-            Self::PathUnavailable { .. } | Self::DefaultUnavailable(_) => Reason::BackendUnavailable,
-            Self::PathRefused { .. } => Reason::PathRefused,
-            Self::PathNote { .. } => Reason::PathNoted,
             Self::PathConflict { .. } | Self::DuplicatePath { .. } | Self::CanaryIgnored { .. } => {
                 Reason::PathConflict
             }
             Self::DefaultConflict { .. } | Self::HostDefaultConflict { .. } => Reason::DefaultBackendConflict,
-            Self::PlainHttp { .. } => Reason::PlainHTTP,
             Self::NoZone { .. } => Reason::ZoneNotFound,
             Self::DnsConflict { .. }
             | Self::DnsRejected { .. }
@@ -340,14 +283,14 @@ impl Notice {
             Self::HostNotAllowed { .. } | Self::HostAddedTooLate { .. } => Reason::HostNotAllowed,
             Self::HostFiltered { .. } => Reason::HostFiltered,
             Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
-            Self::Released => Reason::Released,
+            Self::Released(..) => Reason::Released,
             Self::DeletionFrozen(_) | Self::StillPublic(_) => Reason::DeletionBlocked,
             Self::ZoneInactive(_) => Reason::ZoneNotActive,
             Self::MoveWaits(_) | Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
             Self::NotWritten(_)
             | Self::NotRemoved { .. }
             | Self::Rival(_)
-            | Self::NoTunnel(_)
+            | Self::NoTunnel(..)
             | Self::TunnelDeleted(_) => Reason::CloudflareSyncFailed,
             Self::Synced => Reason::CloudflareSynced,
         }
@@ -360,12 +303,11 @@ impl Notice {
         !self.is_normal()
             && !matches!(
                 self,
-                Self::TlsIgnored
+                Self::OfSource(Severity::Advisory, ..)
                     | Self::TagsIgnored(_)
                     | Self::RulesOverwritten
                     | Self::ZoneInactive(_)
                     | Self::DuplicatePath { differs: false, .. }
-                    | Self::PlainHttp { .. }
                     | Self::CertificateDepth { .. }
             )
     }
@@ -373,22 +315,6 @@ impl Notice {
     /// Whether the Event has type `Normal` rather than `Warning`.
     #[must_use]
     pub const fn is_normal(&self) -> bool {
-        matches!(self, Self::Synced | Self::Released | Self::PathNote { note: PathNote::StarDropped, .. })
-    }
-}
-
-fn closed_text(start: Option<&str>) -> String {
-    let text = |start| {
-        format!("; until it is corrected, requests below {start:?} return 503 unless a longer path matches")
-    };
-    start.map(text).unwrap_or_default()
-}
-
-const fn note_text(note: PathNote) -> &'static str {
-    match note {
-        PathNote::StarDropped => "is treated as a prefix without the final \"*\"",
-        PathNote::LooksLikeExpression => {
-            "looks like a regular expression but is matched literally; for a regular expression, use pathType ImplementationSpecific"
-        }
+        matches!(self, Self::Synced | Self::Released(..) | Self::OfSource(Severity::Normal, ..))
     }
 }

@@ -6,14 +6,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::sanitize::one_line;
-use kinds::{Key, Reason, Resource, names};
+use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
-use super::index::store::is_prepared;
-use super::index::{Index, Watched};
+use super::index::Index;
 use super::preview::{LiveState, Routes, TunnelRoutes};
+use super::source::{Objects, RouteSource, Watched};
 use super::tunnel::rules::Source;
-use super::{Change, ExposedIngress, Notice, Rule, change};
+use super::{Change, Exposed, Notice, Rule, change};
 use crate::decide::deletion::listed;
 use crate::limits::NOTE_BYTES_MAX;
 use crate::model::policy;
@@ -25,8 +25,8 @@ pub(crate) fn is_frozen<'a>(annotation: impl Fn(&'static str) -> Option<&'a str>
 }
 
 /// Whether an Ingress has a management policy that forbids writes.
-pub(crate) fn is_observed(ingress: &Resource) -> bool {
-    policy::forbids_writes(ingress.annotation(names::MANAGEMENT_POLICY))
+pub(crate) fn is_observed(owner: &Resource) -> bool {
+    policy::forbids_writes(owner.annotation(names::MANAGEMENT_POLICY))
 }
 
 impl Index {
@@ -39,21 +39,24 @@ impl Index {
     /// Returns a number that changes with every Ingress, IngressClass or Service, or `None` if no Ingress is observed.
     #[must_use]
     pub fn observed_version(&self) -> Option<u64> {
-        let has_any = self.ingresses.rows.values().any(|row| row.is_observed || self.config.observes_only);
+        let has_any = self.owners().any(|(.., row)| row.is_observed || self.config.observes_only);
         (has_any && self.is_synced()).then(|| self.changes())
     }
 
     /// Returns the watched objects as if all were managed, and the observed Ingresses as they are.
     #[must_use]
-    pub fn as_managed(&self) -> (Vec<(Watched, Resource)>, BTreeMap<Key, Resource>) {
-        let (mut objects, mut observed) = (Vec::new(), BTreeMap::new());
-        for of in Watched::ALL {
-            for mut object in self.objects(of) {
-                if of == Watched::Ingress && (self.config.observes_only || is_observed(&object)) {
-                    observed.insert(object.key(), object.clone());
+    pub fn as_managed(&self) -> (Objects, BTreeMap<OwnerKey, Resource>) {
+        let (mut objects, mut observed) = (Objects::new(), BTreeMap::new());
+        for of in Watched::all() {
+            for (key, row) in self.rows(of) {
+                let mut object = row.object();
+                if let Some(from) = RouteSource::of(of.kind)
+                    && (self.config.observes_only || row.is_observed)
+                {
+                    observed.insert(from.key(key.clone()), object.clone());
                     object.metadata.annotations.remove(names::MANAGEMENT_POLICY);
                 }
-                objects.push((of, object));
+                objects.insert((of.kind, key.clone()), object);
             }
         }
         (objects, observed)
@@ -65,26 +68,24 @@ impl Index {
 #[must_use]
 pub fn events(
     routes: &Routes,
-    observed: &BTreeMap<Key, Resource>,
+    observed: &BTreeMap<OwnerKey, Resource>,
     observes_only: bool,
-) -> BTreeMap<Key, Vec<Event>> {
-    let mut events: BTreeMap<Key, Vec<Event>> = BTreeMap::new();
-    let mut add = |key: Key, normal, reason, note: &str| {
-        if observed.contains_key(&key) {
-            events.entry(key).or_default().push(Event {
-                normal,
-                reason,
-                note: one_line(note, NOTE_BYTES_MAX),
-            });
+) -> BTreeMap<OwnerKey, Vec<Event>> {
+    let mut events: BTreeMap<OwnerKey, Vec<Event>> = BTreeMap::new();
+    let mut add = |key: &OwnerKey, normal, reason, note: &str| {
+        if observed.contains_key(key) {
+            let note = one_line(note, NOTE_BYTES_MAX);
+            events.entry(key.clone()).or_default().push(Event { normal, reason, note });
         }
+    };
+    let is_prepared = |key: &OwnerKey| {
+        RouteSource::of(key.kind).zip(observed.get(key)).is_some_and(|(from, owner)| from.is_prepared(owner))
     };
     for (key, notice) in routes.notices.iter().flat_map(|(key, all)| all.iter().map(move |one| (key, one))) {
         // The reconcile of an Ingress that has the finalizer reports its mistakes.
-        let is_reported = matches!(notice, Notice::Misplaced(_))
-            && !observes_only
-            && observed.get(&key.key()).is_some_and(is_prepared);
+        let is_reported = matches!(notice, Notice::Misplaced(_)) && !observes_only && is_prepared(key);
         if !notice.is_normal() && !is_reported {
-            add(key.key(), false, notice.reason(), &notice.to_string());
+            add(key, false, notice.reason(), &notice.to_string());
         }
     }
     let plans = routes.zones.values().flatten().filter(|plan| !plan.writes.is_empty());
@@ -92,35 +93,36 @@ pub fn events(
     for tunnel in routes.tunnels.iter().filter(|tunnel| !tunnel.is_others) {
         let Some(rules) = changed_hosts(tunnel) else { continue };
         for one in tunnel.exposed.iter().filter(|one| !one.is_held()) {
-            let key = &one.owner.key;
+            let (key, kind) = (&one.owner.key, one.owner.key.kind);
             let is_blocked = routes.notices.get(key).into_iter().flatten().any(Notice::blocks_sync);
             match differences(one, tunnel, &rules, &records) {
                 Some(parts) => {
                     let note = format!(
-                        "Cloudflare differs in {parts}; nothing is written while the Ingress is observed"
+                        "Cloudflare differs in {parts}; nothing is written while the {kind} is observed"
                     );
-                    add(key.key(), false, Reason::DriftDetected, &note);
+                    add(key, false, Reason::DriftDetected, &note);
                 }
                 None if is_blocked || !routes.unread.is_empty() => {}
                 None => {
-                    let note = "the tunnel rules and DNS records match the Ingress, which is only observed";
-                    add(key.key(), true, Reason::InSync, note);
+                    let note =
+                        format!("the tunnel rules and DNS records match the {kind}, which is only observed");
+                    add(key, true, Reason::InSync, &note);
                 }
             }
         }
     }
-    for (key, ingress) in observed.iter().filter(|(_, ingress)| is_observed(ingress)) {
+    for (key, owner) in observed.iter().filter(|(_, owner)| is_observed(owner)) {
         if let Some(value) =
-            ingress.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != policy::OBSERVE)
+            owner.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != policy::OBSERVE)
         {
-            add(key.clone(), false, Reason::InvalidManagementPolicy, &policy::invalid_management(value));
+            add(key, false, Reason::InvalidManagementPolicy, &policy::invalid_management(value));
         }
     }
     // Without the flag, the reconcile of the Ingress reports this.
-    for (key, ingress) in observed.iter().filter(|(_, ingress)| observes_only && ingress.is_deleting()) {
-        if is_prepared(ingress) && !routes.foreign.contains(&OwnerKey::ingress(key.clone())) {
+    for (key, _) in observed.iter().filter(|(_, owner)| observes_only && owner.is_deleting()) {
+        if is_prepared(key) && !routes.foreign.contains(key) {
             let notice = Notice::DeletionFrozen("--observe-only".to_owned());
-            add(key.clone(), false, notice.reason(), &notice.to_string());
+            add(key, false, notice.reason(), &notice.to_string());
         }
     }
     events
@@ -143,7 +145,7 @@ fn changed_hosts(tunnel: &TunnelRoutes) -> Option<BTreeSet<&str>> {
 }
 
 fn differences(
-    one: &ExposedIngress,
+    one: &Exposed,
     tunnel: &TunnelRoutes,
     rules: &BTreeSet<&str>,
     records: &BTreeSet<&str>,
@@ -153,7 +155,7 @@ fn differences(
     };
     let is_its = |rule: &Rule| {
         rule.host.is_none()
-            && matches!(&rule.source, Source::Ingress(key) | Source::Last(Some(key)) if *key == one.owner.key)
+            && matches!(&rule.source, Source::Declared(key) | Source::Last(Some(key)) if *key == one.owner.key)
     };
     let mut routed = among(rules);
     routed.extend(

@@ -11,11 +11,10 @@ use super::dns::{HostOutcome, HostPlan};
 use super::index::last_sync::TunnelOwnership;
 use super::index::tunnels::{ManagedTunnel, TunnelSource};
 use super::index::view::RoutingView;
+use super::source::{OWNER, member_of};
 use super::tunnel::handover::RetainedRules;
 use super::tunnel::rules::{NOT_FOUND, live_rules};
-use super::{
-    Change, DefaultTunnelAccess, ExposedIngress, Index, Notice, Rule, assemble, change, host_ownership,
-};
+use super::{Change, DefaultTunnelAccess, Exposed, Index, Notice, Rule, assemble, change, host_ownership};
 use crate::model::snapshot::Lookup;
 use crate::model::unit::Projection;
 use crate::predict::placeholder_id;
@@ -38,7 +37,7 @@ pub(crate) struct Predicted {
     /// The DNS plan for each host, by zone name and hostname.
     hosts: BTreeMap<String, BTreeMap<String, HostPlan>>,
     /// The notices for each Ingress.
-    pub(crate) told: BTreeMap<OwnerKey, Vec<Notice>>,
+    pub(crate) notices: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The errors that stopped a reconcile.
     pub(crate) errors: BTreeMap<MemberId, String>,
 }
@@ -83,7 +82,7 @@ pub struct TunnelRoutes {
     /// The IDs of deleted tunnels that had the same name, or that kflare's DNS records still point to.
     pub deleted: BTreeSet<String>,
     /// The Ingresses routed through the tunnel, each with the result for its paths.
-    pub exposed: Vec<ExposedIngress>,
+    pub exposed: Vec<Exposed>,
     /// The desired rules, in order.
     pub rules: Vec<Rule>,
     /// The current rules in Cloudflare.
@@ -118,7 +117,7 @@ pub struct Routes {
     /// The ID of the tunnel that each host's record would point to.
     leads: BTreeMap<String, String>,
     /// The Ingresses that would use the default tunnel, if none was configured.
-    unsaid: BTreeSet<OwnerKey>,
+    unsaid: BTreeSet<MemberId>,
 }
 
 /// The tunnel and rule that would serve a URL.
@@ -148,7 +147,7 @@ impl Routes {
         for (source, served) in &index.served {
             let (tunnel, notices) = TunnelRoutes::of((source, served), &view, &mut predicted, index);
             for (key, notice) in notices {
-                predicted.told.entry(key).or_default().push(notice);
+                predicted.notices.entry(key).or_default().push(notice);
             }
             routes.tunnels.push(tunnel);
         }
@@ -157,20 +156,14 @@ impl Routes {
             predicted.hosts.into_iter().map(|(zone, hosts)| (zone, hosts.into_values().collect())).collect();
         if index.is_unsaid() {
             let default_tunnel = view.exposed.iter().filter(|one| one.source == Some(TunnelSource::Default));
-            routes.unsaid = default_tunnel.map(|one| one.exposed.owner.key.clone()).collect();
+            routes.unsaid = default_tunnel.filter_map(|one| member_of(&one.exposed.owner.key)).collect();
         }
-        let is_there = |key: &OwnerKey| index.ingresses.rows.contains_key(&key.key());
-        routes.notices = predicted.told.into_iter().filter(|(key, _)| is_there(key)).collect();
+        let is_there = |key: &OwnerKey| index.row(key.kind, &key.key()).is_some();
+        routes.notices = predicted.notices.into_iter().filter(|(key, _)| is_there(key)).collect();
         let served = view.exposed.iter().map(|one| &one.exposed.owner.key);
         let ours: BTreeSet<&OwnerKey> = served.chain(view.apart.iter().map(|(key, _)| key)).collect();
-        routes.foreign = index
-            .ingresses
-            .rows
-            .keys()
-            .cloned()
-            .map(OwnerKey::ingress)
-            .filter(|key| !ours.contains(key))
-            .collect();
+        let all = index.owners().map(|(from, key, _)| from.key(key.clone()));
+        routes.foreign = all.filter(|key| !ours.contains(key)).collect();
         routes.rival = index.rival.clone();
         let restless = restless.iter().filter(|member| kinds::kind(member.kind).is_none());
         let restless =
@@ -184,11 +177,7 @@ impl Routes {
     /// whether `kflare run` would serve that Ingress.
     #[must_use]
     pub fn is_unsaid(&self, act: &Act) -> bool {
-        let is_its = |member: &MemberId| {
-            member.kind == Projection::IngressObject.name()
-                && self.unsaid.contains(&OwnerKey::ingress(member.key.clone()))
-        };
-        act.parts.iter().any(|part| is_its(&part.member))
+        act.parts.iter().any(|part| self.unsaid.contains(&part.member))
     }
 
     /// Finds the rule that would serve a URL.
@@ -197,10 +186,10 @@ impl Routes {
     /// Returns a message if the URL is invalid or no rule managed by kflare would serve it.
     pub fn reached(&self, url: &str) -> Result<UrlMatch<'_>, String> {
         let host = Configuration::host_of_url(url).map_err(|error| error.to_string())?;
-        let tunnel = self.tunnel_of(&host).ok_or("no Ingress serves this host")?;
+        let tunnel = self.tunnel_of(&host).ok_or_else(|| format!("no {OWNER} serves this host"))?;
         if tunnel.is_others {
             return Err(format!(
-                "the rules of tunnel {} are not managed by the Ingress controller and will not change",
+                "the rules of tunnel {} are not managed by the {OWNER} controller and will not change",
                 tunnel.tunnel.name
             ));
         }
@@ -313,12 +302,12 @@ impl TunnelRoutes {
             }
         };
         let to_come = || TunnelName {
-            id: placeholder_id(&Projection::IngressTunnel.member(place.clone())),
+            id: placeholder_id(&Projection::Tunnel.member(place.clone())),
             name: place.name.clone(),
         };
         let tunnel = served.tunnel.clone().unwrap_or_else(to_come);
         let rules_reconcile = Projection::TunnelRules.member(Key::new("", tunnel.id.clone()));
-        let looked_for = Projection::IngressTunnel.member(place);
+        let looked_for = Projection::Tunnel.member(place);
         let failure =
             predicted.errors.remove(&rules_reconcile).or_else(|| predicted.errors.remove(&looked_for));
         let failure = failure.or_else(|| served.failure.as_ref().map(ToString::to_string));
@@ -366,8 +355,7 @@ impl TunnelRoutes {
     /// The hosts for which the tunnel's Ingresses need DNS records.
     #[must_use]
     pub fn hosts(&self) -> Vec<String> {
-        let all: Vec<(&ExposedIngress, &TunnelName)> =
-            self.exposed.iter().map(|one| (one, &self.tunnel)).collect();
+        let all: Vec<(&Exposed, &TunnelName)> = self.exposed.iter().map(|one| (one, &self.tunnel)).collect();
         desired_hosts(&all, &BTreeSet::new()).hosts.into_keys().collect()
     }
 }

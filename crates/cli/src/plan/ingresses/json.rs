@@ -40,7 +40,7 @@ fn tunnel(tunnel: &TunnelRoutes, served: &IngressPlan) -> Value {
 
 fn rule(rule: &Rule, tunnel: &TunnelRoutes) -> Value {
     let (why, ingress) = match &rule.source {
-        Source::Ingress(key) => ("ingress", Some(key)),
+        Source::Declared(key) => ("ingress", Some(key)),
         Source::Kept(key) => ("kept", Some(key)),
         Source::Guard => ("guard", None),
         Source::Last(key) => ("last", key.as_ref()),

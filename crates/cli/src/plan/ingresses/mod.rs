@@ -6,12 +6,11 @@ pub(super) mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Key;
 use operator::ingress::{LiveState, Routes, TunnelRoutes};
 use plan::model::request::is_placeholder_id;
 use plan::routing::exposure::PathOutcome;
 use plan::routing::source::ingress::migration::{RoutingChange, routing_changes};
-use plan::routing::{ExposedIngress, Notice, Rule};
+use plan::routing::{Exposed, Notice, Rule};
 use plan::{Act, OwnerKey, Write};
 use serde_json::{Value, json};
 
@@ -29,7 +28,7 @@ const ANY_LABEL: &str = "any";
 pub(super) struct IngressPlan {
     pub(super) routes: Routes,
     /// The Ingresses that the manifests affect, each with the location of the manifest.
-    pub(super) named: BTreeMap<Key, Location>,
+    pub(super) named: BTreeMap<OwnerKey, Location>,
     /// Whether to show all Ingresses.
     pub(super) all: bool,
     /// The URLs given with `--url`.
@@ -78,7 +77,7 @@ impl IngressPlan {
     }
 
     pub(super) fn is_shown(&self, key: &OwnerKey) -> bool {
-        self.all || self.named.contains_key(&key.key())
+        self.all || self.named.contains_key(key)
     }
 
     /// The tunnels to show: those that serve a selected Ingress or URL, and those whose rules change. With `all`, this
@@ -91,7 +90,7 @@ impl IngressPlan {
             .filter_map(|url| Some(self.routes.reached(url).ok()?.tunnel.tunnel.id.as_str()))
             .collect();
         self.routes.tunnels.iter().filter(move |tunnel| {
-            let is_shown = |one: &ExposedIngress| is_open || self.is_shown(&one.owner.key);
+            let is_shown = |one: &Exposed| is_open || self.is_shown(&one.owner.key);
             let is_asked_for =
                 tunnel.exposed.iter().any(is_shown) || reached.contains(tunnel.tunnel.id.as_str());
             let is_made = self.all
@@ -108,7 +107,7 @@ impl IngressPlan {
 
     /// Notes for the selected Ingresses whose class kflare does not serve.
     pub(super) fn skipped_notes(&self) -> impl Iterator<Item = String> {
-        let named = self.routes.foreign.iter().filter(|key| self.named.contains_key(&key.key()));
+        let named = self.routes.foreign.iter().filter(|key| self.named.contains_key(key));
         named.map(|key| format!("kflare does not serve the class of Ingress {key}: it gets no rules, and any that kflare created are removed"))
     }
 
@@ -237,7 +236,7 @@ pub(super) fn is_for_ingresses(act: &Act) -> bool {
 }
 
 /// An example URL for each path that gets a rule, has a host and is not a regular expression.
-fn urls_of(exposed: &ExposedIngress) -> impl Iterator<Item = String> {
+fn urls_of(exposed: &Exposed) -> impl Iterator<Item = String> {
     let is_plain = |path: &str| {
         path.starts_with('/') && path.chars().all(|c| c.is_ascii_alphanumeric() || PLAIN.contains(c))
     };

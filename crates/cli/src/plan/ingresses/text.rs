@@ -83,7 +83,7 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
             Difference::Unchanged | Difference::Unknown => sign("", Tone::Plain),
         };
         let from = match &rule.source {
-            Source::Ingress(key) => key.to_string(),
+            Source::Declared(key) => key.to_string(),
             Source::Kept(key) => format!("kept for {key}"),
             Source::Guard if rule.path.is_some() => "(path guard)".to_owned(),
             Source::Guard => "(host catch-all)".to_owned(),
@@ -221,7 +221,7 @@ fn urls(out: &mut String, served: &IngressPlan, has_examples: bool, style: Style
 
 fn told(out: &mut String, served: &IngressPlan, style: Style) {
     for (key, told) in served.told() {
-        let location = served.named.get(&key.key()).map(|location| format!("  {}", location.short()));
+        let location = served.named.get(key).map(|location| format!("  {}", location.short()));
         title(out, &format!("Ingress {key}{}", location.unwrap_or_default()), style);
         for notice in told {
             let (sign, tone) = if notice.blocks_sync() { ('!', Tone::Unsure) } else { (' ', Tone::Plain) };

@@ -11,7 +11,6 @@ use jiff::Timestamp;
 use kinds::table::Scope;
 use kinds::{Key, Kind, Resource, names};
 use operator::cache::object::Object;
-use operator::ingress::Watched;
 use operator::preview::World;
 use plan::MemberId;
 use plan::model::policy;
@@ -199,7 +198,7 @@ impl<'c> Layer<'c> {
             .as_str()
             .and_then(kinds::kind)
             .is_some_and(|kind| kind.scope == Scope::Cluster)
-            || ingress_objects::kind_of(manifest) == Some(Watched::Class);
+            || ingress_objects::kind_of(manifest).is_some_and(|of| of.scope == Scope::Cluster);
         let namespace = manifest.object["metadata"]["namespace"].as_str().unwrap_or_default().to_owned();
         if is_cluster_wide || !manifest.object["metadata"].is_object() {
             return;

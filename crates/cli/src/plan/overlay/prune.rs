@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
 use kinds::table::Scope;
-use operator::ingress::Watched;
+
 use plan::MemberId;
 use plan::model::access::selects;
 use serde_json::Value;
@@ -22,8 +22,7 @@ const NAMESPACE: &str = "Namespace";
 pub(super) fn name_of(manifest: &Manifest) -> (String, Key) {
     let (kind, key) = (manifest.object["kind"].as_str().unwrap_or_default(), key_of(manifest));
     let scope = match kind_of(manifest) {
-        Some(Watched::Class) => Scope::Cluster,
-        Some(_) => Scope::Namespaced,
+        Some(of) => of.scope,
         None if super::is(manifest, "v1", NAMESPACE) => Scope::Cluster,
         None => match kinds::kind(kind).filter(|_| validation::is_ours(manifest)) {
             Some(kind) => kind.scope,

@@ -17,10 +17,12 @@ mod upgrade;
 mod workers;
 
 use harness::world::{Options, World};
-use operator::ingress::{DefaultTunnel, DefaultTunnelAccess, IngressConfig};
+use operator::ingress::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 
 use super::action::Action;
 use super::*;
+
+use plan::routing::source::SourceSettings;
 
 /// The inputs of a test plan.
 #[derive(Clone, Copy, Debug)]
@@ -99,9 +101,11 @@ pub(crate) async fn planned(world: &World, manifests: &str) -> Value {
 /// The configuration that the command would use, also when no default tunnel is set.
 fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
     let unsaid = || DefaultTunnel { name: String::new(), access: DefaultTunnelAccess::Unsaid };
-    let mut ingress = config.ingress.unwrap_or_else(|| IngressConfig {
-        ingress_class: "cloudflare-tunnel".to_owned(),
-        controller_class: kinds::names::ingress::CONTROLLER.to_owned(),
+    let mut ingress = config.ingress.unwrap_or_else(|| RoutingConfig {
+        sources: SourceSettings {
+            ingress_class: "cloudflare-tunnel".to_owned(),
+            controller_class: kinds::names::ingress::CONTROLLER.to_owned(),
+        },
         flags: None,
         namespace: harness::world::SECRET_NAMESPACE.to_owned(),
         lease: kinds::names::LEASE,

@@ -116,7 +116,7 @@ pub(super) fn line(act: &Act) -> String {
                 plan::model::act::Target::Kind(name) => kinds::kind(name).map_or("", |kind| kind.plural),
                 plan::model::act::Target::Secret => "secrets",
                 plan::model::act::Target::Lease => "leases",
-                plan::model::act::Target::Ingress | plan::model::act::Target::IngressStatus => "ingresses",
+                plan::model::act::Target::Owner(_) | plan::model::act::Target::OwnerStatus(_) => "ingresses",
             };
             let name = Some(&asked.key.name).filter(|_| asked.verb != Verb::Create);
             let path = name.map_or_else(|| format!("/{plural}"), |name| format!("/{plural}/{name}"));

@@ -17,7 +17,7 @@ pub(super) const NOT_FOUND: &str = "http_status:404";
 
 /// What becomes of an Ingress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum IngressState {
+pub(super) enum OwnerState {
     /// It is served.
     Served,
     /// What stands for it stays as it stands.
@@ -29,7 +29,7 @@ pub(super) enum IngressState {
 /// All Ingresses of a world.
 pub(super) struct Traffic {
     /// Each with what becomes of it, oldest first.
-    pub(super) ingresses: Vec<(Value, IngressState)>,
+    pub(super) ingresses: Vec<(Value, OwnerState)>,
     /// Hosts at which something may stay for one that is held: all that its namespace ever named.
     kept: BTreeSet<String>,
     paths: Vec<Path>,
@@ -106,16 +106,16 @@ fn scheme(ingress: &Value) -> &str {
     }
 }
 
-fn standing(ingress: &Value, controlled: bool) -> IngressState {
+fn standing(ingress: &Value, controlled: bool) -> OwnerState {
     let keeps = ["", "retain", "delete"].contains(&annotation(ingress, names::DELETION_POLICY));
     if annotation(ingress, names::PAUSED) == "true" && (controlled || is_prepared(ingress)) {
-        IngressState::Held
+        OwnerState::Held
     } else if !controlled || is_going(ingress) && keeps {
-        IngressState::Leaving
+        OwnerState::Leaving
     } else if is_unreadable(ingress) {
-        IngressState::Held
+        OwnerState::Held
     } else {
-        IngressState::Served
+        OwnerState::Served
     }
 }
 
@@ -133,7 +133,7 @@ impl Traffic {
             let standing = standing(&one, is_controlled(&one, class));
             (one, standing)
         };
-        let ingresses: Vec<(Value, IngressState)> = all.into_iter().map(judged).collect();
+        let ingresses: Vec<(Value, OwnerState)> = all.into_iter().map(judged).collect();
         let kept = kept(facts, &ingresses);
         let (namespaces, defaults) = (BTreeMap::new(), BTreeMap::new());
         let mut traffic = Self { ingresses, kept, paths: Vec::new(), namespaces, defaults, last: None };
@@ -143,7 +143,7 @@ impl Traffic {
 
     /// Those that are served.
     pub(super) fn served(&self) -> impl Iterator<Item = &Value> {
-        self.ingresses.iter().filter(|(_, standing)| *standing == IngressState::Served).map(|(one, _)| one)
+        self.ingresses.iter().filter(|(_, standing)| *standing == OwnerState::Served).map(|(one, _)| one)
     }
 
     /// Whether something may stay at this host that nobody here can tell.
@@ -153,7 +153,7 @@ impl Traffic {
 
     fn read(&mut self, world: &World) {
         let served = self.ingresses.iter().enumerate();
-        let served = served.filter(|(_, (_, standing))| *standing == IngressState::Served);
+        let served = served.filter(|(_, (_, standing))| *standing == OwnerState::Served);
         for (owner, (ingress, _)) in served {
             for rule in rules(ingress) {
                 for entry in rule["http"]["paths"].as_array().into_iter().flatten() {
@@ -303,8 +303,8 @@ fn target(world: &World, ingress: &Value, backend: &Value) -> String {
 
 /// All hosts that the namespaces of held Ingresses ever named. Where a Service leads out of the cluster, rules of any
 /// namespace may be theirs.
-fn kept(facts: &History, ingresses: &[(Value, IngressState)]) -> BTreeSet<String> {
-    let held = ingresses.iter().filter(|(_, standing)| *standing == IngressState::Held);
+fn kept(facts: &History, ingresses: &[(Value, OwnerState)]) -> BTreeSet<String> {
+    let held = ingresses.iter().filter(|(_, standing)| *standing == OwnerState::Held);
     let namespaces: BTreeSet<String> = held.map(|(one, _)| key_of(one).0).collect();
     let leads_out = facts.others_of("Service").any(|life| {
         life.versions.iter().any(|version| text(&version.object, "/spec/type") == "ExternalName")

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::super::object::{annotation, is_going, is_ready, key as key_of, ready, text};
 use super::ingress_model::{
-    IngressState, NOT_FOUND, Traffic, adopts, hosts, is_controlled, is_prepared, manages_records,
+    NOT_FOUND, OwnerState, Traffic, adopts, hosts, is_controlled, is_prepared, manages_records,
 };
 use super::known_limits::KnownLimits;
 use crate::simulation::history::{History, before, named_ids};
@@ -61,7 +61,7 @@ fn unreleased(world: &World, traffic: &Traffic, limits: &mut KnownLimits) -> Vec
         // account is fixed.
         return Vec::new();
     }
-    let leaving = traffic.ingresses.iter().filter(|(_, standing)| *standing == IngressState::Leaving);
+    let leaving = traffic.ingresses.iter().filter(|(_, standing)| *standing == OwnerState::Leaving);
     // The same applies to a served Ingress if the account does not allow its Tunnel's namespace.
     let is_kept_out = world.options().flags == DefaultTunnelFlags::None
         && tunnel_of_class(world).is_some_and(|tunnel| ready(&tunnel).1 == "NamespaceNotAllowed");

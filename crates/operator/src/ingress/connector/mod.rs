@@ -10,7 +10,7 @@ pub(crate) mod watch;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::connector::{
@@ -19,7 +19,8 @@ use plan::connector::{
 };
 use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
 use plan::routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
-use plan::routing::reconcile::{Endpoint, Observed as Answers, ReconcileError};
+use plan::routing::reconcile::{Answers, Endpoint, ReconcileError};
+use plan::routing::source::CLASS;
 use plan::{Event, Lookup, NextCheck};
 use serde_json::Value;
 
@@ -117,7 +118,7 @@ async fn end(
     }
     let parts = ConnectorObjects::of_tunnel(work, key);
     for _ in 0..STEPS_MAX {
-        match remove(location, &parts.standing(None).await?) {
+        match remove(location, &parts.standing(None).await?, &CLASS.to_string()) {
             Decision::Done => return Ok(NextCheck::Forget),
             Decision::Hold(hold) => return Err(ReconcileError::fault(hold.to_string())),
             Decision::Step(step) => parts.send(&step, None).await?,

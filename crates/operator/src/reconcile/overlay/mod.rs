@@ -205,7 +205,7 @@ impl Overlay {
                         shared.lock().take_deletion(kind, &patch.key, None);
                     }
                 }
-                Target::Kind(_) | Target::Ingress | Target::IngressStatus | Target::Lease => {}
+                Target::Kind(_) | Target::Owner(_) | Target::OwnerStatus(_) | Target::Lease => {}
             },
             (_, Outcome::Done(Reply::Cloudflare(result)))
                 if matches!(snapshot.unit, UnitKey::Phase { .. }) =>

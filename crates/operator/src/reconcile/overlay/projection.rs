@@ -7,8 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use plan::model::act::{Part, Patch, Target};
-use plan::model::unit::Projection;
 use plan::predict::{self, placeholder_id};
+use plan::routing::source::unit_of;
 use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey, Write};
 use serde_json::Value;
 
@@ -58,8 +58,8 @@ impl Overlay {
         let state = shared.lock();
         let base = match patch.target {
             Target::Kind(kind) => state.cache.get(kind, &patch.key).found().cloned(),
-            Target::Ingress | Target::IngressStatus => {
-                state.ingress.as_ref().and_then(|known| known.ingress(&patch.key))
+            Target::Owner(kind) | Target::OwnerStatus(kind) => {
+                state.ingress.as_ref().and_then(|known| known.object(kind, &patch.key))
             }
             Target::Secret => None,
             // The annotation is internal bookkeeping, so plans do not show it.
@@ -71,14 +71,16 @@ impl Overlay {
         };
         drop(state);
         let Some(base) = base else { return Outcome::Gone };
-        if patch.target != Target::IngressStatus {
+        if !matches!(patch.target, Target::OwnerStatus(_)) {
             self.lock().note(act);
         }
         match predict::patched(&base, &patch.body) {
             Ok(object) if object.is_deleting() && object.metadata.finalizers.is_empty() => {
-                shared.lock().update_ingress_index(|known, wakes| {
-                    known.take_deletion(Watched::Ingress, &patch.key, None, wakes);
-                });
+                if let Some(of) = Watched::of(patch.target.name()) {
+                    shared.lock().update_ingress_index(|known, wakes| {
+                        known.take_deletion(of, &patch.key, None, wakes)
+                    });
+                }
                 Outcome::Gone
             }
             Ok(object) => Outcome::Done(Reply::Kubernetes(Box::new(object))),
@@ -89,9 +91,10 @@ impl Overlay {
 
 impl Inner {
     fn note(&mut self, act: &Act) {
-        let unit = act.parts.first().map(|part| {
-            Projection::unit_of(&part.member).unwrap_or_else(|| UnitKey::Object(part.member.clone()))
-        });
+        let unit = act
+            .parts
+            .first()
+            .map(|part| unit_of(&part.member).unwrap_or_else(|| UnitKey::Object(part.member.clone())));
         self.acts.extend(unit.map(|unit| (unit, act.clone())));
     }
 

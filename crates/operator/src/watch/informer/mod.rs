@@ -70,7 +70,7 @@ pub async fn watch_ingress_side(
 ) {
     let apis = ingress_apis(&client, of, &shared.lock().cache.scope.namespaces);
     let sink = IngressSide { of, shared: Arc::clone(&shared) };
-    watch(apis, of.kind(), watcher::Config::default(), sink, &shared, &timings, seed).await;
+    watch(apis, of.kind, watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
 /// Watches the metadata of the Kubernetes objects that run cloudflared.

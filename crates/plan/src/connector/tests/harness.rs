@@ -80,7 +80,7 @@ impl Cluster {
 
     /// Executes removal steps until none is left, and returns them as text.
     pub(super) fn run_down(&mut self, settings: &Settings) -> String {
-        self.steps(|standing| remove(&settings.location, standing))
+        self.steps(|standing| remove(&settings.location, standing, "IngressClass"))
     }
 
     fn steps(&mut self, decide: impl Fn(&LiveObjects) -> Decision) -> String {

@@ -50,7 +50,7 @@ proptest! {
             let lacks = has_secret && !standing.secret.found().unwrap().object["metadata"]["labels"].is_object();
             let removes_another = matches!(&decision, Decision::Step(step) if matches!(**step, Step::Remove(_)));
             prop_assert!(!lacks || removes_another || matches!(decision, Decision::Hold(_)), "{decision}");
-            if let Decision::Step(step) = remove(&settings.location, &standing) {
+            if let Decision::Step(step) = remove(&settings.location, &standing, "IngressClass") {
                 let Step::Remove(Removal { proof, .. }) = *step else { panic!("{step}") };
                 prop_assert!(!proof.is_empty());
                 let labelled = standing.secret.found().map(|secret| &secret.object).into_iter();

@@ -93,7 +93,7 @@ fn what_is_not_known_is_not_deleted() {
     let unknown = |change: fn(&mut Cluster)| {
         let mut cluster = Cluster::is_in_sync(&of_tunnel("web"));
         change(&mut cluster);
-        remove(&of_tunnel("web").location, &cluster.standing)
+        remove(&of_tunnel("web").location, &cluster.standing, "IngressClass")
     };
     for decision in [
         unknown(|cluster| cluster.standing.secret = Lookup::Unread),

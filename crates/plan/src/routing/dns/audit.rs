@@ -12,37 +12,38 @@ use super::record::{LiveRecord, RecordWrite};
 use super::{HostOutcome, HostPlan};
 use crate::OwnerKey;
 use crate::audit::fields::bounded;
-use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id, ingress};
+use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
 use crate::model::act::Outcome;
 use crate::model::host_proof::Proof;
+use crate::routing::source::subject;
 
 /// The fields that kflare sets in the records of a host.
 const FIELDS: [&str; 7] = ["name", "type", "content", "ttl", "proxied", "comment", "tags"];
 
 /// The hosts of one zone whose records have been in sync, each with its desired state at that time and its oldest Ingress.
 #[derive(Clone, Debug, Default)]
-pub struct SyncedHosts(BTreeMap<String, (DesiredHost, Option<OwnerKey>)>);
+pub(crate) struct SyncedHosts(BTreeMap<String, (DesiredHost, Option<OwnerKey>)>);
 
 impl SyncedHosts {
     /// Whether any host has been in sync and is not released yet.
     #[must_use]
-    pub fn has_hosts(&self) -> bool {
+    pub(crate) fn has_hosts(&self) -> bool {
         !self.0.is_empty()
     }
 
     /// Takes the plans of the whole zone. Records the hosts that need no write, and forgets those without a plan.
-    pub fn planned(&mut self, plans: &[HostPlan], desired: &DesiredHosts) {
+    pub(crate) fn planned(&mut self, plans: &[HostPlan], desired: &DesiredHosts) {
         let planned: BTreeSet<&String> = plans.iter().map(|plan| &plan.host).collect();
         self.0.retain(|host, _| planned.contains(host));
         self.applied(plans.iter().filter(|plan| plan.writes.is_empty()), desired);
     }
 
     /// Records that these plans were applied.
-    pub fn applied<'p>(&mut self, plans: impl Iterator<Item = &'p HostPlan>, desired: &DesiredHosts) {
+    pub(crate) fn applied<'p>(&mut self, plans: impl Iterator<Item = &'p HostPlan>, desired: &DesiredHosts) {
         for HostPlan { host, outcome, .. } in plans {
             match (outcome, desired.hosts.get(host)) {
                 (HostOutcome::Served, Some(state)) => {
-                    self.0.insert(host.clone(), (state.clone(), oldest_ingress(desired, host).cloned()));
+                    self.0.insert(host.clone(), (state.clone(), oldest_owner(desired, host).cloned()));
                 }
                 (HostOutcome::LetGo { .. } | HostOutcome::Claimed { .. }, _) => drop(self.0.remove(host)),
                 _ => {}
@@ -52,20 +53,20 @@ impl SyncedHosts {
 }
 
 /// The state of a zone before a write.
-pub struct ZoneState<'a> {
+pub(crate) struct ZoneState<'a> {
     /// The zone's records.
-    pub live: &'a [LiveRecord],
+    pub(crate) live: &'a [LiveRecord],
     /// The desired state of all hosts.
-    pub desired: &'a DesiredHosts,
+    pub(crate) desired: &'a DesiredHosts,
     /// The hosts that have been in sync.
-    pub synced: &'a SyncedHosts,
+    pub(crate) synced: &'a SyncedHosts,
     /// Returns whether an Ingress is deleted or being deleted.
-    pub is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
+    pub(crate) is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
 }
 
 /// Returns the changes made by the request that wrote the records of `hosts`.
 #[must_use]
-pub fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outcome) -> Vec<ChangeRecord> {
+pub(crate) fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outcome) -> Vec<ChangeRecord> {
     let Some(is_confirmed) = confirmation(outcome) else { return Vec::new() };
     let live: BTreeMap<&str, &LiveRecord> =
         zone.live.iter().map(|record| (record.id.as_str(), record)).collect();
@@ -94,7 +95,7 @@ pub fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outcome) -> 
         let fields = Fields::of(FIELDS.map(|field| (field, &before[field], &after[field])));
         let (object_type, object) = (bounded(kind), bounded(name));
         ChangeRecord {
-            resource: ingress(owner),
+            resource: subject(owner),
             action,
             object_type,
             object,
@@ -114,7 +115,7 @@ impl<'a> ZoneState<'a> {
             return (Some(adopter), Cause::Adoption);
         }
         let synced = self.synced.0.get(&plan.host);
-        let owner = oldest_ingress(self.desired, &plan.host).or_else(|| synced?.1.as_ref());
+        let owner = oldest_owner(self.desired, &plan.host).or_else(|| synced?.1.as_ref());
         let is_drift = || match synced {
             Some((state, _)) => self.desired.hosts.get(&plan.host) == Some(state),
             None => plan.is_owned && plan.writes.iter().any(|write| undoes_an_external_edit(write, live)),
@@ -149,7 +150,7 @@ fn adopter(write: &RecordWrite) -> Option<&OwnerKey> {
     }
 }
 
-fn oldest_ingress<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d OwnerKey> {
+fn oldest_owner<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d OwnerKey> {
     desired.named_by.get(host)?.first()
 }
 

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::record::RecordAttributes;
 use crate::OwnerKey;
-use crate::routing::exposure::{ExposedIngress, IngressState};
+use crate::routing::exposure::{Exposed, OwnerState};
 use crate::routing::notice::Notice;
 
 /// The ID and name of a tunnel, as used in DNS records.
@@ -59,7 +59,7 @@ pub struct DesiredHosts {
 
 /// Computes the desired state from `all` Ingresses, each paired with its tunnel, and from the hosts of kept rules.
 #[must_use]
-pub fn desired_hosts(all: &[(&ExposedIngress, &TunnelName)], kept_hosts: &BTreeSet<String>) -> DesiredHosts {
+pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<String>) -> DesiredHosts {
     let mut oldest_first = all.to_vec();
     oldest_first.sort_by(|one, other| one.0.owner.cmp(&other.0.owner));
     let mut desired_hosts = DesiredHosts { is_complete: true, ..DesiredHosts::default() };
@@ -79,8 +79,8 @@ pub fn desired_hosts(all: &[(&ExposedIngress, &TunnelName)], kept_hosts: &BTreeS
                 desired_hosts.through.insert(host.clone(), (*through).clone());
                 if *through != tunnel {
                     let is_held = desired_hosts.hosts.get(host) == Some(&DesiredHost::Freeze);
-                    let (host, winner) = (host.clone(), (*winner).clone());
-                    let notice = Notice::HostElsewhere { host, winner, tunnel: through.name.clone() };
+                    let (kind, host, winner) = (exposed.owner.key.kind, host.clone(), (*winner).clone());
+                    let notice = Notice::HostElsewhere { kind, host, winner, tunnel: through.name.clone() };
                     desired_hosts.beaten.push((exposed.owner.key.clone(), notice));
                     if is_held {
                         continue;
@@ -101,18 +101,18 @@ pub fn desired_hosts(all: &[(&ExposedIngress, &TunnelName)], kept_hosts: &BTreeS
 }
 
 /// Whether the Ingress is held and has records that point at this tunnel. Those records must be left unchanged.
-fn keeps_its_hosts(exposed: &ExposedIngress, tunnel: &TunnelName) -> bool {
+fn keeps_its_hosts(exposed: &Exposed, tunnel: &TunnelName) -> bool {
     exposed.is_held()
         && exposed.was_served_through(&tunnel.id)
         && exposed.options.as_ref().is_none_or(|options| options.manages_dns)
 }
 
-fn desired_host(exposed: &ExposedIngress, tunnel: &TunnelName) -> DesiredHost {
+fn desired_host(exposed: &Exposed, tunnel: &TunnelName) -> DesiredHost {
     match &exposed.standing {
-        IngressState::Held(_) => DesiredHost::Freeze,
-        IngressState::Going if exposed.retains => DesiredHost::Retain,
-        IngressState::Going => DesiredHost::LetGo,
-        IngressState::Served => match &exposed.options {
+        OwnerState::Held(_) => DesiredHost::Freeze,
+        OwnerState::Going if exposed.retains => DesiredHost::Retain,
+        OwnerState::Going => DesiredHost::LetGo,
+        OwnerState::Served => match &exposed.options {
             Some(desired_hosts) if desired_hosts.manages_dns => DesiredHost::Serve {
                 tunnel: tunnel.clone(),
                 adopter: desired_hosts.adopts.then(|| exposed.owner.key.clone()),

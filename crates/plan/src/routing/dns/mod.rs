@@ -13,7 +13,7 @@ pub mod zone;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use kinds::names::ingress as names;
+use kinds::names::routing as names;
 use serde_json::{Map, Value};
 
 use self::comment::{Template, Variables, truncated};
@@ -22,6 +22,7 @@ use self::owner_record::OwnerRecord;
 use self::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
 use self::zone::{Zone, is_deeper_than_certificate, zone_of};
 use super::notice::Notice;
+use super::source::OWNER;
 use crate::OwnerKey;
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
 
@@ -106,8 +107,8 @@ pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) ->
     let comment = names::old_comment(&tunnel.name);
     live.iter().any(|record| record.comment == comment && leads_there(&record.name))
         || live.iter().filter(|record| record.kind == "TXT").any(|record| {
-            let mark = owner_record::read(&record.name, &record.content, zone);
-            mark.is_some_and(|(host, mark)| mark.tunnel == tunnel.name && leads_there(&host))
+            let txt = owner_record::read(&record.name, &record.content, zone);
+            txt.is_some_and(|(host, txt)| txt.tunnel == tunnel.name && leads_there(&host))
         })
 }
 
@@ -125,23 +126,21 @@ pub fn host_notices<'p>(
     let mut notices = Vec::new();
     for (host, _) in served {
         let zone = zone_of(host, zones);
-        let conflict = zone.and_then(|zone| outcome(zone, host)).and_then(|outcome| match outcome {
-            HostOutcome::Conflict(why) => Some(Notice::DnsConflict { host: host.clone(), why: why.clone() }),
-            HostOutcome::Rejected(why) => Some(Notice::DnsRejected { host: host.clone(), why: why.clone() }),
-            HostOutcome::Claimed { is_elsewhere: true } => Some(Notice::HostClaimed { host: host.clone() }),
-            _ => None,
-        });
-        let host = host.clone();
-        let notice = match (zone, conflict) {
-            (None, _) => Notice::NoZone { host: host.clone() },
-            (Some(_), Some(conflict)) => conflict,
-            (Some(zone), None) if is_deeper_than_certificate(&host, zone) => {
-                Notice::CertificateDepth { host: host.clone(), zone: zone.name.clone() }
-            }
-            (Some(_), None) => continue,
-        };
-        let named_by = desired_hosts.named_by.get(&host).into_iter().flatten();
-        notices.extend(named_by.map(|key| (key.clone(), notice.clone())));
+        let outcome = zone.and_then(|zone| outcome(zone, host));
+        for key in desired_hosts.named_by.get(host).into_iter().flatten() {
+            let (kind, host) = (key.kind, host.clone());
+            let notice = match (zone, outcome) {
+                (None, _) => Notice::NoZone { host },
+                (_, Some(HostOutcome::Conflict(why))) => Notice::DnsConflict { host, why: why.clone() },
+                (_, Some(HostOutcome::Rejected(why))) => Notice::DnsRejected { host, why: why.clone() },
+                (_, Some(HostOutcome::Claimed { is_elsewhere: true })) => Notice::HostClaimed { kind, host },
+                (Some(zone), _) if is_deeper_than_certificate(&host, zone) => {
+                    Notice::CertificateDepth { host, zone: zone.name.clone() }
+                }
+                (Some(_), _) => continue,
+            };
+            notices.push((key.clone(), notice));
+        }
     }
     notices.extend(desired_hosts.beaten.iter().cloned());
     notices
@@ -196,14 +195,14 @@ impl ZoneScope<'_> {
 /// The zone's address records and ownership TXT records, indexed by host.
 struct LiveRecords<'a> {
     addresses: BTreeMap<&'a str, Vec<&'a LiveRecord>>,
-    marks: BTreeMap<String, Vec<(&'a LiveRecord, OwnerRecord)>>,
+    owner_records: BTreeMap<String, Vec<(&'a LiveRecord, OwnerRecord)>>,
     owned: BTreeSet<String>,
 }
 
 impl<'a> LiveRecords<'a> {
     fn new(scope: &ZoneScope<'_>, live: &'a [LiveRecord]) -> Self {
         let mut standing =
-            Self { addresses: BTreeMap::new(), marks: BTreeMap::new(), owned: BTreeSet::new() };
+            Self { addresses: BTreeMap::new(), owner_records: BTreeMap::new(), owned: BTreeSet::new() };
         let mut in_order: Vec<&LiveRecord> = live.iter().collect();
         in_order.sort_by(|one, other| one.id.cmp(&other.id));
         for record in in_order {
@@ -216,15 +215,15 @@ impl<'a> LiveRecords<'a> {
                     standing.addresses.entry(&record.name).or_default().push(record);
                 }
                 "TXT" if !record.is_claimed => {
-                    let Some((host, mark)) =
+                    let Some((host, txt)) =
                         owner_record::read(&record.name, &record.content, &scope.zone.name)
                     else {
                         continue;
                     };
-                    if scope.is_our_name(&mark.tunnel) {
+                    if scope.is_our_name(&txt.tunnel) {
                         standing.owned.insert(host.clone());
                     }
-                    standing.marks.entry(host).or_default().push((record, mark));
+                    standing.owner_records.entry(host).or_default().push((record, txt));
                 }
                 _ => {}
             }
@@ -275,17 +274,17 @@ impl<'a> HostPlanner<'a> {
         self.addresses().iter().any(|record| record.tunnel().as_deref() == Some(&id))
     }
 
-    fn marks(&self) -> &[(&'a LiveRecord, OwnerRecord)] {
-        self.standing.marks.get(self.host).map_or(&[], Vec::as_slice)
+    fn owner_records(&self) -> &[(&'a LiveRecord, OwnerRecord)] {
+        self.standing.owner_records.get(self.host).map_or(&[], Vec::as_slice)
     }
 
     fn own_owner_records(&self) -> impl Iterator<Item = &'a LiveRecord> {
-        let own = |(_, mark): &&(&'a LiveRecord, OwnerRecord)| self.scope.is_our_name(&mark.tunnel);
-        self.marks().iter().filter(own).map(|(record, _)| *record)
+        let own = |(_, txt): &&(&'a LiveRecord, OwnerRecord)| self.scope.is_our_name(&txt.tunnel);
+        self.owner_records().iter().filter(own).map(|(record, _)| *record)
     }
 
     fn ownership(&self, cname: &LiveRecord) -> Option<Ownership> {
-        let marked = self.own_owner_records().next().map(|mark| Ownership::Mark(mark.id.clone()));
+        let marked = self.own_owner_records().next().map(|txt| Ownership::Record(txt.id.clone()));
         marked.or_else(|| self.scope.has_strrl_comment(cname).then_some(Ownership::LegacyComment))
     }
 
@@ -347,7 +346,7 @@ impl<'a> HostPlanner<'a> {
                 }
             },
         };
-        writes.extend(self.mark(tunnel, &proof));
+        writes.extend(self.owner_record_writes(tunnel, &proof));
         (HostOutcome::Served, writes)
     }
 
@@ -356,9 +355,9 @@ impl<'a> HostPlanner<'a> {
     fn free(&self, adopter: Option<&OwnerKey>) -> Result<(Proof, Vec<RecordWrite>), String> {
         let addresses = self.addresses();
         let foreign_owner_record =
-            self.marks().iter().find(|(_, mark)| !self.scope.is_our_name(&mark.tunnel));
+            self.owner_records().iter().find(|(_, txt)| !self.scope.is_our_name(&txt.tunnel));
         let owned =
-            self.own_owner_records().next().map(|mark| Proof::Owned(Ownership::Mark(mark.id.clone())));
+            self.own_owner_records().next().map(|txt| Proof::Owned(Ownership::Record(txt.id.clone())));
         match (adopter, addresses.first(), foreign_owner_record) {
             (Some(key), ..) => {
                 let proof = Proof::Adoption(key.clone());
@@ -368,35 +367,35 @@ impl<'a> HostPlanner<'a> {
             (None, Some(address), _) => {
                 Err(format!("it has a record of type {} that kflare did not create", address.kind))
             }
-            (None, None, Some((_, mark))) if owned.is_none() => Err(format!(
+            (None, None, Some((_, txt))) if owned.is_none() => Err(format!(
                 "its ownership TXT record names tunnel {:?}, which kflare does not manage",
-                mark.tunnel
+                txt.tunnel
             )),
             (None, None, _) => Ok((owned.unwrap_or(Proof::OwnerRecord), Vec::new())),
         }
     }
 
     /// Returns the writes that leave the host with exactly one ownership TXT record of kflare's.
-    fn mark(&self, tunnel: &TunnelName, proof: &Proof) -> Vec<RecordWrite> {
+    fn owner_record_writes(&self, tunnel: &TunnelName, proof: &Proof) -> Vec<RecordWrite> {
         let hashed = self.scope.hashes_wildcards && self.host.starts_with("*.");
         let name = owner_record::name(self.host, &self.scope.zone.name, hashed);
         let content = owner_record::content(&name, self.host, &tunnel.name);
         let comment = self.comment(tunnel, &name);
         let wanted = DesiredRecord { kind: "TXT", name, content, proxied: false, comment, tags: self.tags() };
-        let fields = |record: &LiveRecord, mark: &OwnerRecord| {
-            wanted.difference(record, mark.tunnel == tunnel.name && record.name == wanted.name)
+        let fields = |record: &LiveRecord, txt: &OwnerRecord| {
+            wanted.difference(record, txt.tunnel == tunnel.name && record.name == wanted.name)
         };
-        let own = |mark: &OwnerRecord| self.scope.is_our_name(&mark.tunnel);
+        let own = |txt: &OwnerRecord| self.scope.is_our_name(&txt.tunnel);
         // Keep kflare's record that needs the fewest changes. If there is none, take over another owner's record
         // together with its CNAME.
         let best = self
-            .marks()
+            .owner_records()
             .iter()
-            .min_by_key(|(record, mark)| (!own(mark), fields(record, mark).len(), record.id.clone()));
-        let Some((kept, mark)) = best else { return vec![RecordWrite::Create(wanted)] };
-        let why = if own(mark) { &Proof::OwnerRecord } else { proof };
+            .min_by_key(|(record, txt)| (!own(txt), fields(record, txt).len(), record.id.clone()));
+        let Some((kept, txt)) = best else { return vec![RecordWrite::Create(wanted)] };
+        let why = if own(txt) { &Proof::OwnerRecord } else { proof };
         let others = self.own_owner_records().filter(|record| record.id != kept.id);
-        update(kept, fields(kept, mark), why)
+        update(kept, fields(kept, txt), why)
             .into_iter()
             .chain(others.map(|record| delete(record, Proof::OwnerRecord)))
             .collect()
@@ -458,10 +457,10 @@ impl fmt::Display for HostPlan {
             HostOutcome::Frozen => write!(f, "{} unchanged", self.host),
             HostOutcome::LetGo { is_derived: false } => write!(f, "{} released", self.host),
             HostOutcome::LetGo { is_derived: true } => {
-                write!(f, "{} released, no Ingress lists it", self.host)
+                write!(f, "{} released, no {OWNER} lists it", self.host)
             }
             HostOutcome::Waiting => {
-                write!(f, "{} release postponed, not every Ingress could be read", self.host)
+                write!(f, "{} release postponed, not every {OWNER} could be read", self.host)
             }
         }?;
         self.writes.iter().try_for_each(|one| write!(f, "\n  {one}"))

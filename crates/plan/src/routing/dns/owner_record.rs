@@ -3,7 +3,7 @@
 //! Names and contents match those of STRRL's ingress controller byte for byte, so that it still recognizes the records
 //! after a rollback. Contents are compared as JSON, because Cloudflare may return them in quotes.
 
-use kinds::names::ingress::{CONTROLLER, MARK_PREFIX};
+use kinds::names::routing::{CONTROLLER, MARK_PREFIX};
 use serde_json::{Map, Value};
 use sha2::{Digest as _, Sha256};
 
@@ -115,8 +115,8 @@ mod tests {
             let name = name(host, "example.com", false);
             assert_eq!(name, expected);
             assert_eq!(content(&name, host, "edge"), EDGE);
-            let mark = OwnerRecord { tunnel: "edge".to_owned(), host: None };
-            assert_eq!(read(&name, EDGE, "example.com"), Some((host.to_owned(), mark)));
+            let txt = OwnerRecord { tunnel: "edge".to_owned(), host: None };
+            assert_eq!(read(&name, EDGE, "example.com"), Some((host.to_owned(), txt)));
         }
         let long = format!("{}example.com", "a123456789.".repeat(21));
         for (host, hashed) in [(long.as_str(), false), ("*.example.com", true)] {
@@ -124,8 +124,8 @@ mod tests {
             let content = content(&name, host, "edge");
             assert_eq!(name.len(), MARK_PREFIX.len() + 32 + ".example.com".len());
             assert!(content.ends_with(&format!(",\"host\":\"{host}\"}}")), "{content}");
-            let mark = OwnerRecord { tunnel: "edge".to_owned(), host: Some(host.to_owned()) };
-            assert_eq!(read(&name, &content, "example.com"), Some((host.to_owned(), mark)));
+            let txt = OwnerRecord { tunnel: "edge".to_owned(), host: Some(host.to_owned()) };
+            assert_eq!(read(&name, &content, "example.com"), Some((host.to_owned(), txt)));
         }
     }
 
@@ -143,7 +143,7 @@ mod tests {
         for content in [EDGE.to_owned(), format!("\"{EDGE}\""), escaped.clone(), format!("{one}\" \"{two}")] {
             let read = read("_ctic_managed.app.example.com", &content, "example.com");
             assert_eq!(
-                read.map(|(host, mark)| (host, mark.tunnel)),
+                read.map(|(host, txt)| (host, txt.tunnel)),
                 Some(("app.example.com".to_owned(), "edge".to_owned())),
                 "{content}"
             );

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use kinds::names::ingress::TUNNEL_DOMAIN;
+use kinds::names::routing::TUNNEL_DOMAIN;
 use serde_json::{Map, Value, json};
 
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
@@ -213,7 +213,7 @@ pub fn reflected_in(live: &[LiveRecord]) -> impl Fn(&RecordWrite) -> bool {
 impl fmt::Display for Ownership {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Mark(id) => write!(f, "owned through TXT record {id}"),
+            Self::Record(id) => write!(f, "owned through TXT record {id}"),
             Self::LegacyComment => write!(f, "has the comment of STRRL's ingress controller"),
         }
     }

@@ -2,15 +2,13 @@
 
 use std::fmt;
 
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 
 use super::tunnels::tunnel_id;
-use super::view::json;
 use super::{Index, Moment, Resources, TunnelSource, Wakes};
-use crate::routing::source::ingress::class::of_class;
-use crate::routing::source::ingress::objects::IngressClass;
-use crate::routing::{Notice, Selection};
+use crate::routing::Notice;
+use crate::routing::source::{Selection, class_selections};
 use crate::{Lookup, MemberId};
 
 /// The token that cloudflared runs with. Its `Debug` output omits the value.
@@ -86,14 +84,10 @@ impl Index {
     /// A Tunnel that is being deleted needs it only while Ingresses use it, because a running connector blocks the
     /// deletion.
     fn needs_connector(&self, key: &Key, cache: &dyn Resources) -> bool {
-        let is_named = |(name, class): (&Key, Resource)| {
-            let controller = class.spec_str("/controller").unwrap_or_default();
-            let Ok(read) = IngressClass::read(&json(&class)) else { return true };
-            of_class(&name.name, &read, controller) == Selection::Tunnel(key.clone())
-        };
+        let may_name = |one| matches!(one, Selection::Unknown(_)) || one == Selection::Tunnel(key.clone());
         let source = TunnelSource::Tunnel(key.clone());
         let is_going = cache.get(PARAMETERS_KIND, key).found().is_some_and(Resource::is_deleting);
-        if !self.classes().any(is_named) {
+        if !class_selections(&self.classes(), None).any(may_name) {
             // The class may be recreated shortly. Keep the connector for as long as hosts may point to the tunnel.
             return !is_going && self.of(&source).is_some_and(|served| served.ours().is_some());
         }
@@ -106,7 +100,7 @@ impl Index {
         let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
         let Some(served) = served.filter(|served| served.connector != notice) else { return false };
         served.connector = notice;
-        self.wake_every_ingress(wakes);
+        self.wake_every_owner(wakes);
         true
     }
 

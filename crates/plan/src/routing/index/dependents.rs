@@ -11,12 +11,15 @@ use super::{Index, Resources, account_kind, zone_kind};
 use crate::model::unit::MemberId;
 use crate::routing::DefaultTunnelAccess;
 use crate::routing::dns::zone::{Zone, is_below, zone_of};
+use crate::routing::source::OWNERS;
 use kinds::Key;
 use kinds::hooks::domain_name::canonical;
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 
 /// The placeholder dependent that blocks a deletion until the Ingresses have been listed.
-const UNLISTED: &str = "the Ingresses, which have not been listed yet";
+fn unlisted() -> Vec<String> {
+    vec![format!("the {OWNERS}, which have not been listed yet")]
+}
 
 impl Index {
     /// The Ingresses that must stop using a resource before it is deleted. Applies to Tunnels and to the default
@@ -28,7 +31,7 @@ impl Index {
             Some(account) if account == *member => TunnelSource::Default,
             _ => return Vec::new(),
         };
-        let (Some(view), Some(leads)) = (self.view(), &self.leads) else { return vec![UNLISTED.to_owned()] };
+        let (Some(view), Some(leads)) = (self.view(), &self.leads) else { return unlisted() };
         // A Tunnel can refer to the default tunnel whether or not a class references it.
         let id = cache.external_id(member.kind, &member.key);
         let is_of_flags = || id.is_some_and(|id| self.is_default_tunnel_id(id, cache));
@@ -122,7 +125,7 @@ impl Index {
     /// The Ingresses whose records would be deleted with a zone. When in doubt, an Ingress is included.
     fn tenants_of_zone(&self, zone: &MemberId, cache: &dyn Resources) -> Vec<String> {
         let Some(id) = cache.external_id(zone.kind, &zone.key) else { return Vec::new() };
-        let Some(view) = self.view() else { return vec![UNLISTED.to_owned()] };
+        let Some(view) = self.view() else { return unlisted() };
         let object = cache.get(zone.kind, &zone.key);
         let name = object.found().and_then(|object| object.spec_str("/name")).map(canonical);
         let name = name.as_deref();

@@ -13,7 +13,7 @@ use crate::OwnerKey;
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
 use crate::routing::dns::zone::{Zone, is_below, zone_of};
-use crate::routing::{ExposedIngress, Notice};
+use crate::routing::{Exposed, Notice};
 use kinds::Key;
 
 impl Index {
@@ -42,7 +42,7 @@ impl Index {
                 self.wake_connector(source, wakes);
             }
             TunnelOwnership::Proven => self.wake_rules_of(source, wakes),
-            _ => self.wake_ingresses([], wakes),
+            _ => self.wake_owners([], wakes),
         }
     }
 
@@ -165,7 +165,7 @@ impl Index {
             }
             Some(source) => self.within(account).find(|(one, _)| *one == source)?.1.ours(),
         };
-        let all: Vec<(&ExposedIngress, &TunnelName)> =
+        let all: Vec<(&Exposed, &TunnelName)> =
             view.exposed.iter().filter_map(|one| Some((&one.exposed, tunnel(one)?))).collect();
         let is_seen = ours().all(|(_, served)| served.rules.at.is_some());
         let kept: BTreeSet<String> =

@@ -12,11 +12,10 @@ use super::view::RoutingView;
 use super::{Index, Moment, Wakes};
 use crate::limits::HANDOVER_MAX;
 use crate::model::unit::Projection;
-use crate::routing::ExposedIngress;
 use crate::routing::dns::desired::DesiredHosts;
 use crate::routing::dns::zone::zone_of;
 use crate::routing::tunnel::handover::{Handover, PendingHost, RetainedRules, Tunnels, has_route};
-use crate::routing::tunnel::rules::Source;
+use crate::routing::{Exposed, Rule};
 use kinds::Key;
 
 impl Index {
@@ -115,7 +114,7 @@ impl Index {
     /// The owned tunnel, other than `source`, that the Ingress's status address still points to.
     pub(crate) fn previous_tunnel(
         &self,
-        exposed: &ExposedIngress,
+        exposed: &Exposed,
         source: Option<&TunnelSource>,
     ) -> Option<&TunnelSource> {
         let went = |served: &ManagedTunnel| {
@@ -176,11 +175,8 @@ impl Index {
 /// The hosts that have no rule in a tunnel yet, while a rule without a host would send their requests to another namespace.
 fn unguarded(served: &ManagedTunnel, declared: &DesiredHosts) -> Vec<String> {
     let rules = served.rules.synced.as_deref().unwrap_or_default();
-    let catchers = rules.iter().filter(|rule| rule.host.is_none()).filter_map(|rule| match &rule.source {
-        Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(&key.namespace),
-        Source::Guard | Source::Last(None) => None,
-    });
-    let catchers: BTreeSet<&String> = catchers.collect();
+    let catchers = rules.iter().filter(|rule| rule.host.is_none()).filter_map(Rule::owner);
+    let catchers: BTreeSet<&String> = catchers.map(|owner| &owner.namespace).collect();
     if catchers.is_empty() {
         return Vec::new();
     }

@@ -18,25 +18,25 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 
 pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
 use self::last_sync::{AccountZones, LastRecordsSync, Reported, TunnelOwnership};
 pub use self::resources::{Resources, account_kind, names_tunnels, zone_kind};
-pub use self::store::Watched;
-use self::store::{Store, StoreChange};
+use self::store::{Row, Store, StoreChange};
 use self::tunnels::ManagedTunnel;
-pub use self::tunnels::TunnelSource;
 use super::mass_removal::PendingRemovals;
 use super::preview::Predicted;
-use super::source::ingress::protection;
+use super::source::{Objects, Role, RouteSource, SOURCES, Watched, member_of};
 use super::tunnel::attribution::{KnownRules, WatchScope};
-use super::{IngressConfig, Notice};
+use super::{Notice, RoutingConfig};
 use crate::model::unit::Projection;
 use crate::model::version::Source;
 use crate::protective::{Attempt, on_namespace};
 use crate::{MemberId, OwnerKey};
+
+pub use self::tunnels::TunnelSource;
 
 /// A point in time, as the time since the process started. Unlike the wall clock, it never goes back.
 pub type Moment = Duration;
@@ -48,7 +48,7 @@ pub type Wakes = Vec<MemberId>;
 #[derive(Debug)]
 pub struct Index {
     /// The configuration of the controller.
-    pub config: Arc<IngressConfig>,
+    pub config: Arc<RoutingConfig>,
     /// Other Ingresses may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
     /// removed merely because no cached Ingress declares it.
     pub is_partial: bool,
@@ -60,9 +60,8 @@ pub struct Index {
     pub(crate) predicted: Option<Predicted>,
     /// In a preview, the rules of the Ingresses as they are without the manifests.
     pub(super) replaced_rules: Option<Arc<KnownRules>>,
-    pub(crate) ingresses: Store,
-    classes: Store,
-    services: Store,
+    /// The watched objects, by kind.
+    stores: BTreeMap<&'static str, Store>,
     /// The protective annotations that are misplaced on Namespaces.
     namespaces: BTreeMap<String, Vec<Attempt>>,
     /// The change counter.
@@ -70,7 +69,7 @@ pub struct Index {
     /// The change counter at the last change to an IngressClass.
     classes_changed: u64,
     /// The change counter at the last change to an Ingress.
-    ingresses_changed: u64,
+    owners_changed: u64,
     /// The change counter when the initial lists completed. Ingresses unchanged since then get no Event for being in
     /// sync.
     first: u64,
@@ -87,7 +86,7 @@ pub struct Index {
     /// The error for each account whose zones could not be listed.
     pub(crate) unlisted: BTreeMap<String, Notice>,
     pub(crate) records: BTreeMap<String, LastRecordsSync>,
-    pub(crate) told: BTreeMap<OwnerKey, Reported>,
+    pub(crate) reported: BTreeMap<OwnerKey, Reported>,
     pub(crate) pending_removals: PendingRemovals,
     /// When each member last sent a write whose outcome is unknown.
     pub(crate) unanswered: BTreeMap<MemberId, Moment>,
@@ -98,7 +97,7 @@ pub struct Index {
 impl Index {
     /// Creates an empty index.
     #[must_use]
-    pub fn new(config: IngressConfig) -> Self {
+    pub fn new(config: RoutingConfig) -> Self {
         Self {
             config: Arc::new(config),
             is_partial: false,
@@ -106,13 +105,11 @@ impl Index {
             deletion_guards: true,
             predicted: None,
             replaced_rules: None,
-            ingresses: Store::new(Watched::Ingress),
-            classes: Store::new(Watched::Class),
-            services: Store::new(Watched::Service),
+            stores: Watched::all().map(|of| (of.kind, Store::default())).collect(),
             namespaces: BTreeMap::new(),
             changes: 0,
             classes_changed: 0,
-            ingresses_changed: 0,
+            owners_changed: 0,
             first: 0,
             served: BTreeMap::new(),
             leads: None,
@@ -121,7 +118,7 @@ impl Index {
             zones: BTreeMap::new(),
             unlisted: BTreeMap::new(),
             records: BTreeMap::new(),
-            told: BTreeMap::new(),
+            reported: BTreeMap::new(),
             pending_removals: PendingRemovals::default(),
             unanswered: BTreeMap::new(),
             first_reconcile: None,
@@ -130,7 +127,7 @@ impl Index {
 
     /// Creates an empty index for a preview. `is_complete` means that it will be given every Ingress of the cluster.
     #[must_use]
-    pub fn for_preview(mut config: IngressConfig, is_complete: bool) -> Self {
+    pub fn for_preview(mut config: RoutingConfig, is_complete: bool) -> Self {
         // A plan does not show the in-cluster objects for cloudflared.
         config.connector = None;
         // Without the cluster, the owner of existing tunnel rules is unknown. Assume that kflare manages them, as is
@@ -143,10 +140,10 @@ impl Index {
         self.predicted.is_some()
     }
 
-    /// Whether Ingresses, IngressClasses and Services have each been listed once.
+    /// Whether every watched kind has been listed once.
     #[must_use]
     pub fn is_synced(&self) -> bool {
-        Watched::ALL.into_iter().all(|of| self.store(of).is_synced)
+        self.stores.values().all(|store| store.is_synced)
     }
 
     /// Whether every kind that Ingress reconciles read has been listed, including Tunnels.
@@ -174,48 +171,46 @@ impl Index {
         result
     }
 
-    fn store(&self, of: Watched) -> &Store {
-        match of {
-            Watched::Ingress => &self.ingresses,
-            Watched::Class => &self.classes,
-            Watched::Service => &self.services,
-        }
-    }
-
     fn store_mut(&mut self, of: Watched) -> &mut Store {
-        match of {
-            Watched::Ingress => &mut self.ingresses,
-            Watched::Class => &mut self.classes,
-            Watched::Service => &mut self.services,
-        }
-    }
-
-    /// The cached IngressClasses.
-    pub(crate) fn classes(&self) -> impl Iterator<Item = (&Key, Resource)> {
-        self.classes.rows.iter().map(|(key, row)| (key, row.object()))
+        self.stores.entry(of.kind).or_default()
     }
 
     /// The cached objects of a kind.
-    pub(crate) fn objects(&self, of: Watched) -> impl Iterator<Item = Resource> {
-        self.store(of).rows.values().map(|row| row.object())
+    pub(crate) fn rows(&self, of: Watched) -> impl Iterator<Item = (&Key, &Row)> + Clone {
+        self.stores.get(of.kind).into_iter().flat_map(|store| &store.rows)
     }
 
-    /// The cached Ingress with this key.
+    pub(crate) fn row(&self, kind: &str, key: &Key) -> Option<&Row> {
+        self.stores.get(kind)?.rows.get(key)
+    }
+
+    /// The cached owners of all sources.
+    pub(crate) fn owners(&self) -> impl Iterator<Item = (&'static RouteSource, &Key, &Row)> + Clone {
+        SOURCES.iter().flat_map(|from| self.rows(from.owner).map(|(key, row)| (*from, key, row)))
+    }
+
+    /// The cached objects with [`Role::Class`].
+    fn classes(&self) -> Objects {
+        let objects =
+            |of: Watched| self.rows(of).map(move |(key, row)| ((of.kind, key.clone()), row.object()));
+        Watched::all().filter(|of| of.role == Role::Class).flat_map(objects).collect()
+    }
+
+    /// The cached object with this kind and key.
     #[must_use]
-    pub fn ingress(&self, key: &Key) -> Option<Resource> {
-        self.ingresses.rows.get(key).map(|row| row.object())
+    pub fn object(&self, kind: &str, key: &Key) -> Option<Resource> {
+        self.row(kind, key).map(Row::object)
     }
 
-    /// Whether an Ingress is deleted or being deleted.
+    /// Whether an owner is deleted or being deleted.
     pub(crate) fn is_deleted(&self, key: &OwnerKey) -> bool {
-        self.ingress(&key.key()).is_none_or(|ingress| ingress.is_deleting())
+        self.object(key.kind, &key.key()).is_none_or(|owner| owner.is_deleting())
     }
 
     /// The `resourceVersion` of every cached object of a kind.
     #[must_use]
     pub fn versions(&self, of: Watched) -> BTreeMap<Key, String> {
-        let rows = &self.store(of).rows;
-        rows.iter().map(|(key, row)| (key.clone(), row.version.to_string())).collect()
+        self.rows(of).map(|(key, row)| (key.clone(), row.version.to_string())).collect()
     }
 
     /// The current value of the change counter.
@@ -227,37 +222,38 @@ impl Index {
     /// The change counter at the last change to any Ingress or IngressClass.
     #[must_use]
     pub fn objects_changed(&self) -> u64 {
-        self.ingresses_changed.max(self.classes_changed)
+        self.owners_changed.max(self.classes_changed)
     }
 
     /// The change counter at the last change to this Ingress or to any IngressClass.
-    pub(crate) fn since(&self, key: &Key) -> u64 {
-        self.ingresses.rows.get(key).map_or(0, |row| row.changed).max(self.classes_changed)
+    pub(crate) fn since(&self, key: &OwnerKey) -> u64 {
+        self.row(key.kind, &key.key()).map_or(0, |row| row.changed).max(self.classes_changed)
     }
 
     /// Whether an Ingress is unchanged since the initial lists completed.
-    pub(crate) fn is_unchanged_since_start(&self, key: &Key) -> bool {
-        self.ingresses.rows.get(key).is_some_and(|row| row.changed <= self.first)
+    pub(crate) fn is_unchanged_since_start(&self, key: &OwnerKey) -> bool {
+        self.row(key.kind, &key.key()).is_some_and(|row| row.changed <= self.first)
     }
 
     /// Caches a version of an object and queues the reconciles that it affects.
     pub fn take(&mut self, of: Watched, mut object: Resource, source: Source, wakes: &mut Wakes) {
-        if of == Watched::Ingress {
-            protection::correct(&mut object.metadata, self.deletion_guards);
+        let from = RouteSource::of(of.kind);
+        if let Some(from) = from {
+            (from.correct)(&mut object.metadata, self.deletion_guards);
         }
         let key = object.key();
         let count = self.changes + 1;
-        match self.store_mut(of).apply(object, source, count) {
+        match self.store_mut(of).apply(of, object, source, count) {
             StoreChange::Nothing => {}
-            StoreChange::Aside if of == Watched::Ingress && !matches!(source, Source::Own(_)) => {
-                wakes.push(Projection::IngressObject.member(key));
+            StoreChange::Aside if of.role == Role::Owner && !matches!(source, Source::Own(_)) => {
+                wakes.extend(from.map(|from| from.member(&key)));
                 // Any edit retries a tunnel that could not be taken, since its rules may have been removed by hand.
                 let refused =
                     self.served.iter().filter(|(_, one)| matches!(one.taken, TunnelOwnership::No(_)));
                 refused.for_each(|(source, _)| self.wake_rules_of(source, wakes));
             }
             StoreChange::Aside => {}
-            StoreChange::Content => self.changed(of, &key, wakes),
+            StoreChange::Content => self.changed(of.role, of.kind, &key, wakes),
         }
     }
 
@@ -271,7 +267,7 @@ impl Index {
         let attempts: Vec<Attempt> =
             labels.into_iter().flat_map(|labels| on_namespace(name, labels)).collect();
         if self.namespaces.remove(name).unwrap_or_default() != attempts {
-            self.changed(Watched::Class, &Key::new("", name), wakes);
+            self.changed(Role::Class, "Namespace", &Key::new("", name), wakes);
         }
         self.namespaces.extend((!attempts.is_empty()).then(|| (name.to_owned(), attempts)));
     }
@@ -279,7 +275,7 @@ impl Index {
     /// Removes a deleted object and queues the reconciles that it affects.
     pub fn take_deletion(&mut self, of: Watched, key: &Key, uid: Option<&str>, wakes: &mut Wakes) {
         if self.store_mut(of).delete(key, uid) {
-            self.changed(of, key, wakes);
+            self.changed(of.role, of.kind, key, wakes);
         }
     }
 
@@ -293,33 +289,32 @@ impl Index {
     pub fn take_list(&mut self, of: Watched, held: &BTreeSet<Key>, wakes: &mut Wakes) {
         let was_synced = self.is_synced();
         for key in self.store_mut(of).listed(held) {
-            self.changed(of, &key, wakes);
+            self.changed(of.role, of.kind, &key, wakes);
         }
         if !was_synced && self.is_synced() {
             self.first = self.changes;
         }
     }
 
-    fn changed(&mut self, of: Watched, key: &Key, wakes: &mut Wakes) {
+    fn changed(&mut self, role: Role, kind: &str, key: &Key, wakes: &mut Wakes) {
         self.changes += 1;
-        match of {
-            Watched::Ingress => {
-                self.ingresses_changed = self.changes;
-                wakes.push(Projection::IngressObject.member(key.clone()));
-                if self.ingresses.rows.get(key).is_some_and(|row| !row.is_prepared) {
+        match role {
+            Role::Owner => {
+                self.owners_changed = self.changes;
+                wakes.extend(RouteSource::of(kind).map(|from| from.member(key)));
+                if self.row(kind, key).is_some_and(|row| !row.is_prepared) {
                     // An Ingress is not served until it has the finalizer. Adding it is another change, which queues
                     // the rules.
                     return;
                 }
             }
-            Watched::Class => {
+            Role::Class => {
                 self.classes_changed = self.changes;
-                self.wake_every_ingress(wakes);
+                self.wake_every_owner(wakes);
             }
-            Watched::Service => {
-                let naming = self.ingresses.rows.iter().filter(|(_, row)| row.services.contains(key));
-                let naming: Wakes =
-                    naming.map(|(key, _)| Projection::IngressObject.member(key.clone())).collect();
+            Role::Backend => {
+                let naming = self.owners().filter(|(.., row)| row.services.contains(key));
+                let naming: Wakes = naming.map(|(from, key, _)| from.member(key)).collect();
                 if naming.is_empty() {
                     return;
                 }
@@ -365,24 +360,18 @@ impl Index {
     }
 
     /// Queues every Ingress that is not known to be in sync, plus those in `others`.
-    pub(crate) fn wake_ingresses(&self, others: impl IntoIterator<Item = OwnerKey>, wakes: &mut Wakes) {
-        let open = |key: &&Key| {
-            let settled = self.told.get(&OwnerKey::ingress((*key).clone())).and_then(|told| told.settled);
-            settled.is_none_or(|settled| settled < self.since(key))
-        };
-        let open: BTreeSet<Key> = self
-            .ingresses
-            .rows
-            .keys()
-            .filter(open)
-            .cloned()
-            .chain(others.into_iter().map(|owner| owner.key()))
-            .collect();
-        wakes.extend(open.into_iter().map(|key| Projection::IngressObject.member(key)));
+    pub(crate) fn wake_owners(&self, others: impl IntoIterator<Item = OwnerKey>, wakes: &mut Wakes) {
+        let open = self.owners().filter_map(|(from, key, row)| {
+            let key = from.key(key.clone());
+            let settled = self.reported.get(&key).and_then(|reported| reported.settled);
+            (settled < Some(row.changed.max(self.classes_changed))).then_some(key)
+        });
+        let open: BTreeSet<OwnerKey> = open.chain(others).collect();
+        wakes.extend(open.iter().filter_map(member_of));
     }
 
     /// Queues every Ingress, for changes that can affect all of them, such as the set of tunnels.
-    pub(crate) fn wake_every_ingress(&self, wakes: &mut Wakes) {
-        wakes.extend(self.ingresses.rows.keys().map(|key| Projection::IngressObject.member(key.clone())));
+    pub(crate) fn wake_every_owner(&self, wakes: &mut Wakes) {
+        wakes.extend(self.owners().map(|(from, key, _)| from.member(key)));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinds::names::ingress::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
 use kinds::{Key, Resource};
 
 use crate::MemberId;

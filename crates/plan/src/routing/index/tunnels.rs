@@ -6,17 +6,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::last_sync::{LastRulesSync, TunnelOwnership};
-use super::view::json;
 use super::{CachedToken, Index, Resources, Wakes, account_kind};
 use crate::MemberId;
 use crate::model::snapshot::{Claim, Lookup};
 use crate::model::unit::Projection;
 use crate::routing::acts::OwnedTunnel;
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::source::ingress::class::of_class;
-use crate::routing::source::ingress::objects::IngressClass;
-use crate::routing::{DefaultTunnel, DefaultTunnelAccess, Notice, Selection};
-use kinds::names::ingress::PARAMETERS_KIND;
+use crate::routing::source::{CLASS, CLASSES, OWNERS, class_tunnels};
+use crate::routing::{DefaultTunnel, DefaultTunnelAccess, Notice};
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource, names};
 
 /// Identifies a tunnel by how it is configured.
@@ -29,7 +27,7 @@ pub enum TunnelSource {
 }
 
 impl TunnelSource {
-    /// The source for the key of an `IngressTunnel` unit. Only the default tunnel's key has no namespace.
+    /// The source for the key of a [`Projection::Tunnel`] unit. Only the default tunnel's key has no namespace.
     pub(crate) fn at(place: &Key) -> Self {
         if place.namespace.is_empty() { Self::Default } else { Self::Tunnel(place.clone()) }
     }
@@ -154,7 +152,7 @@ impl Index {
             woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
             return;
         }
-        let named = self.named();
+        let named = class_tunnels(&self.classes(), &self.config.sources);
         let (mut leads, mut served) = (BTreeMap::new(), BTreeSet::from([TunnelSource::Default]));
         let mut default_tunnel = BTreeSet::new();
         for MemberId { key, .. } in cache.all(PARAMETERS_KIND) {
@@ -199,7 +197,7 @@ impl Index {
         woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
         if is_news {
             self.wake_retaining_tunnels(wakes);
-            self.wake_every_ingress(wakes);
+            self.wake_every_owner(wakes);
         }
     }
 
@@ -222,9 +220,9 @@ impl Index {
         (served.is_named, served.may_be_ours) = (true, !matches!(flags.access, DefaultTunnelAccess::Unsaid));
         // Keep an error from the last reconcile until the next one.
         let is_awaited = is_awaited(cache, &flags.access);
-        let is_told = (failure.is_none() || served.failure == failure) && served.is_awaited == is_awaited;
+        let is_reported = (failure.is_none() || served.failure == failure) && served.is_awaited == is_awaited;
         served.is_awaited = is_awaited;
-        if !is_new && served.account == account && is_told {
+        if !is_new && served.account == account && is_reported {
             return BTreeSet::new();
         }
         if served.account != account && served.tunnel.is_some() {
@@ -232,18 +230,6 @@ impl Index {
         }
         (served.account, served.failure) = (account, failure);
         BTreeSet::from([TunnelSource::Default])
-    }
-
-    /// The Tunnels referenced by this controller's IngressClasses.
-    fn named(&self) -> BTreeSet<Key> {
-        let tunnel = |(key, class): (&Key, Resource)| {
-            let class = IngressClass::read(&json(&class)).ok()?;
-            match of_class(&key.name, &class, &self.config.controller_class) {
-                Selection::Tunnel(tunnel) => Some(tunnel),
-                _ => None,
-            }
-        };
-        self.classes().filter_map(tunnel).collect()
     }
 
     /// Whether a Tunnel resource refers to the default tunnel. Until the default tunnel's ID is known, a matching name
@@ -287,10 +273,10 @@ impl Index {
     #[must_use]
     pub fn owner(&self, tunnel: &str, cache: &dyn Resources) -> Lookup<String> {
         let default_tunnel =
-            |name: &str| Lookup::Found(format!("Ingresses use tunnel {name}, which is the default tunnel"));
+            |name: &str| Lookup::Found(format!("{OWNERS} use tunnel {name}, which is the default tunnel"));
         match (self.source_of(tunnel), &self.config.flags) {
             (Some(TunnelSource::Tunnel(key)), _) => {
-                Lookup::Found(format!("Ingresses use Tunnel {key}, which an IngressClass references"))
+                Lookup::Found(format!("{OWNERS} use Tunnel {key}, which an {CLASS} references"))
             }
             (Some(TunnelSource::Default), Some(flags)) => default_tunnel(&flags.name),
             (None, Some(flags)) if self.is_claimed_by_name(tunnel, &flags.name, cache) => {
@@ -298,7 +284,7 @@ impl Index {
             }
             // The Tunnels that classes reference are unknown until the caches are synced.
             (None, _) if self.leads.is_none() && cache.has_kinds() => {
-                Lookup::Unknown("the IngressClasses have not been listed yet".to_owned())
+                Lookup::Unknown(format!("the {CLASSES} have not been listed yet"))
             }
             (Some(TunnelSource::Default) | None, _) => Lookup::Missing,
         }
@@ -333,7 +319,7 @@ impl Index {
             (TunnelSource::Default, Some(flags)) => Key::new("", flags.name.clone()),
             (TunnelSource::Default, None) => return,
         };
-        wakes.push(Projection::IngressTunnel.member(place));
+        wakes.push(Projection::Tunnel.member(place));
     }
 
     /// Queues the reconcile that recreates a tunnel which is missing in Cloudflare.

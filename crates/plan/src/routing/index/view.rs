@@ -11,31 +11,28 @@ use super::tunnels::{ManagedTunnel, TunnelSource};
 use crate::OwnerKey;
 use crate::model::snapshot::Lookup;
 use crate::protective::on_class;
-use crate::routing::backend::Services;
-use crate::routing::exposure::{HoldReason, IngressState};
+use crate::routing::backend::{SERVICE, Services};
+use crate::routing::exposure::{HoldReason, OwnerState};
 use crate::routing::host_ownership::{self, HostOwnership};
 use crate::routing::observation::{is_frozen, is_observed};
-use crate::routing::source::ingress::class::{ClassNames, Classes};
-use crate::routing::source::ingress::objects::{Ingress, IngressClass, Service};
-use crate::routing::source::ingress::protection;
-use crate::routing::{ExposedIngress, ExposureContext, Notice, Selection, expose, select};
+use crate::routing::source::{RouteSource, Selection};
+use crate::routing::{Exposed, ExposureContext, Notice, parse, protection};
 use kinds::cloudflared::PathExpression;
-use kinds::names::ingress::ALLOWED_NAMESPACES;
+use kinds::names::ALLOWED_NAMESPACES;
 use kinds::{Key, Resource};
-use serde_json::Value;
 
 /// An Ingress that is served or held, with its tunnel.
 #[derive(Clone, Debug)]
 pub(crate) struct Routed {
     /// `None` if the tunnel cannot be determined. The Ingress's rules are then kept in every tunnel.
     pub(crate) source: Option<TunnelSource>,
-    pub(crate) exposed: ExposedIngress,
+    pub(crate) exposed: Exposed,
 }
 
 impl Routed {
     /// Whether the Ingress has kflare's finalizer, and so may have rules or records in Cloudflare.
     pub(crate) fn is_prepared(&self) -> bool {
-        self.exposed.standing != IngressState::Held(HoldReason::MissingFinalizer)
+        self.exposed.standing != OwnerState::Held(HoldReason::MissingFinalizer)
     }
 }
 
@@ -53,7 +50,7 @@ pub(crate) struct RoutingView {
     /// Ingresses that have kflare's finalizer but should no longer be served, with their hosts.
     pub(crate) released: BTreeMap<OwnerKey, BTreeSet<String>>,
     /// The released Ingresses that are being deleted. Their rules are not retained on behalf of another, held Ingress.
-    deleted: Vec<ExposedIngress>,
+    deleted: Vec<Exposed>,
     /// The hosts of released Ingresses that are being deleted but retain their CNAMEs.
     pub(crate) retained: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the Ingresses that set it.
@@ -80,24 +77,27 @@ impl Index {
 
     /// Like [`Self::view`], but every Ingress keeps the hosts of other namespaces.
     pub(crate) fn view_without_host_ownership(&self) -> Option<RoutingView> {
-        self.view_of(self.ingresses.rows.iter())
+        self.view_of(self.owners())
     }
 
     /// Assigns one Ingress to a tunnel. Conflicts with other Ingresses are not applied.
-    pub(crate) fn view_of_one(&self, key: &Key) -> Option<RoutingView> {
-        self.view_of(self.ingresses.rows.get_key_value(key).into_iter())
+    pub(crate) fn view_of_one(&self, from: &RouteSource, key: &Key) -> Option<RoutingView> {
+        self.view_of(self.row(from.owner.kind, key).map(|row| (from, key, row)).into_iter())
     }
 
-    pub(crate) fn view_of<'r>(
+    pub(crate) fn view_of<'s, 'r>(
         &self,
-        rows: impl Iterator<Item = (&'r Key, &'r Row)> + Clone,
+        rows: impl Iterator<Item = (&'s RouteSource, &'r Key, &'r Row)> + Clone,
     ) -> Option<RoutingView> {
         if !self.is_synced() {
             return None;
         }
-        let named = rows.clone().flat_map(|(_, row)| row.services.iter());
-        let services: Services =
-            named.map(|key| (key.clone(), look_up(&self.services.rows, key, Service::read))).collect();
+        let service = |key| match self.object(SERVICE.kind, key) {
+            Some(service) => parse::spec(&service).map_or_else(Lookup::Unknown, Lookup::Found),
+            None => Lookup::Missing,
+        };
+        let named = rows.clone().flat_map(|(.., row)| row.services.iter());
+        let services: Services = named.map(|key| (key.clone(), service(key))).collect();
         let around = ExposureContext {
             services: &services,
             connector: self.config.connector.as_ref(),
@@ -106,25 +106,23 @@ impl Index {
                 PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
             },
         };
-        let (mut view, mut classes) =
-            (RoutingView { at: self.changes, ..RoutingView::default() }, Classes::new());
-        let on_classes: BTreeMap<&str, Vec<_>> = self
-            .classes()
-            .map(|(key, class)| (key.name.as_str(), on_class(&class.metadata).collect()))
-            .collect();
-        for (key, row) in rows {
-            let (key, mut object) = (&OwnerKey::ingress(key.clone()), row.object());
-            let of_class = object.spec_str("/ingressClassName").and_then(|name| on_classes.get(name));
-            for attempt in of_class.into_iter().chain(self.namespaces.get(&key.namespace)).flatten() {
-                protection::inherit(&mut object.metadata, attempt, self.deletion_guards);
+        let (mut view, classes) =
+            (RoutingView { at: self.changes, ..RoutingView::default() }, self.classes());
+        for (from, key, row) in rows {
+            let (key, mut object, kind) = (from.key(key.clone()), row.object(), from.class.kind);
+            let its = (from.references)(&object, from.class).into_iter();
+            let on_classes =
+                its.filter_map(|key| classes.get(&(kind, key))).flat_map(|one| on_class(kind, &one.metadata));
+            for attempt in on_classes.chain(self.namespaces.get(&key.namespace).cloned().unwrap_or_default())
+            {
+                protection::inherit(&mut object.metadata, &attempt, self.deletion_guards);
             }
-            if let Some(name) = object.spec_str("/ingressClassName") {
-                let read = || look_up(&self.classes.rows, &Key::new("", name), IngressClass::read);
-                classes.entry(name.to_owned()).or_insert_with(read);
+            let selection = (from.select)(&object, &classes, &self.config.sources);
+            if let Selection::Tunnel(tunnel) = &selection {
+                view.class_tunnels.insert(key.clone(), tunnel.clone());
             }
-            view.add((key, &object, row.is_prepared), &classes, self, &around);
-            view.grants
-                .extend(object.annotation(ALLOWED_NAMESPACES).map(|list| (key.clone(), list.to_owned())));
+            view.add(from, &object, selection, self, &around);
+            view.grants.extend(object.annotation(ALLOWED_NAMESPACES).map(|list| (key, list.to_owned())));
         }
         for held in view.exposed.iter_mut().filter(|one| one.exposed.is_held()) {
             held.exposed.known_rules.clone_from(&self.replaced_rules);
@@ -134,129 +132,96 @@ impl Index {
     }
 }
 
-fn look_up<T, E: ToString>(
-    rows: &BTreeMap<Key, Row>,
-    key: &Key,
-    read: impl Fn(&Value) -> Result<T, E>,
-) -> Lookup<T> {
-    match rows.get(key).map(|row| read(&json(&row.object()))) {
-        None => Lookup::Missing,
-        Some(Ok(object)) => Lookup::Found(object),
-        Some(Err(error)) => Lookup::Unknown(error.to_string()),
-    }
-}
-
-pub(crate) fn json(object: &Resource) -> Value {
-    serde_json::to_value(object).unwrap_or_default()
-}
-
 impl RoutingView {
     fn add(
         &mut self,
-        (key, object, is_prepared): (&OwnerKey, &Resource, bool),
-        classes: &Classes,
+        from: &RouteSource,
+        object: &Resource,
+        selection: Selection,
         index: &Index,
         around: &ExposureContext<'_>,
     ) {
-        let (json, config) = (json(object), &index.config);
-        let flags =
-            ClassNames { ingress_class: &config.ingress_class, controller_class: &config.controller_class };
-        let selection = match Ingress::read(&json) {
-            Ok(ingress) => select(&ingress, classes, flags),
-            // The Ingress cannot be parsed, so only the finalizer shows that kflare manages it.
-            Err(_) if is_prepared => Selection::Unknown(String::new()),
-            Err(_) => return,
+        let (is_prepared, is_class_gone) = (from.is_prepared(object), selection == Selection::ClassMissing);
+        let is_unsaid = index.is_unsaid() && selection == Selection::DefaultTunnel;
+        let destination = index.follow(from, selection);
+        // Unless the class selects kflare, only the finalizer shows that kflare manages the owner.
+        if !is_prepared && !matches!(destination, Destination::To(_) | Destination::Nowhere(_)) {
+            return;
+        }
+        let exposed = (from.expose)(object, around);
+        let before = index.previous_tunnel(&exposed, None).cloned();
+        let is_others = match destination {
+            Destination::Others => before.is_none(),
+            Destination::Away => !is_class_gone && index.is_of_another_installation(object, &exposed),
+            _ => false,
         };
-        if let Selection::Tunnel(tunnel) = &selection {
-            self.class_tunnels.insert(key.clone(), tunnel.clone());
+        if is_others {
+            return;
         }
-        let is_class_gone = object
-            .spec_str("/ingressClassName")
-            .is_some_and(|class| classes.get(class) == Some(&Lookup::Missing));
-        // Pausing takes precedence: the Ingress keeps its rules and records whatever happens to its class.
+        // Pausing takes precedence: the owner keeps its rules and records whatever happens to its class.
         if is_prepared && is_frozen(|key| object.annotation(key)) {
-            // The exception is an Ingress that another controller serves.
-            let exposed = expose(&json, around);
-            let is_others = match selection {
-                Selection::Flags => config.flags.is_none() && index.before(&exposed).is_none(),
-                Selection::Foreign => !is_class_gone && index.is_of_another_installation(object, &exposed),
-                _ => false,
-            };
-            if !is_others {
-                self.exposed.push(Routed { source: None, exposed });
-            }
+            return self.hold(exposed);
+        }
+        // An observed owner that no tunnel has served has nothing to keep, and must not hold up others of its hosts.
+        if is_observed(object) && !exposed.was_served_elsewhere(None) {
             return;
         }
-        // An observed Ingress that no tunnel has served has nothing to keep, and must not hold up others of its hosts.
-        if is_observed(object) && !expose(&json, around).was_served_elsewhere(None) {
-            return;
-        }
-        let leaves = index.is_unsaid()
-            && selection == Selection::Flags
-            && index.before(&expose(&json, around)).is_some();
-        match if leaves { Destination::Others } else { index.follow(selection) } {
-            Destination::To(_) if object.is_deleting() && !is_prepared => {}
-            Destination::To(source) => {
-                let exposed = expose(&json, around);
-                let exposed = if is_prepared { exposed } else { exposed.without_finalizer() };
-                self.lead(exposed, source, index);
+        match if is_unsaid && before.is_some() { Destination::Others } else { destination } {
+            Destination::To(source) if is_prepared => self.lead(from, exposed, source, index),
+            Destination::To(_) if object.is_deleting() => {}
+            Destination::To(source) => self.lead(from, exposed.without_finalizer(), source, index),
+            Destination::Unknown(None) => self.hold(exposed),
+            Destination::Unknown(Some(why)) => self.hold(exposed.without_class(why)),
+            Destination::Others if !is_prepared => {}
+            Destination::Others => {
+                self.left_for_other_controller.extend(before);
+                self.release(exposed, object.is_deleting());
             }
-            Destination::Unknown(why) if is_prepared => {
-                let exposed = expose(&json, around);
-                let exposed = if why.is_empty() { exposed } else { exposed.without_class(why) };
-                self.exposed.push(Routed { source: None, exposed });
-            }
-            Destination::Others if is_prepared => {
-                if let Some(old) = index.before(&expose(&json, around)) {
-                    self.left_for_other_controller.insert(old);
-                    self.release(key, &json, around, is_prepared);
-                }
-            }
-            Destination::Unknown(_) | Destination::Others => {}
             Destination::Nowhere(why) => {
-                self.apart.push((key.clone(), Notice::NoTunnel(why)));
-                if object.is_deleting() {
-                    self.release(key, &json, around, is_prepared);
+                self.apart.push((exposed.owner.key.clone(), Notice::NoTunnel(from.owner.kind, why)));
+                if is_prepared && object.is_deleting() {
+                    self.release(exposed, true);
                 } else if is_prepared {
                     // The Tunnel may be created after its class, or its name may be misspelt. Keep the hosts in both
                     // cases.
-                    let exposed = expose(&json, around).without_tunnel();
-                    self.exposed.push(Routed { source: index.before(&exposed), exposed });
+                    self.exposed.push(Routed { source: before, exposed: exposed.without_tunnel() });
                 }
             }
             Destination::Away => {
-                self.is_class_gone |= is_prepared && is_class_gone;
-                if is_prepared
-                    && (is_class_gone || !index.is_of_another_installation(object, &expose(&json, around)))
-                {
-                    self.release(key, &json, around, is_prepared);
-                }
+                self.is_class_gone |= is_class_gone;
+                self.release(exposed, object.is_deleting());
             }
         }
+    }
+
+    /// Keeps an owner's rules in every tunnel.
+    fn hold(&mut self, exposed: Exposed) {
+        self.exposed.push(Routed { source: None, exposed });
     }
 
     /// Assigns an Ingress to its class's tunnel. It stays on its previous tunnel if the new one is not usable yet or is
     /// being deleted.
-    fn lead(&mut self, exposed: ExposedIngress, source: TunnelSource, index: &Index) {
+    fn lead(&mut self, from: &RouteSource, exposed: Exposed, source: TunnelSource, index: &Index) {
         let served = index.of(&source);
         if let TunnelSource::Tunnel(tunnel) = &source
-            && exposed.standing == IngressState::Served
+            && exposed.standing == OwnerState::Served
             && let Some(going) = served.filter(|served| served.is_going)
             && exposed.was_served_elsewhere(going.tunnel.as_ref().map(|tunnel| tunnel.id.as_str()))
         {
             // The tunnel's delete request may already be in flight. Freeze any partial move, in both tunnels.
             let why = format!(
-                "the IngressClass references Tunnel {tunnel}, which is being deleted, so the hosts are not moved; use another class or Tunnel"
+                "the {} references Tunnel {tunnel}, which is being deleted, so the hosts are not moved; use another class or Tunnel",
+                from.class.kind
             );
-            self.apart.push((exposed.owner.key.clone(), Notice::NoTunnel(why)));
-            self.exposed.push(Routed { source: None, exposed: exposed.without_tunnel() });
-            return;
+            self.apart.push((exposed.owner.key.clone(), Notice::NoTunnel(from.owner.kind, why)));
+            return self.hold(exposed.without_tunnel());
         }
-        let old = if served.and_then(ManagedTunnel::ours).is_some() { None } else { index.before(&exposed) };
+        let is_usable = served.and_then(ManagedTunnel::ours).is_some();
+        let old = index.previous_tunnel(&exposed, None).filter(|_| !is_usable).cloned();
         let routed = match (&exposed.standing, old) {
             // Its class may have referenced another tunnel when its rules and records were written.
-            (IngressState::Held(HoldReason::BadAnnotation), _) => Routed { source: None, exposed },
-            (IngressState::Served, Some(old)) => {
+            (OwnerState::Held(HoldReason::BadAnnotation), _) => Routed { source: None, exposed },
+            (OwnerState::Served, Some(old)) => {
                 let why = served.and_then(ManagedTunnel::blocking_notice);
                 self.apart.extend(why.map(|why| (exposed.owner.key.clone(), why)));
                 Routed { source: Some(old), exposed: exposed.without_tunnel() }
@@ -268,31 +233,25 @@ impl RoutingView {
 
     /// Schedules the removal of an Ingress's rules and records, unless it is held. An invalid annotation blocks this
     /// only for an Ingress that is being deleted, because the annotation may be its deletion policy.
-    fn release(&mut self, key: &OwnerKey, json: &Value, around: &ExposureContext<'_>, is_prepared: bool) {
-        if !is_prepared {
-            return;
-        }
-        let exposed = expose(json, around);
-        let is_deleting = !json["metadata"]["deletionTimestamp"].is_null();
+    fn release(&mut self, exposed: Exposed, is_deleting: bool) {
         if exposed.is_held()
-            && (is_deleting || exposed.standing != IngressState::Held(HoldReason::BadAnnotation))
+            && (is_deleting || exposed.standing != OwnerState::Held(HoldReason::BadAnnotation))
         {
-            self.exposed.push(Routed { source: None, exposed });
-            return;
+            return self.hold(exposed);
         }
-        let hosts = exposed.hosts.clone().unwrap_or_default();
-        if exposed.standing == IngressState::Going {
+        let (key, hosts) = (exposed.owner.key.clone(), exposed.hosts.clone().unwrap_or_default());
+        if exposed.standing == OwnerState::Going {
             if exposed.retains {
                 self.retained.extend(hosts.iter().cloned());
             }
             self.deleted.push(exposed);
         }
-        self.released.insert(key.clone(), hosts);
+        self.released.insert(key, hosts);
     }
 
     /// The Ingresses assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, Ingresses of
     /// other tunnels are included too, so that their rules are not mistaken for the held one's.
-    pub(crate) fn through(&self, source: &TunnelSource) -> Vec<ExposedIngress> {
+    pub(crate) fn through(&self, source: &TunnelSource) -> Vec<Exposed> {
         let (its, others): (Vec<&Routed>, Vec<&Routed>) =
             self.exposed.iter().partition(|one| one.source.as_ref().is_none_or(|one| one == source));
         let is_any_held = its.iter().any(|one| one.exposed.is_held() && one.is_prepared());
@@ -312,44 +271,40 @@ enum Destination {
     Away,
     /// The class resolves to no tunnel, for this reason.
     Nowhere(String),
-    /// The tunnel cannot be determined yet, for this reason.
-    Unknown(String),
+    /// The tunnel cannot be determined yet. The reason is that of [`Selection::Unknown`].
+    Unknown(Option<String>),
 }
 
 impl Index {
-    /// The tunnel that the Ingress's status address points to, if kflare owns it.
-    fn before(&self, exposed: &ExposedIngress) -> Option<TunnelSource> {
-        self.previous_tunnel(exposed, None).cloned()
-    }
-
     /// Whether the finalizer on an Ingress of another class may be that of another kflare installation, which uses the
     /// same name for it. Until the Ingress has an address, that is assumed unless this process has served it.
-    fn is_of_another_installation(&self, object: &Resource, exposed: &ExposedIngress) -> bool {
-        if let Some(is_ours) = self.told.get(&exposed.owner.key).and_then(|told| told.is_ours) {
+    fn is_of_another_installation(&self, object: &Resource, exposed: &Exposed) -> bool {
+        if let Some(is_ours) = self.reported.get(&exposed.owner.key).and_then(|reported| reported.is_ours) {
             return !is_ours;
         }
         let mut tunnels = self
             .served
             .values()
             .flat_map(|served| served.tunnel.iter().map(|tunnel| &tunnel.id).chain(&served.deleted_tunnels));
-        let is_unclaimed = object.status["loadBalancer"]["ingress"][0].is_null() && !object.is_deleting();
+        let is_unclaimed = exposed.address.is_none() && !object.is_deleting();
         is_unclaimed
             || exposed.was_served_elsewhere(None) && !tunnels.any(|id| exposed.was_served_through(id))
     }
 
-    fn follow(&self, selection: Selection) -> Destination {
+    fn follow(&self, from: &RouteSource, selection: Selection) -> Destination {
         match selection {
-            Selection::Flags if self.config.flags.is_some() => Destination::To(TunnelSource::Default),
-            Selection::Flags => Destination::Others,
-            Selection::Foreign => Destination::Away,
+            Selection::DefaultTunnel if self.config.flags.is_some() => Destination::To(TunnelSource::Default),
+            Selection::DefaultTunnel => Destination::Others,
+            Selection::Foreign | Selection::ClassMissing => Destination::Away,
             Selection::NoTunnel(why) => Destination::Nowhere(why),
             Selection::Unknown(why) => Destination::Unknown(why),
             Selection::Tunnel(tunnel) => match self.leads.as_ref().map(|leads| leads.get(&tunnel)) {
                 Some(Some(source)) => Destination::To(source.clone()),
                 Some(None) => Destination::Nowhere(format!(
-                    "the IngressClass references Tunnel {tunnel}, which does not exist; create it, and check that --controllers includes resources and that kflare watches it"
+                    "the {} references Tunnel {tunnel}, which does not exist; create it, and check that --controllers includes resources and that kflare watches it",
+                    from.class.kind
                 )),
-                None => Destination::Unknown(format!("Tunnel {tunnel} has not been listed yet")),
+                None => Destination::Unknown(Some(format!("Tunnel {tunnel} has not been listed yet"))),
             },
         }
     }

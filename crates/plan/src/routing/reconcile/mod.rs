@@ -1,19 +1,19 @@
 //! Decides every step of an Ingress reconcile: what to read, what to send, and what to report.
 //!
 //! # Flow
-//! The operator calls [`Reconcile::decide`] and performs the [`Step`] that it returns. It passes the answer to a read to
-//! [`Observed::fold`] and the outcome of a write to [`Reconcile::absorb`], then decides again. [`Reconcile::report`] ends
+//! The operator calls [`Reconcile::decide`] and performs the [`NextStep`] that it returns. It passes the answer to a read to
+//! [`Answers::fold`] and the outcome of a write to [`Reconcile::absorb`], then decides again. [`Reconcile::report`] ends
 //! the reconcile. Each call updates the [`Index`] and collects its [`Effects`], including the units to queue.
 //!
 //! | Unit | One per | Module | Job |
 //! |---|---|---|---|
-//! | `IngressTunnel` | tunnel | `tunnel` | Finds or creates the default tunnel; releases unused Tunnels |
+//! | `Tunnel` | tunnel | `tunnel` | Finds or creates the default tunnel; releases unused Tunnels |
 //! | `HostZones` | account | `zones` | Lists the account's zones |
 //! | `TunnelRules` | tunnel | `rules`, `takeover` | Replaces the tunnel's list of rules |
 //! | `HostRecords` | zone | `records`, `batches` | Writes the CNAME and ownership TXT record of each host |
-//! | `IngressObject` | Ingress | `status`, `progress`, `remains` | Writes the finalizer, the address and Events |
+//! | `Owner` | owner | `status`, `progress`, `remains` | Writes the finalizer, the address and Events |
 //!
-//! A unit asks [`Observed`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
+//! A unit asks [`Answers`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
 //! the unit runs again with the answer.
 
 mod batches;
@@ -31,14 +31,15 @@ mod zones;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 
 pub use self::error::ReconcileError;
-pub use self::observed::{Access, Answer, ClusterQuery, Endpoint, NO_CONFIGURATION, Observed, Query};
+pub use self::observed::{Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query};
 use super::index::tunnels::ManagedTunnel;
 use super::index::{Index, Moment, Resources, TunnelSource, Wakes};
 use super::mass_removal::Removal;
+use super::source::OWNER;
 use crate::audit::ChangeRecord;
 use crate::limits::{CATCH_UP_DELAY, CREATE_COMPLETES_WITHIN, PREDECESSOR_RECHECK, READS_MAY_LAG};
 use crate::model::unit::Projection;
@@ -46,7 +47,7 @@ use crate::{Act, Event, MemberId, NextCheck, Outcome, Request};
 
 /// The next step of a reconcile.
 #[derive(Debug)]
-pub enum Step {
+pub enum NextStep {
     /// Read this.
     Read(Query),
     /// Send this write.
@@ -55,26 +56,26 @@ pub enum Step {
     Done(Result<NextCheck, ReconcileError>),
 }
 
-impl<E: Into<ReconcileError>> From<E> for Step {
+impl<E: Into<ReconcileError>> From<E> for NextStep {
     fn from(error: E) -> Self {
         Self::Done(Err(error.into()))
     }
 }
 
 /// A value, or the step that must be performed instead of going on.
-pub type Flow<T> = Result<T, Step>;
+pub type Flow<T> = Result<T, NextStep>;
 
 /// Ends the reconcile from within a function that returns a value.
 const fn end<T>(next: NextCheck) -> Flow<T> {
-    Err(Step::Done(Ok(next)))
+    Err(NextStep::Done(Ok(next)))
 }
 
 fn send<T>(act: Act) -> Flow<T> {
-    Err(Step::Send(Box::new(act)))
+    Err(NextStep::Send(Box::new(act)))
 }
 
 /// The state that a reconcile decides from, other than its own reads.
-pub struct Context<'a> {
+pub struct UnitContext<'a> {
     /// The state of the Ingress controller.
     pub index: &'a mut Index,
     /// The cached resources.
@@ -96,7 +97,7 @@ pub struct Context<'a> {
 pub struct Effects {
     /// The entries for the change log.
     pub changes: Vec<ChangeRecord>,
-    /// The Events, each with its Ingress.
+    /// The Events for the owner being reconciled, each with its object.
     pub events: Vec<(Resource, Event)>,
     /// The warnings to log.
     pub warnings: Vec<String>,
@@ -111,44 +112,44 @@ pub struct Effects {
 /// The decisions of one kind of unit.
 trait Unit: Send {
     /// Returns when to reconcile again, or the step to perform first.
-    fn decide(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck>;
+    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck>;
 
     /// Applies the outcome of the last write.
-    fn absorb(&mut self, _: Outcome, _: &Observed, _: &mut Context<'_>) -> Flow<()> {
+    fn absorb(&mut self, _: Outcome, _: &Answers, _: &mut UnitContext<'_>) -> Flow<()> {
         Ok(())
     }
 
     /// See [`Reconcile::detach`].
-    fn detach(&mut self, _: &mut Context<'_>) -> Option<MemberId> {
+    fn detach(&mut self, _: &mut UnitContext<'_>) -> Option<MemberId> {
         None
     }
 
     /// Stores the result for the reconciles of Ingresses. May replace it.
-    fn report(&mut self, _: &mut Result<NextCheck, ReconcileError>, _: &mut Context<'_>) {}
+    fn report(&mut self, _: &mut Result<NextCheck, ReconcileError>, _: &mut UnitContext<'_>) {}
 }
 
 /// One reconcile of a unit of the Ingress controller, other than a connector.
 pub struct Reconcile {
     /// The answers to its reads so far.
-    pub observed: Observed,
+    pub observed: Answers,
     began: Moment,
     unit: Option<Box<dyn Unit>>,
     /// The step that beginning or the last write has already determined.
-    next: Option<Step>,
+    next: Option<NextStep>,
 }
 
 impl Reconcile {
     /// Takes the snapshot for a reconcile. Returns `None` for a connector that may run, which has its own steps.
-    pub fn begin(of: Projection, place: &Key, class: Class, cx: &mut Context<'_>) -> Option<Self> {
+    pub fn begin(of: Projection, place: &Key, class: Class, cx: &mut UnitContext<'_>) -> Option<Self> {
         fn boxed(unit: impl Unit + 'static) -> Box<dyn Unit> {
             Box::new(unit)
         }
         let unit = match of {
             _ if cx.index.is_passive() => end(NextCheck::Forget),
-            Projection::IngressTunnel => Ok(boxed(tunnel::Tunnel::new(place))),
+            Projection::Tunnel => Ok(boxed(tunnel::Tunnel::new(place))),
             // Acquiring the Lease queues the tunnels, which in turn queue this unit.
             _ if !cx.holds_old_lease => end(NextCheck::Wait),
-            Projection::IngressObject => Ok(boxed(status::Status::default())),
+            Projection::Owner(_) => Ok(boxed(status::Status::default())),
             _ if cx.index.rival.is_some() => end(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)),
             Projection::HostZones => zones::Zones::begin(&place.name, cx).map(boxed),
             Projection::TunnelRules => rules::Rules::begin(&place.name, class, cx).map(boxed),
@@ -156,22 +157,22 @@ impl Reconcile {
             Projection::Connector => return None,
         };
         let (unit, next) = unit.map_or_else(|step| (None, Some(step)), |unit| (Some(unit), None));
-        Some(Self { observed: Observed::new(of.member(place.clone()), class), began: cx.now, unit, next })
+        Some(Self { observed: Answers::new(of.member(place.clone()), class), began: cx.now, unit, next })
     }
 
     /// Returns the next step.
-    pub fn decide(&mut self, cx: &mut Context<'_>) -> Step {
+    pub fn decide(&mut self, cx: &mut UnitContext<'_>) -> NextStep {
         match (self.next.take(), &mut self.unit) {
             (Some(step), _) => step,
             (None, Some(unit)) => {
-                unit.decide(&self.observed, cx).map_or_else(|step| step, |next| Step::Done(Ok(next)))
+                unit.decide(&self.observed, cx).map_or_else(|step| step, |next| NextStep::Done(Ok(next)))
             }
-            (None, None) => Step::Done(Ok(NextCheck::Forget)),
+            (None, None) => NextStep::Done(Ok(NextCheck::Forget)),
         }
     }
 
     /// Applies the outcome of the write that `decide` returned.
-    pub fn absorb(&mut self, act: &Act, outcome: Outcome, cx: &mut Context<'_>) {
+    pub fn absorb(&mut self, act: &Act, outcome: Outcome, cx: &mut UnitContext<'_>) {
         if matches!(act.request, Request::Cloudflare { .. }) && may_land(&outcome) {
             cx.index.unanswered.insert(self.observed.member.clone(), cx.now);
         }
@@ -180,12 +181,16 @@ impl Reconcile {
 
     /// Restricts the reconcile to the write that is being sent, so that its unit can run again meanwhile. Returns its new
     /// name in the work queue, or `None` if the unit must wait for the write.
-    pub fn detach(&mut self, cx: &mut Context<'_>) -> Option<MemberId> {
+    pub fn detach(&mut self, cx: &mut UnitContext<'_>) -> Option<MemberId> {
         self.unit.as_mut()?.detach(cx)
     }
 
     /// Stores the result of the reconcile, and returns when to run the next one.
-    pub fn report(mut self, mut done: Result<NextCheck, ReconcileError>, cx: &mut Context<'_>) -> NextCheck {
+    pub fn report(
+        mut self,
+        mut done: Result<NextCheck, ReconcileError>,
+        cx: &mut UnitContext<'_>,
+    ) -> NextCheck {
         if let Some(unit) = &mut self.unit {
             unit.report(&mut done, cx);
         }
@@ -204,7 +209,7 @@ impl Reconcile {
 
     /// Schedules one more reconcile after a write that got no response. Such a write can take effect late and undo the
     /// work of a later reconcile, so the state is checked again once that is no longer possible.
-    fn after_unanswered(&self, next: NextCheck, cx: &mut Context<'_>) -> NextCheck {
+    fn after_unanswered(&self, next: NextCheck, cx: &mut UnitContext<'_>) -> NextCheck {
         const WINDOW: Duration = CREATE_COMPLETES_WITHIN.saturating_add(READS_MAY_LAG);
         let (index, member) = (&mut *cx.index, &self.observed.member);
         // The previous process may have exited with such a write in flight.
@@ -222,7 +227,7 @@ impl Reconcile {
         }
         if has_ended {
             index.wake_unreferenced_tunnels(cx.wakes);
-            index.wake_ingresses([], cx.wakes);
+            index.wake_owners([], cx.wakes);
         }
         match (next, until.map(|until| until.saturating_sub(cx.now))) {
             (NextCheck::Drift, Some(left)) => NextCheck::After(left, Class::Drift),
@@ -232,9 +237,9 @@ impl Reconcile {
     }
 }
 
-impl Context<'_> {
+impl UnitContext<'_> {
     /// Ends the reconcile while STRRL's ingress controller may still be writing.
-    fn wait_for_predecessor(&mut self, seen: &Observed) -> Flow<()> {
+    fn wait_for_predecessor(&mut self, seen: &Answers) -> Flow<()> {
         if self.index.config.flags.is_none() {
             // Without a default tunnel, STRRL's ingress controller serves other Ingresses and shares no tunnel with kflare.
             return Ok(());
@@ -249,10 +254,10 @@ impl Context<'_> {
         let rival = seen.cluster(ClusterQuery::Predecessor)?.as_str().map(str::to_owned);
         if self.index.rival != rival {
             self.effects.warnings.extend(rival.iter().map(|name| {
-                format!("STRRL's ingress controller is still running; Ingress changes are paused until Deployment {name} is scaled to 0")
+                format!("STRRL's ingress controller is still running; {OWNER} changes are paused until Deployment {name} is scaled to 0")
             }));
             self.index.rival.clone_from(&rival);
-            self.index.wake_ingresses([], self.wakes);
+            self.index.wake_owners([], self.wakes);
             self.index.wake_tunnels(self.wakes);
         }
         rival.map_or(Ok(()), |_| end(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)))
@@ -260,7 +265,7 @@ impl Context<'_> {
 
     /// Ends the reconcile unless a removal that no Ingress asked for may proceed. `at` is the change counter of the
     /// snapshot.
-    fn confirm(&mut self, removal: Option<&Removal>, at: u64, seen: &Observed) -> Flow<()> {
+    fn confirm(&mut self, removal: Option<&Removal>, at: u64, seen: &Answers) -> Flow<()> {
         // A preview works only from the objects that it was given, and a delay would not change its result.
         let removal = removal.filter(|_| !self.index.is_preview());
         if removal.is_some() && seen.cluster(ClusterQuery::IsCacheCurrent(at))? != true {

@@ -12,7 +12,7 @@ use cf_api::request::{Method, Request};
 use kinds::table::Paging;
 use serde_json::Value;
 
-use super::{Flow, ReconcileError, Step};
+use super::{Flow, NextStep, ReconcileError};
 use crate::model::read::ReadTarget;
 use crate::model::snapshot::ReadFault;
 use crate::routing::acts::{self, Writer};
@@ -97,7 +97,7 @@ pub struct Access {
 
 /// The answers that one reconcile has got.
 #[derive(Debug)]
-pub struct Observed {
+pub struct Answers {
     pub(super) member: MemberId,
     pub(super) class: Class,
     access: Option<Result<Access, ReconcileError>>,
@@ -105,7 +105,7 @@ pub struct Observed {
     cluster: BTreeMap<ClusterQuery, Result<Value, ReconcileError>>,
 }
 
-impl Observed {
+impl Answers {
     /// Starts without answers. Reads are charged to `class` of the API call budget.
     #[must_use]
     pub const fn new(member: MemberId, class: Class) -> Self {
@@ -123,7 +123,7 @@ impl Observed {
 
     /// The credentials of a tunnel.
     pub fn access(&self, source: &TunnelSource) -> Flow<&Access> {
-        let access = self.access.as_ref().ok_or_else(|| Step::Read(Query::Access(source.clone())))?;
+        let access = self.access.as_ref().ok_or_else(|| NextStep::Read(Query::Access(source.clone())))?;
         Ok(access.as_ref().map_err(Clone::clone)?)
     }
 
@@ -133,7 +133,7 @@ impl Observed {
     }
 
     pub(super) fn cluster(&self, query: ClusterQuery) -> Flow<&Value> {
-        let value = self.cluster.get(&query).ok_or(Step::Read(Query::Cluster(query)))?;
+        let value = self.cluster.get(&query).ok_or(NextStep::Read(Query::Cluster(query)))?;
         Ok(value.as_ref().map_err(Clone::clone)?)
     }
 
@@ -186,7 +186,7 @@ impl Observed {
             paging: page.map(Paging::Pages),
             class: self.class,
         };
-        Err(Step::Read(Query::Cloudflare(endpoint, Box::new(read))))
+        Err(NextStep::Read(Query::Cloudflare(endpoint, Box::new(read))))
     }
 
     fn unread(&self, response: &ReadResponse, doing: &str) -> ReconcileError {

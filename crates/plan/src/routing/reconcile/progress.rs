@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::routing::dns::host_notices;
 use crate::routing::dns::zone::{Zone, is_below, zone_of};
-use crate::routing::exposure::IngressState;
+use crate::routing::exposure::OwnerState;
 use crate::routing::index::last_sync::AccountZones;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::{ExposedIngress, Notice};
+use crate::routing::{Exposed, Notice};
 
 /// The keys whose values differ between two maps.
 pub(super) fn changed<K: Ord + Clone, V: PartialEq>(
@@ -92,13 +92,13 @@ impl Index {
         &self,
         view: &RoutingView,
         served: Option<&ManagedTunnel>,
-        one: &ExposedIngress,
+        one: &Exposed,
         since: u64,
     ) -> Vec<Notice> {
         let served = served.filter(|_| !one.is_held());
         let mut seen = served.map(|served| self.sync_notices(view, served, one, since)).unwrap_or_default();
         // An Ingress that is being deleted gets only the sync errors that block its deletion.
-        seen.retain(|notice| one.standing != IngressState::Going || matches!(notice, Notice::NotWritten(_)));
+        seen.retain(|notice| one.standing != OwnerState::Going || matches!(notice, Notice::NotWritten(_)));
         one.notices.iter().cloned().chain(seen).collect()
     }
 
@@ -107,14 +107,14 @@ impl Index {
         &self,
         view: &RoutingView,
         served: &ManagedTunnel,
-        one: &ExposedIngress,
+        one: &Exposed,
         since: u64,
     ) -> Vec<Notice> {
         if let Some(notice) = served.blocking_notice() {
             return vec![notice];
         }
         if let Some(tunnel) =
-            served.tunnel.as_ref().filter(|_| served.rules.is_deleted && one.standing == IngressState::Served)
+            served.tunnel.as_ref().filter(|_| served.rules.is_deleted && one.standing == OwnerState::Served)
         {
             return vec![Notice::TunnelDeleted(tunnel.name.clone())];
         }
@@ -144,7 +144,7 @@ impl Index {
         {
             let conflict = |zone: &Zone, host: &str| self.records.get(&zone.id)?.conflicts.get(host);
             let names = self.zone_names(account);
-            let told = host_notices(&desired_hosts, &names, conflict);
+            let reported = host_notices(&desired_hosts, &names, conflict);
             let tags = one
                 .options
                 .as_ref()
@@ -155,7 +155,7 @@ impl Index {
                 tags.is_some_and(|tags| !tags.is_empty()) && !facts.allows_tags() && is_its(&facts.zone)
             });
             notices.extend(untagged.map(|facts| Notice::TagsIgnored(facts.zone.name.clone())));
-            notices.extend(told.into_iter().map(|(_, notice)| notice));
+            notices.extend(reported.into_iter().map(|(_, notice)| notice));
         }
         notices
     }

@@ -7,15 +7,15 @@ use std::collections::BTreeSet;
 use kinds::Resource;
 use kinds::names::DELETION_POLICY;
 use kinds::names::connector::PREDECESSOR;
-use kinds::names::ingress::{DISABLE_DNS_MANAGEMENT, TUNNEL_DOMAIN};
+use kinds::names::routing::{DISABLE_DNS_MANAGEMENT, TUNNEL_DOMAIN};
 
-use super::{Context, Endpoint, Flow, Observed, records};
-use crate::OwnerKey;
+use super::{Answers, Endpoint, Flow, UnitContext, records};
 use crate::routing::dns::record::{LiveRecord, tunnel_target};
 use crate::routing::dns::zone::is_below;
 use crate::routing::index::last_sync::TunnelOwnership;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
+use crate::routing::source::RouteSource;
 use crate::routing::tunnel::retained::{LiveRule, namespace_of};
 use crate::routing::tunnel::rules::{live_rules, summary};
 
@@ -24,16 +24,17 @@ const ADVICE: &str = "delete it in Cloudflare, or set --adopt-tunnel-configurati
 
 /// Returns the reason why the finalizer must stay, if there is one. `view` holds only this Ingress.
 pub(super) fn find(
+    from: &RouteSource,
     object: &Resource,
     view: &RoutingView,
-    seen: &Observed,
-    cx: &Context<'_>,
+    seen: &Answers,
+    cx: &UnitContext<'_>,
 ) -> Flow<Option<String>> {
-    let (index, key) = (&*cx.index, OwnerKey::ingress(object.key()));
+    let (index, key) = (&*cx.index, from.key(object.key()));
     if !index.deletion_guards || object.annotation(DELETION_POLICY) == Some("retain") {
         return Ok(None);
     }
-    let address = object.status_str("/loadBalancer/ingress/0/hostname").unwrap_or_default();
+    let address = (from.address)(object).unwrap_or_default();
     let has_served =
         |one: &ManagedTunnel| one.tunnel.as_ref().is_some_and(|one| tunnel_target(&one.id) == address);
     let last_used = index.served.iter().find(|(_, one)| has_served(one)).map(|(source, _)| source);
@@ -43,7 +44,7 @@ pub(super) fn find(
                 && (index.scope.has_selector || index.scope.excludes(&tunnel.namespace))
         });
         return Ok(hidden.map(|tunnel| {
-            format!("Tunnel {tunnel} may still serve this Ingress; include it in --watch-namespaces and --watch-selector")
+            format!("Tunnel {tunnel} may still serve this {}; include it in --watch-namespaces and --watch-selector", key.kind)
         }));
     };
     let Some(ManagedTunnel {

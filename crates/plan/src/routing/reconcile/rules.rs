@@ -12,12 +12,12 @@ use kinds::cloudflared::Configuration;
 use kinds::names::TUNNEL_TAKEN;
 use serde_json::{Value, json};
 
-use super::{Context, Endpoint, Flow, Observed, ReconcileError, Unit, end, may_land, send, takeover};
+use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end, may_land, send, takeover};
 use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
 use crate::routing::acts::OwnedTunnel;
 use crate::routing::backend::UNAVAILABLE;
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::exposure::{HoldReason, IngressState};
+use crate::routing::exposure::{HoldReason, OwnerState};
 use crate::routing::host_ownership::{self, HostOwnership};
 use crate::routing::index::last_sync::{LastRulesSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
@@ -28,7 +28,7 @@ use crate::routing::tunnel::attribution;
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
 use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routes};
 use crate::routing::tunnel::rules::{Assembled, NOT_FOUND, assemble_without_suspects, derived, live_rules};
-use crate::routing::{Change, ExposedIngress, Notice, assemble, change};
+use crate::routing::{Change, Exposed, Notice, assemble, change};
 use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
 
 pub(super) struct Rules {
@@ -36,7 +36,7 @@ pub(super) struct Rules {
     tunnel: TunnelName,
     view: RoutingView,
     /// The Ingresses that the rules are assembled from.
-    exposed: Vec<ExposedIngress>,
+    exposed: Vec<Exposed>,
     /// The live configuration and its version.
     live: (Lookup<Value>, i64),
     /// The live routes with their owners.
@@ -69,7 +69,7 @@ enum Fallback {
 }
 
 impl Unit for Rules {
-    fn decide(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         if let Some(error) = self.not_found.clone() {
             self.stop_if_deleted(seen, cx)?;
             return Err(error.into());
@@ -94,7 +94,7 @@ impl Unit for Rules {
         send(seen.writer(&self.source)?.configuration(&owned, config)?)
     }
 
-    fn absorb(&mut self, outcome: Outcome, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let Some(PendingWrite { assembled, .. }) = self.write.take() else {
             let Outcome::Done(Reply::Kubernetes(object)) = &outcome else {
                 return Err(seen.failed(&outcome, takeover::RECORDING).into());
@@ -128,20 +128,20 @@ impl Unit for Rules {
         }
     }
 
-    fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut Context<'_>) {
+    fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut UnitContext<'_>) {
         if let Fallback::Remaining(_, rejection) = &self.fallback {
             *done = Err(rejection.clone());
             cx.effects.served_paths = None;
         }
         if let (Err(error), Some(last)) = (done, self.last(cx.index)) {
             (last.failure, last.is_locked_out) = (Some(error.notice()), error.is_about_credentials());
-            cx.index.wake_ingresses([], cx.wakes);
+            cx.index.wake_owners([], cx.wakes);
         }
     }
 }
 
 impl Rules {
-    pub(super) fn begin(id: &str, class: Class, cx: &mut Context<'_>) -> Flow<Self> {
+    pub(super) fn begin(id: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
         let (Some(source), Some(view)) = (cx.index.source_of(id).cloned(), cx.index.view()) else {
             return end(NextCheck::Forget);
         };
@@ -151,9 +151,8 @@ impl Rules {
             || view.exposed.iter().any(|one| one.exposed.is_held() && one.is_prepared());
         // Queue changed zones right away, so that an unreadable tunnel does not block DNS records.
         cx.index.compare_desired(&view, cx.wakes);
-        let is_served = |one: &Routed| {
-            one.source.as_ref() == Some(&source) && one.exposed.standing == IngressState::Served
-        };
+        let is_served =
+            |one: &Routed| one.source.as_ref() == Some(&source) && one.exposed.standing == OwnerState::Served;
         if view.exposed.iter().any(is_served) && cx.may_be_deleting(id) {
             return end(NextCheck::After(CATCH_UP_DELAY, class));
         }
@@ -200,7 +199,7 @@ impl Rules {
     }
 
     /// Reads the configuration. Ends the reconcile if the tunnel is deleted, or the response predates our last write.
-    fn read(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn read(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let (written, is_deleted) =
             self.last(cx.index).map_or((0, false), |last| (last.version, last.is_deleted));
         if is_deleted {
@@ -227,7 +226,7 @@ impl Rules {
     }
 
     /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.
-    fn learn_served_hosts(&mut self, Context { index, wakes, .. }: &mut Context<'_>) -> Flow<()> {
+    fn learn_served_hosts(&mut self, UnitContext { index, wakes, .. }: &mut UnitContext<'_>) -> Flow<()> {
         if index.config.host_ownership != HostOwnership::Namespace {
             return Ok(());
         }
@@ -252,7 +251,7 @@ impl Rules {
         if index.served.values().any(is_unread) { end(NextCheck::Wait) } else { Ok(()) }
     }
 
-    fn stop_if_deleted(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn stop_if_deleted(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         if !seen.is_deleted(&self.source, &self.tunnel.id)? {
             return Ok(());
         }
@@ -262,17 +261,17 @@ impl Rules {
     }
 
     /// Ends the reconcile of a deleted tunnel. It has no rules, so Ingresses that are being deleted need not wait.
-    fn stop(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn stop(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         self.next = NextCheck::Resync;
         let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.config.cluster_domain);
         let ended = self.in_sync(nothing, seen, cx);
         cx.effects.served_paths = None;
-        cx.index.wake_every_ingress(cx.wakes);
+        cx.index.wake_every_owner(cx.wakes);
         ended
     }
 
     /// Assembles the rules of all Ingresses plus those retained for handovers. A preview retains none.
-    fn plan(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn plan(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let is_own_write = cx.index.unanswered.contains_key(&seen.member);
         if !cx.index.is_preview()
             && let Some(last) = self.last(cx.index)
@@ -304,12 +303,12 @@ impl Rules {
             &self.staying,
             &cx.index.config.cluster_domain,
         );
-        let is_new = |one: &ExposedIngress| one.standing == IngressState::Held(HoldReason::MissingFinalizer);
+        let is_new = |one: &Exposed| one.standing == OwnerState::Held(HoldReason::MissingFinalizer);
         let is_unused = self.live_rules().is_empty() && self.view.released.is_empty();
         if is_unused && !self.exposed.is_empty() && self.exposed.iter().all(is_new) && !cx.index.is_preview()
         {
             // The first finalizer queues the rules again, so cloudflared does not start with only the 404.
-            cx.index.wake_ingresses([], cx.wakes);
+            cx.index.wake_owners([], cx.wakes);
             return end(NextCheck::Wait);
         }
         self.forget_dropped_routes(&whole, cx);
@@ -317,8 +316,8 @@ impl Rules {
     }
 
     /// Tells the held Ingresses which rules are not theirs, and adds placeholders for those that are not watched.
-    fn attribute(&mut self, cx: &mut Context<'_>) {
-        let may_keep = cx.index.keeps_unwatched() || self.exposed.iter().any(ExposedIngress::is_held);
+    fn attribute(&mut self, cx: &mut UnitContext<'_>) {
+        let may_keep = cx.index.keeps_unwatched() || self.exposed.iter().any(Exposed::is_held);
         let Some(ManagedTunnel { rules: last, .. }) = cx.index.of(&self.source).filter(|_| may_keep) else {
             return;
         };
@@ -333,7 +332,7 @@ impl Rules {
     }
 
     /// Makes `assembled` the next write. Ends the reconcile if the tunnel has these rules already.
-    fn propose(&mut self, assembled: Assembled, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn propose(&mut self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let (config, removed) = match change(&self.live.0, &assembled.rules) {
             Change::Put { config, removed } => (config, removed),
             // cloudflared that starts without a configuration may never load a later one.
@@ -364,7 +363,7 @@ impl Rules {
     }
 
     /// Proposes the next shorter list after Cloudflare rejected one as invalid.
-    fn fall_back(&mut self, error: ReconcileError, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn fall_back(&mut self, error: ReconcileError, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let domain = &cx.index.config.cluster_domain;
         if matches!(self.fallback, Fallback::WithoutHandovers) {
             self.fallback = Fallback::WithoutSuspects;
@@ -394,7 +393,7 @@ impl Rules {
 
     /// Stops counting the routes of hosts that `assembled` drops, so that no DNS record is pointed here while the write
     /// may take effect. Hosts that only change paths are kept.
-    fn forget_dropped_routes(&self, assembled: &Assembled, cx: &mut Context<'_>) {
+    fn forget_dropped_routes(&self, assembled: &Assembled, cx: &mut UnitContext<'_>) {
         let hosts: BTreeSet<String> = routes(&assembled.rules).into_keys().map(|(host, _)| host).collect();
         if let Some(LastRulesSync { routes: Some(routes), going, .. }) = self.last(cx.index) {
             going.extend(routes.extract_if(.., |(host, _), _| !hosts.contains(host)));
@@ -402,14 +401,14 @@ impl Rules {
         cx.index.compare_desired(&self.view, cx.wakes);
     }
 
-    fn audit(&self, assembled: &Assembled, outcome: &Outcome, cx: &mut Context<'_>) {
+    fn audit(&self, assembled: &Assembled, outcome: &Outcome, cx: &mut UnitContext<'_>) {
         let served = cx.index.of(&self.source);
         let state = TunnelState {
             tunnel: &self.tunnel,
             live: self.live_rules(),
             synced: served.and_then(|served| served.rules.synced.as_deref()),
             is_newly_owned: served.is_some_and(|served| !served.is_inherited()),
-            ingresses: &self.exposed,
+            exposed: &self.exposed,
             is_deleted: &|key| cx.index.is_deleted(key),
         };
         cx.effects.changes.extend(rule_changes(&state, &assembled.rules, outcome));
@@ -417,13 +416,13 @@ impl Rules {
 
     /// Records that the rules are in sync with the view, queues the reconciles that were waiting for that, and ends
     /// this one.
-    fn in_sync(&self, assembled: Assembled, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn in_sync(&self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let routes = (!cx.index.is_preview()).then(|| routes(&assembled.rules));
         let is_by_namespace = cx.index.config.host_ownership == HostOwnership::Namespace;
         let Some(last) = self.last(cx.index) else { return end(self.next) };
         let (outdone, is_first) = (assembled.outdone(), last.at.is_none());
         let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
-        let warned = self.exposed.iter().filter(|one| is_overwritten && one.standing == IngressState::Served);
+        let warned = self.exposed.iter().filter(|one| is_overwritten && one.standing == OwnerState::Served);
         let warned = warned.map(|one| (one.owner.key.clone(), Notice::RulesOverwritten));
         let mut notices: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();
         for (key, notice) in
@@ -446,11 +445,11 @@ impl Rules {
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)
         };
-        let Context { index, wakes, .. } = cx;
+        let UnitContext { index, wakes, .. } = cx;
         // If a delayed removal was cancelled and is later planned again, its delay starts over.
         index.pending_removals.delay(&seen.member, None, cx.now);
         index.compare_desired(&self.view, wakes);
-        index.wake_ingresses(news, wakes);
+        index.wake_owners(news, wakes);
         index.wake_handed_over(wakes);
         index.wake_unreferenced_tunnels(wakes);
         if is_first {

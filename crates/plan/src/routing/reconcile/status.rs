@@ -9,18 +9,18 @@ use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use cf_api::sanitize::one_line;
 use kinds::Resource;
-use serde_json::Value;
 
-use super::{ClusterQuery, Context, Flow, Observed, Step, Unit, end, remains, send};
+use super::{Answers, ClusterQuery, Flow, NextStep, Unit, UnitContext, end, remains, send};
 use crate::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, NOTE_BYTES_MAX, POLL_INTERVAL_MAX};
 use crate::model::version::Source;
 use crate::routing::acts::{address, finalizer};
-use crate::routing::exposure::IngressState;
+use crate::routing::exposure::OwnerState;
 use crate::routing::index::last_sync::{AddressWrites, Reported};
 use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::index::{Index, Moment, Watched};
+use crate::routing::index::{Index, Moment};
 use crate::routing::observation::is_observed;
-use crate::routing::{ExposedIngress, Notice};
+use crate::routing::source::RouteSource;
+use crate::routing::{Exposed, Notice};
 use crate::{Event, NextCheck, Outcome, OwnerKey, Reply};
 
 /// The desired state of an Ingress, and the notices that apply to it.
@@ -38,36 +38,33 @@ pub(super) struct Status {
 }
 
 impl Unit for Status {
-    fn decide(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
-        let (member, key) = (&seen.member, &OwnerKey::ingress(seen.member.key.clone()));
-        let Some(object) = cx.index.ingress(&member.key) else {
-            cx.index.told.remove(key);
+    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
+        let (member, from) = (&seen.member, source_of(seen)?);
+        let key = &from.key(member.key.clone());
+        let Some(object) = cx.index.object(key.kind, &member.key) else {
+            cx.index.reported.remove(key);
             return Ok(NextCheck::Forget);
         };
-        if cx.index.told.get(key).is_none_or(|told| told.uid != object.metadata.uid) {
-            cx.index
-                .told
-                .insert(key.clone(), Reported { uid: object.metadata.uid.clone(), ..Reported::default() });
+        if cx.index.reported.get(key).is_none_or(|reported| reported.uid != object.metadata.uid) {
+            let uid = object.metadata.uid.clone();
+            cx.index.reported.insert(key.clone(), Reported { uid, ..Reported::default() });
         }
-        let Some(view) = cx.index.view_of_one(&member.key) else { return Ok(NextCheck::Wait) };
+        let Some(view) = cx.index.view_of_one(from, &member.key) else { return Ok(NextCheck::Wait) };
         *self = Self::of(cx.index, &view, key, &object);
-        let mut next = self.wait_for_remains(&object, &view, seen, cx)?;
-        let told = cx.index.told.entry(key.clone()).or_default();
-        told.is_ours = if view.exposed.is_empty() { told.is_ours } else { Some(true) };
-        if let Some(act) = self.finalizer.and_then(|wanted| finalizer(member, &object, wanted)) {
+        let mut next = self.wait_for_remains(from, &object, &view, seen, cx)?;
+        let reported = cx.index.reported.entry(key.clone()).or_default();
+        reported.is_ours = if view.exposed.is_empty() { reported.is_ours } else { Some(true) };
+        if let Some(act) = self.finalizer.and_then(|wanted| finalizer(from, &object, wanted)) {
             self.address = None;
             return send(act);
         }
         // Once a write has lasted this long, the other writer has stopped.
-        told.address.take_if(|writes| writes.last + 2 * POLL_INTERVAL_MAX < cx.now);
+        reported.address.take_if(|writes| writes.last + 2 * POLL_INTERVAL_MAX < cx.now);
         if let Some((tunnel, leads)) = &self.address
-            && let Some(act) = address(member, &object, tunnel, *leads)
+            && let Some(act) = address(from, &object, tunnel, *leads)
         {
-            match told
-                .address
-                .as_mut()
-                .filter(|writes| *leads && writes.tunnel == *tunnel && writes.count > 1)
-            {
+            let contested = reported.address.as_mut().filter(|writes| *leads && writes.count > 1);
+            match contested.filter(|writes| writes.tunnel == *tunnel) {
                 Some(writes) => next = back_off(writes, &object, seen, cx.now)?,
                 None => return send(act),
             }
@@ -75,42 +72,44 @@ impl Unit for Status {
                 return send(act);
             }
         }
-        if let Some(notice) = told.address.as_ref().and_then(|writes| writes.notice.clone()) {
+        if let Some(notice) = reported.address.as_ref().and_then(|writes| writes.notice.clone()) {
             self.notices.push(notice);
         }
-        self.publish(&object, cx);
+        self.publish(key, &object, cx);
         Ok(next)
     }
 
     /// Stores the response in the index, without waiting for the watch.
-    fn absorb(&mut self, outcome: Outcome, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        let from = source_of(seen)?;
         let object = match outcome {
             Outcome::Done(Reply::Kubernetes(object)) => *object,
             Outcome::Gone => return end(NextCheck::Forget),
             // The watch event for the newer version queues the Ingress again. The delay is for when it is late.
             Outcome::Stale => return end(NextCheck::After(CATCH_UP_DELAY, Class::Retry)),
-            outcome => return Err(seen.failed(&outcome, "write the Ingress").into()),
+            outcome => return Err(seen.failed(&outcome, &format!("write the {}", from.owner.kind)).into()),
         };
-        let told = cx.index.told.entry(OwnerKey::ingress(seen.member.key.clone())).or_default();
+        let reported = cx.index.reported.entry(from.key(seen.member.key.clone())).or_default();
         if let Some((tunnel, leads)) = self.address.take() {
-            let before = told.address.take().filter(|writes| writes.tunnel == tunnel);
+            let before = reported.address.take().filter(|writes| writes.tunnel == tunnel);
             let (count, notice) =
                 before.map_or((1, None), |before| (before.count.saturating_add(1), before.notice));
-            told.address = leads.then_some(AddressWrites { tunnel, count, last: cx.now, notice });
+            reported.address = leads.then_some(AddressWrites { tunnel, count, last: cx.now, notice });
         }
         if self.is_released {
-            (told.is_ours, told.address) = (Some(false), None);
+            (reported.is_ours, reported.address) = (Some(false), None);
             // Later reconciles ignore a released Ingress.
-            cx.effects.events.push((object.clone(), event(&Notice::Released)));
+            let notice = Notice::Released(from.owner.kind, from.class_fields);
+            cx.effects.events.push((object.clone(), event(&notice)));
         }
-        cx.index.take(Watched::Ingress, object, Source::Own(None), cx.wakes);
+        cx.index.take(from.owner, object, Source::Own(None), cx.wakes);
         end(NextCheck::Now(Class::User))
     }
 }
 
 impl Status {
     fn of(index: &Index, view: &RoutingView, key: &OwnerKey, object: &Resource) -> Self {
-        let (mut status, since) = (Self::default(), index.since(&object.key()));
+        let (mut status, since) = (Self::default(), index.since(key));
         if let Some(rival) = &index.rival {
             status.notices.extend(view.exposed.iter().map(|_| Notice::Rival(rival.clone())));
             return status;
@@ -129,7 +128,7 @@ impl Status {
         status.notices.extend(index.not_removed(&hosts));
         let old = index.previous_tunnel(one, source.as_ref());
         match &one.standing {
-            IngressState::Going => {
+            OwnerState::Going => {
                 let is_gone = |source| index.is_gone(source, &hosts, since);
                 let is_gone = is_gone(source.as_ref())
                     && (old.is_none() || is_gone(old))
@@ -139,8 +138,8 @@ impl Status {
                 status.finalizer = (is_gone || is_locked_out && was_never_served(one)).then_some(false);
             }
             _ if object.is_deleting() || is_observed(object) => {}
-            IngressState::Held(_) => status.finalizer = Some(true),
-            IngressState::Served => {
+            OwnerState::Held(_) => status.finalizer = Some(true),
+            OwnerState::Served => {
                 let stands =
                     served.filter(|served| served.rules.at >= Some(since) && !served.rules.is_deleted);
                 let has_records = stands.is_some_and(|served| index.records_in_sync(served, &hosts, since))
@@ -163,25 +162,26 @@ impl Status {
     /// Keeps the finalizer while something that kflare cannot remove may serve the Ingress. Returns when to look again.
     fn wait_for_remains(
         &mut self,
+        from: &RouteSource,
         object: &Resource,
         view: &RoutingView,
-        seen: &Observed,
-        cx: &mut Context<'_>,
+        seen: &Answers,
+        cx: &mut UnitContext<'_>,
     ) -> Flow<NextCheck> {
         if self.finalizer != Some(false) {
             return Ok(NextCheck::Resync);
         }
-        let (why, next) = match remains::find(object, view, seen, cx) {
+        let (why, next) = match remains::find(from, object, view, seen, cx) {
             Ok(None) => return Ok(NextCheck::Resync),
             Ok(Some(why)) => (why, NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
-            Err(Step::Done(Err(error))) => {
+            Err(NextStep::Done(Err(error))) => {
                 // The zone may have been deleted.
                 let accounts =
                     cx.index.zones.keys().filter(|_| {
                         matches!(error.class, Some(ErrorClass::Forbidden | ErrorClass::NotFound))
                     });
                 accounts.for_each(|account| cx.index.wake_zones(account, cx.wakes));
-                (format!("the Ingress may still be served: {}", error.message), error.again)
+                (format!("the {} may still be served: {}", from.owner.kind, error.message), error.again)
             }
             Err(step) => return Err(step),
         };
@@ -191,51 +191,53 @@ impl Status {
     }
 
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
-    fn publish(&mut self, object: &Resource, cx: &mut Context<'_>) {
-        let (key, notices) = (OwnerKey::ingress(object.key()), std::mem::take(&mut self.notices));
+    fn publish(&mut self, key: &OwnerKey, object: &Resource, cx: &mut UnitContext<'_>) {
+        let notices = std::mem::take(&mut self.notices);
         if let Some(predicted) = &mut cx.index.predicted {
-            predicted.told.insert(key, notices);
+            predicted.notices.insert(key.clone(), notices);
             return;
         }
-        let is_unchanged = cx.index.is_unchanged_since_start(&object.key());
-        let told = cx.index.told.entry(key).or_default();
+        let is_unchanged = cx.index.is_unchanged_since_start(key);
+        let reported = cx.index.reported.entry(key.clone()).or_default();
         let is_done = self.settled.is_some()
-            && told.settled != self.settled
-            && !(is_unchanged && told.settled.is_none());
+            && reported.settled != self.settled
+            && !(is_unchanged && reported.settled.is_none());
         let text = |event: &Event| (event.reason.name(), event.note.clone());
         let mut events: Vec<Event> = notices.iter().map(event).collect();
         let current: BTreeSet<_> = events.iter().map(text).collect();
-        events.retain(|event| !told.notices.contains(&text(event)));
+        events.retain(|event| !reported.notices.contains(&text(event)));
         events.extend(is_done.then(|| event(&Notice::Synced)));
-        (told.notices, told.settled) = (current, self.settled);
+        (reported.notices, reported.settled) = (current, self.settled);
         cx.effects.events.extend(events.into_iter().map(|event| (object.clone(), event)));
     }
 }
 
 /// Whether an Ingress never got an address. It then need not wait for a cleanup that cannot run, because whatever was
 /// written for it is removed as unused once the tunnel can be reached. That would not respect `retain`.
-fn was_never_served(exposed: &ExposedIngress) -> bool {
+fn was_never_served(exposed: &Exposed) -> bool {
     !exposed.was_served_elsewhere(None) && !exposed.retains
 }
 
 /// Returns when to write an address that another writer keeps replacing, and names that writer in a warning.
-fn back_off(writes: &mut AddressWrites, object: &Resource, seen: &Observed, now: Moment) -> Flow<NextCheck> {
+fn back_off(writes: &mut AddressWrites, object: &Resource, seen: &Answers, now: Moment) -> Flow<NextCheck> {
     if writes.notice.is_none() {
         let entries = seen.cluster(ClusterQuery::ManagedFields)?.as_array().into_iter().flatten();
         let latest = entries
             .filter(|entry| entry["subresource"] == "status")
             .max_by_key(|entry| entry["time"].as_str());
         let manager = latest.and_then(|entry| entry["manager"].as_str()).unwrap_or("unknown").to_owned();
-        let shown = ["hostname", "ip"]
-            .into_iter()
-            .find_map(|field| object.status["loadBalancer"]["ingress"][0].get(field));
-        let address = shown.and_then(Value::as_str).unwrap_or_default().to_owned();
-        writes.notice = Some(Notice::AddressContested { manager, address });
+        let from = source_of(seen)?;
+        let address = (from.address)(object).unwrap_or_default().to_owned();
+        writes.notice = Some(Notice::AddressContested { manager, address, flags: from.class_flags });
     }
     let delay =
         CONTESTED_RETRY_FIRST.saturating_mul(2u32.saturating_pow(writes.count - 2)).min(POLL_INTERVAL_MAX);
     let left = (writes.last + delay).saturating_sub(now);
     Ok(if left.is_zero() { NextCheck::Now(Class::User) } else { NextCheck::After(left, Class::Retry) })
+}
+
+fn source_of(seen: &Answers) -> Flow<&'static RouteSource> {
+    RouteSource::of_member(&seen.member).map_or(end(NextCheck::Forget), Ok)
 }
 
 fn event(notice: &Notice) -> Event {

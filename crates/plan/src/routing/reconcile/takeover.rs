@@ -8,10 +8,10 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::TUNNEL_TAKEN;
-use kinds::names::ingress::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use serde_json::Value;
 
-use super::{ClusterQuery, Context, Endpoint, Flow, Observed, ReconcileError, end, send};
+use super::{Answers, ClusterQuery, Endpoint, Flow, ReconcileError, UnitContext, end, send};
 use crate::model::snapshot::holder;
 use crate::routing::Notice;
 use crate::routing::acts::{self, OwnedTunnel};
@@ -28,8 +28,8 @@ pub(super) const RECORDING: &str = "record the tunnel's ownership";
 pub(super) fn yield_to_resource(
     source: &TunnelSource,
     id: &str,
-    seen: &Observed,
-    cx: &mut Context<'_>,
+    seen: &Answers,
+    cx: &mut UnitContext<'_>,
 ) -> Flow<()> {
     let claims = cx.resources.claims(CONFIGURATION_KIND, &[id]);
     if let Some(holder) = claims.values().next().and_then(|claims| holder(claims)) {
@@ -53,8 +53,8 @@ pub(super) fn owned(
     (source, id): (&TunnelSource, &str),
     rules: &[Value],
     view: &RoutingView,
-    seen: &Observed,
-    cx: &mut Context<'_>,
+    seen: &Answers,
+    cx: &mut UnitContext<'_>,
 ) -> Flow<OwnedTunnel> {
     // Do not take back a tunnel that was released while its rules were being read.
     let served = cx.index.of(source).filter(|served| served.tunnel.as_ref().is_some_and(|one| one.id == id));
@@ -109,7 +109,7 @@ fn text<'r>(rule: &'r Value, field: &str) -> Option<&'r str> {
 }
 
 /// Whether any cloudflared process is connected to the tunnel. An answer that is not a list counts as connected.
-pub(super) fn is_connected(source: &TunnelSource, id: &str, seen: &Observed) -> Flow<bool> {
+pub(super) fn is_connected(source: &TunnelSource, id: &str, seen: &Answers) -> Flow<bool> {
     let connectors =
         seen.get(source, Endpoint::Connections(id.to_owned()), "list the tunnel's connectors")?;
     let is_up = |connector: &Value| connector["conns"].as_array().is_none_or(|conns| !conns.is_empty());
@@ -117,7 +117,7 @@ pub(super) fn is_connected(source: &TunnelSource, id: &str, seen: &Observed) -> 
 }
 
 /// The tunnel ID in the ownership annotation of `source`, if there is one.
-pub(super) fn recorded(source: &TunnelSource, seen: &Observed, cx: &Context<'_>) -> Flow<Option<String>> {
+pub(super) fn recorded(source: &TunnelSource, seen: &Answers, cx: &UnitContext<'_>) -> Flow<Option<String>> {
     let TunnelSource::Tunnel(key) = source else {
         return Ok(seen.cluster(ClusterQuery::Lease)?[TUNNEL_TAKEN].as_str().map(str::to_owned));
     };
@@ -133,8 +133,8 @@ pub(super) fn recorded(source: &TunnelSource, seen: &Observed, cx: &Context<'_>)
 pub(super) fn record(
     source: &TunnelSource,
     id: Option<&str>,
-    seen: &Observed,
-    cx: &Context<'_>,
+    seen: &Answers,
+    cx: &UnitContext<'_>,
 ) -> Flow<Act> {
     let TunnelSource::Tunnel(key) = source else {
         // Without leader election, the Lease may not exist.

@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 
 use cf_api::items::Items;
 use kinds::Key;
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 
-use super::{Context, Endpoint, Flow, Observed, ReconcileError, Unit, end, send, takeover};
+use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end, send, takeover};
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::TunnelSource;
@@ -25,7 +25,7 @@ pub(super) struct Tunnel {
 }
 
 impl Unit for Tunnel {
-    fn decide(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         cx.wait_for_predecessor(seen)?;
         match &self.source {
             TunnelSource::Tunnel(key) => self.resource(key, seen, cx),
@@ -34,7 +34,7 @@ impl Unit for Tunnel {
         }
     }
 
-    fn absorb(&mut self, outcome: Outcome, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         if self.source != TunnelSource::Default {
             // The changed annotation queues the Tunnel again if there is more to do.
             return match outcome {
@@ -55,14 +55,14 @@ impl Unit for Tunnel {
         Ok(())
     }
 
-    fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut Context<'_>) {
+    fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut UnitContext<'_>) {
         // If the account is unresolved, keep the more precise error that was derived from the caches.
         if let (Err(error), TunnelSource::Default) = (done, &self.source)
             && let Some(served) = cx.index.served.get_mut(&self.source)
             && (served.tunnel.is_none() && served.account.is_some())
             && served.failure.replace(error.notice()) != served.failure
         {
-            cx.index.wake_ingresses([], cx.wakes);
+            cx.index.wake_owners([], cx.wakes);
         }
     }
 }
@@ -72,7 +72,7 @@ impl Tunnel {
         Self { source: TunnelSource::at(place), created: None }
     }
 
-    fn default_tunnel(&self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+    fn default_tunnel(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let (source, name) = (&self.source, &seen.member.key.name);
         let listed = seen.list(source, Endpoint::Tunnels(name.clone()), "look up the tunnel")?;
         let (live, deleted) = of_name(listed, name);
@@ -104,7 +104,7 @@ impl Tunnel {
     }
 
     /// Reconciles a tunnel that a Tunnel resource provides. Its state comes from the caches, not from Cloudflare.
-    fn resource(&self, key: &Key, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+    fn resource(&self, key: &Key, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let (Some(served), Some(view)) = (cx.index.of(&self.source), cx.index.view()) else {
             return Ok(NextCheck::Forget);
         };
@@ -128,11 +128,11 @@ impl Tunnel {
     }
 
     /// Queues the tunnel's rules and connector, and the account's zones if they are not listed yet.
-    fn wake_dependents(&self, Context { index, wakes, .. }: &mut Context<'_>) {
+    fn wake_dependents(&self, UnitContext { index, wakes, .. }: &mut UnitContext<'_>) {
         let account = index.of(&self.source).and_then(|served| served.account.as_ref());
         if let Some(account) = account.filter(|account| !index.zones.contains_key(*account)) {
             index.wake_zones(account, wakes);
-            index.wake_ingresses([], wakes);
+            index.wake_owners([], wakes);
         }
         index.wake_rules_of(&self.source, wakes);
         index.wake_connector(&self.source, wakes);

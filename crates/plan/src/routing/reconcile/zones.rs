@@ -4,13 +4,13 @@ use cf_api::budget::Class;
 use kinds::hooks::domain_name::canonical;
 use serde_json::Value;
 
-use super::{Context, Endpoint, Flow, Observed, ReconcileError, Unit, end};
+use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end};
 use crate::NextCheck;
 use crate::limits::POLL_INTERVAL_MAX;
-use crate::model::unit::Projection;
 use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::{AccountZones, ZoneInfo};
+use crate::routing::source::member_of;
 
 pub(super) struct Zones {
     account: String,
@@ -21,7 +21,7 @@ pub(super) struct Zones {
 }
 
 impl Zones {
-    pub(super) fn begin(account: &str, Context { index, .. }: &mut Context<'_>) -> Flow<Self> {
+    pub(super) fn begin(account: &str, UnitContext { index, .. }: &mut UnitContext<'_>) -> Flow<Self> {
         // The token of any working tunnel in the account can list the zones for all of them.
         let source = index.within(account).min_by_key(|(_, served)| served.failure.is_some());
         let Some(source) = source.map(|(source, _)| source.clone()) else {
@@ -34,7 +34,11 @@ impl Zones {
 }
 
 impl Unit for Zones {
-    fn decide(&mut self, seen: &Observed, Context { index, wakes, .. }: &mut Context<'_>) -> Flow<NextCheck> {
+    fn decide(
+        &mut self,
+        seen: &Answers,
+        UnitContext { index, wakes, .. }: &mut UnitContext<'_>,
+    ) -> Flow<NextCheck> {
         let account = &self.account;
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
         // An account can list several zones of one name. The last gets the records, and the others are only cleaned up.
@@ -60,13 +64,13 @@ impl Unit for Zones {
                 gone.iter().for_each(|old| index.searched(source, &old.zone.id, false, wakes));
                 index.wake_rules_of(source, wakes);
             }
-            index.wake_ingresses(view.exposed.iter().map(|one| one.exposed.owner.key.clone()), wakes);
+            index.wake_owners(view.exposed.iter().map(|one| one.exposed.owner.key.clone()), wakes);
         }
         // The warning about an inactive zone waits for a list that is newer than the Ingress.
         let inactive = view.exposed.iter().filter(|_| is_newer).map(|one| &one.exposed);
         let inactive =
             inactive.filter(|one| one.named_hosts().any(|host| index.inactive_zone(account, host).is_some()));
-        wakes.extend(inactive.map(|one| Projection::IngressObject.member(one.owner.key.key())));
+        wakes.extend(inactive.filter_map(|one| member_of(&one.owner.key)));
         let names = index.zone_names(account);
         let is_its = |source: &TunnelSource| index.within(account).any(|(one, _)| one == source);
         let its = view.exposed.iter().filter(|one| one.source.as_ref().is_none_or(is_its));
@@ -80,14 +84,14 @@ impl Unit for Zones {
         }
     }
 
-    fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut Context<'_>) {
+    fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut UnitContext<'_>) {
         // If an earlier list is cached, records can still be written, so Ingresses get no warning.
         if let Err(error) = done
             && error.again != NextCheck::Wait
             && !cx.index.zones.contains_key(&self.account)
         {
             cx.index.unlisted.insert(self.account.clone(), error.notice());
-            cx.index.wake_ingresses([], cx.wakes);
+            cx.index.wake_owners([], cx.wakes);
         }
     }
 }

@@ -6,19 +6,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kinds::Resource;
-use serde_json::{Value, json};
+use jiff::Timestamp;
+use kinds::Key;
+use serde_json::Value;
 
 use super::retained::{LiveRule, namespace_of};
-use super::rules::{Rule, Source};
+use super::rules::Rule;
 use crate::model::version;
 use crate::routing::backend::UNAVAILABLE;
-use crate::routing::exposure::{ExposedIngress, ExternalTargets, HoldReason, IngressState};
+use crate::routing::exposure::{Exposed, ExternalTargets, HoldReason, Owner, OwnerState};
+use crate::routing::index::Index;
 use crate::routing::index::last_sync::LastRulesSync;
 use crate::routing::index::store::Store;
 use crate::routing::index::view::RoutingView;
-use crate::routing::index::{Index, Watched};
-use crate::routing::source::ingress::objects::Metadata;
+use crate::routing::source::{DEFAULT_SOURCE, OWNER, Objects, RouteSource};
 
 /// Whether a rule belongs to an Ingress, by the rule's host, path and service. Other rules are judged by their service.
 pub(crate) type KnownRules = BTreeMap<RuleId, bool>;
@@ -42,18 +43,25 @@ impl WatchScope {
 
 impl Index {
     /// Gives a preview what the operator would remember: the rules of these earlier versions of served Ingresses.
-    pub fn take_replaced(&mut self, ingresses: Vec<Resource>) {
-        let is_held = |key| {
-            self.view_of_one(&key).is_none_or(|view| view.exposed.iter().any(|one| one.exposed.is_held()))
-        };
-        let mut store = Store::new(Watched::Ingress);
-        for ingress in ingresses.into_iter().filter(|ingress| !is_held(ingress.key())) {
-            store.apply(ingress, version::Source::List, 0);
+    pub fn take_replaced(&mut self, owners: Objects) {
+        let mut rules = KnownRules::new();
+        for ((kind, key), owner) in owners {
+            let Some(from) = RouteSource::of(kind) else { continue };
+            if self
+                .view_of_one(from, &key)
+                .is_none_or(|view| view.exposed.iter().any(|one| one.exposed.is_held()))
+            {
+                continue;
+            }
+            let mut store = Store::default();
+            store.apply(from.owner, owner, version::Source::List, 0);
+            let before =
+                self.view_of(store.rows.iter().map(|(key, row)| (from, key, row))).unwrap_or_default();
+            for one in before.exposed.iter().flat_map(|one| one.exposed.served()) {
+                rules.insert((one.host.clone(), one.expression.clone(), one.service.clone()), false);
+            }
         }
-        let before = self.view_of(store.rows.iter()).unwrap_or_default();
-        let rules = before.exposed.iter().flat_map(|one| one.exposed.served());
-        let rules = rules.map(|one| ((one.host.clone(), one.expression.clone(), one.service.clone()), false));
-        self.replaced_rules = Some(Arc::new(rules.collect()));
+        self.replaced_rules = Some(Arc::new(rules));
     }
 
     /// Whether tunnels may have rules to keep for Ingresses that are not watched.
@@ -67,7 +75,7 @@ fn id(rule: &LiveRule<'_>) -> RuleId {
 }
 
 /// Whether the rule is known to belong to this Ingress, or known not to.
-pub(crate) fn is_of(rule: &LiveRule<'_>, exposed: &ExposedIngress) -> Option<bool> {
+pub(crate) fn is_of(rule: &LiveRule<'_>, exposed: &Exposed) -> Option<bool> {
     let is_its = *exposed.known_rules.as_ref()?.get(&id(rule))?;
     let declares_it = exposed.named().iter().any(|one| rule.is_by(one) && one.service == rule.service);
     Some(is_its || declares_it)
@@ -77,10 +85,7 @@ pub(crate) fn is_of(rule: &LiveRule<'_>, exposed: &ExposedIngress) -> Option<boo
 pub(crate) fn of_served(last: &LastRulesSync, view: &RoutingView) -> KnownRules {
     let held = view.exposed.iter().map(|one| &one.exposed).filter(|one| one.is_held());
     let held: BTreeSet<_> = held.map(|one| &one.owner.key).chain(&last.held).collect();
-    let is_served = |rule: &&Rule| match &rule.source {
-        Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => !held.contains(key),
-        Source::Guard | Source::Last(None) => false,
-    };
+    let is_served = |rule: &&Rule| rule.owner().is_some_and(|key| !held.contains(key));
     let rules = last.synced.as_deref().unwrap_or_default().iter().filter(is_served);
     rules.map(|rule| ((rule.host.clone(), rule.path.clone(), rule.service.clone()), false)).collect()
 }
@@ -92,7 +97,7 @@ pub(crate) fn unwatched(
     served: &KnownRules,
     view: &RoutingView,
     index: &Index,
-) -> Vec<ExposedIngress> {
+) -> Vec<Exposed> {
     let is_declared = |rule: &LiveRule<'_>| {
         view.exposed.iter().map(|one| &one.exposed).any(|one| {
             one.named().iter().any(|exposure| rule.is_of(exposure))
@@ -117,21 +122,22 @@ pub(crate) fn unwatched(
         }
     }
     let placeholder = |(namespace, mut rules): (&str, KnownRules)| {
-        let metadata = Metadata::salvage(&json!({ "metadata": { "namespace": namespace, "name": "*" } }));
+        let key = DEFAULT_SOURCE.key(Key::new(namespace, "*"));
+        let owner = Owner { is_canary: false, created: Timestamp::MAX, key };
         let hosts = Some(rules.keys().filter_map(|(host, ..)| host.clone()).collect());
         rules.extend(served.clone());
-        ExposedIngress {
+        Exposed {
             hosts,
             outside: ExternalTargets::Names(BTreeSet::new()),
             known_rules: Some(Arc::new(rules)),
-            ..ExposedIngress::unknown(&metadata, IngressState::Held(HoldReason::Unwatched))
+            ..Exposed::unknown(owner, OwnerState::Held(HoldReason::Unwatched))
         }
     };
     by_namespace.into_iter().map(placeholder).collect()
 }
 
 /// The warning to log when a placeholder first appears.
-pub(crate) fn warning(placeholder: &ExposedIngress) -> String {
+pub(crate) fn warning(placeholder: &Exposed) -> String {
     let hosts: Vec<String> = placeholder.named_hosts().map(str::to_owned).collect();
     let hosts =
         if hosts.is_empty() { "unknown hosts".to_owned() } else { crate::decide::deletion::listed(&hosts) };
@@ -141,6 +147,6 @@ pub(crate) fn warning(placeholder: &ExposedIngress) -> String {
     };
     format!(
         "keeping the tunnel rules and DNS records for {hosts}, which stay public, because {namespace} outside \
-         --watch-namespaces; to remove them, watch it again and delete the Ingress, or delete the rules in Cloudflare"
+         --watch-namespaces; to remove them, watch it again and delete the {OWNER}, or delete the rules in Cloudflare"
     )
 }

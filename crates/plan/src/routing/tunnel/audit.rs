@@ -5,16 +5,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::names::ingress::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use serde_json::{Value, json};
 
-use super::rules::{NOT_FOUND, Source, compared};
+use super::rules::{NOT_FOUND, compared};
 use crate::OwnerKey;
 use crate::audit::fields::bounded;
-use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id, ingress};
+use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
 use crate::model::act::Outcome;
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::{ExposedIngress, Rule};
+use crate::routing::source::subject;
+use crate::routing::{Exposed, Rule};
 
 /// The object type of the rules of one host.
 const HOST_RULES: &str = "TunnelRule";
@@ -23,19 +24,19 @@ const HOST_RULES: &str = "TunnelRule";
 const ANY_HOST: &str = "*";
 
 /// The state of a tunnel before a write of its rules.
-pub struct TunnelState<'a> {
+pub(crate) struct TunnelState<'a> {
     /// The tunnel.
-    pub tunnel: &'a TunnelName,
+    pub(crate) tunnel: &'a TunnelName,
     /// Its rules in Cloudflare.
-    pub live: &'a [Value],
+    pub(crate) live: &'a [Value],
     /// The rules that were last in sync. `None` until this process has seen them in sync.
-    pub synced: Option<&'a [Rule]>,
+    pub(crate) synced: Option<&'a [Rule]>,
     /// Whether this process took ownership of the tunnel, so that its first write replaces another writer's rules.
-    pub is_newly_owned: bool,
+    pub(crate) is_newly_owned: bool,
     /// The Ingresses that use the tunnel, including those being deleted.
-    pub ingresses: &'a [ExposedIngress],
+    pub(crate) exposed: &'a [Exposed],
     /// Returns whether an Ingress is deleted or being deleted.
-    pub is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
+    pub(crate) is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
 }
 
 /// The normalized rules of one host in match order, each with the Ingress that it belongs to, if known.
@@ -43,11 +44,11 @@ type HostRules<'r> = Vec<(Value, Option<&'r OwnerKey>)>;
 
 /// Returns the changes made by the request that replaced the tunnel's rules with `wanted`.
 #[must_use]
-pub fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &Outcome) -> Vec<ChangeRecord> {
+pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &Outcome) -> Vec<ChangeRecord> {
     let Some(is_confirmed) = confirmation(outcome) else { return Vec::new() };
     let record =
         |owner, action, (object_type, object): (&str, &str), from: Value, to: Value, cause| ChangeRecord {
-            resource: ingress(owner),
+            resource: subject(owner),
             action,
             object_type: object_type.to_owned(),
             object: bounded(object),
@@ -94,9 +95,9 @@ pub fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &Outcome)
 /// Returns the change made by the request that created the default tunnel. `existed` is true if this process has used
 /// an earlier tunnel of that name.
 #[must_use]
-pub fn creation(name: &str, existed: bool, outcome: &Outcome) -> Vec<ChangeRecord> {
+pub(crate) fn creation(name: &str, existed: bool, outcome: &Outcome) -> Vec<ChangeRecord> {
     let record = |is_confirmed| ChangeRecord {
-        resource: ingress(None),
+        resource: subject(None),
         action: Action::Create,
         object_type: PARAMETERS_KIND.to_owned(),
         object: bounded(name),
@@ -119,11 +120,11 @@ impl<'a> TunnelState<'a> {
         to: Rules<'_, 'a>,
         synced: Option<Rules<'_, 'a>>,
     ) -> (Option<&'a OwnerKey>, Cause) {
-        let lists_host = |one: &&ExposedIngress| one.hosts.as_ref().is_some_and(|hosts| hosts.contains(host));
+        let lists_host = |one: &&Exposed| one.hosts.as_ref().is_some_and(|hosts| hosts.contains(host));
         let owner = owner_of_extra(to, from)
             .or_else(|| owner_of_extra(synced?, to))
             .or_else(|| owner_of_extra(to, &[]))
-            .or_else(|| self.ingresses.iter().find(lists_host).map(|one| &one.owner.key));
+            .or_else(|| self.exposed.iter().find(lists_host).map(|one| &one.owner.key));
         let cause = match synced {
             Some(synced) if is_same(synced, to) => Cause::Drift,
             None if self.is_newly_owned && !from.is_empty() && !self.live.is_empty() => Cause::Adoption,
@@ -143,13 +144,7 @@ fn owner_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r 
 }
 
 fn with_owners(rules: &[Rule]) -> impl Iterator<Item = (Value, Option<&OwnerKey>)> {
-    rules.iter().map(|rule| {
-        let owner = match &rule.source {
-            Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
-            Source::Guard | Source::Last(None) => None,
-        };
-        (normalized(&rule.to_json()), owner)
-    })
+    rules.iter().map(|rule| (normalized(&rule.to_json()), rule.owner()))
 }
 
 fn by_host<'r>(

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::order::Candidate;
 use super::retained::LiveRule;
-use crate::routing::exposure::ExposedIngress;
+use crate::routing::exposure::Exposed;
 use crate::routing::path::matches_all;
 
 /// The path of the rule that rejects such requests. Some origins treat a backslash as a slash.
@@ -23,7 +23,7 @@ pub(crate) fn is_guard(rule: &LiveRule<'_>) -> bool {
 }
 
 /// Whether an Ingress has turned the guard off.
-pub(crate) fn are_allowed(exposed: &ExposedIngress) -> bool {
+pub(crate) fn are_allowed(exposed: &Exposed) -> bool {
     exposed.options.as_ref().is_some_and(|options| options.allows_dot_segments)
 }
 
@@ -31,7 +31,7 @@ pub(crate) fn are_allowed(exposed: &ExposedIngress) -> bool {
 /// but gets no new one, because a paused Ingress must cause no write.
 pub(crate) fn guarded<'a>(
     rules: &'a [Candidate],
-    all: &[ExposedIngress],
+    all: &[Exposed],
     live: &[Value],
 ) -> BTreeSet<Option<&'a str>> {
     let live: BTreeSet<_> = live.iter().map(LiveRule::read).filter(is_guard).map(|rule| rule.host).collect();

@@ -11,7 +11,7 @@ use super::order::Candidate;
 use super::retained::LiveRule;
 use super::rules::NOT_FOUND;
 use crate::OwnerKey;
-use crate::routing::exposure::{ExposedIngress, IngressState};
+use crate::routing::exposure::{Exposed, OwnerState};
 use crate::routing::host::parents;
 use crate::routing::path::matches_all;
 
@@ -51,7 +51,7 @@ impl<'a> Coverage<'a> {
 pub(crate) fn guards<'a>(
     rules: &'a [Candidate],
     last: Option<&OwnerKey>,
-    (all, rejected): (&'a [ExposedIngress], &BTreeSet<OwnerKey>),
+    (all, rejected): (&'a [Exposed], &BTreeSet<OwnerKey>),
     live: &[Value],
 ) -> BTreeMap<&'a str, Guard> {
     let wanted = Coverage::of(rules.iter().map(|rule| rule.host.as_deref()));
@@ -59,7 +59,7 @@ pub(crate) fn guards<'a>(
     let live = Coverage::of(live.map(|rule| rule.host));
     let mut named: Vec<(&str, &OwnerKey)> =
         rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, &rule.owner.key))).collect();
-    for one in all.iter().filter(|one| one.standing != IngressState::Going) {
+    for one in all.iter().filter(|one| one.standing != OwnerState::Going) {
         let is_applied = !one.is_held() && !rejected.contains(&one.owner.key);
         let hosts =
             one.named_hosts().filter(|host| is_applied || live.hosts.contains(host) || !live.catches(host));

@@ -15,7 +15,7 @@ use crate::OwnerKey;
 use crate::routing::dns::HostPlan;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::dns::record::{LiveRecord, tunnel_target};
-use crate::routing::exposure::{ExposedIngress, Exposure, Owner};
+use crate::routing::exposure::{Exposed, Exposure, Owner};
 use crate::routing::path::{covers, is_incomparable};
 
 /// The host and path expression that a rule matches.
@@ -190,7 +190,7 @@ pub fn live_routes(live: &[Value], before: &Routes) -> Routes {
 #[must_use]
 pub fn routes(rules: &[Rule]) -> Routes {
     let route = |rule: &Rule| {
-        let (Source::Ingress(owner) | Source::Kept(owner)) = &rule.source else { return None };
+        let (Source::Declared(owner) | Source::Kept(owner)) = &rule.source else { return None };
         let route = Route { service: rule.service.clone(), owner: Some(owner.clone()) };
         Some(((rule.host.clone()?, rule.path.clone()), route))
     };
@@ -208,7 +208,7 @@ impl Handover {
     /// whether the host's handover to that tunnel is complete.
     #[must_use]
     pub fn new(
-        all: &[(&ExposedIngress, Option<&TunnelName>)],
+        all: &[(&Exposed, Option<&TunnelName>)],
         desired_hosts: &DesiredHosts,
         released: BTreeSet<String>,
         has_arrived: impl Fn(&str, &str) -> bool,

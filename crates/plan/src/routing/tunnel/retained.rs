@@ -12,7 +12,7 @@ use super::order::{Candidate, SortKey};
 use super::rules::NOT_FOUND;
 use super::{attribution, dot_segments};
 use crate::routing::backend::UNAVAILABLE;
-use crate::routing::exposure::{DefaultBackend, ExposedIngress, Exposure, ExternalTargets, Owner};
+use crate::routing::exposure::{DefaultBackend, Exposed, Exposure, ExternalTargets, Owner};
 use crate::routing::path::{Path, matches_all};
 
 /// A rule of the live configuration.
@@ -86,7 +86,7 @@ fn target<'a>(service: &'a str, cluster_domain: &str) -> Target<'a> {
 
 /// Whether the rule may belong to this Ingress. If the origins of a held Ingress are unknown, a rule to any hostname
 /// outside the cluster may belong to it, provided that the Ingress may list the rule's host.
-fn may_be_of(rule: &LiveRule<'_>, exposed: &ExposedIngress, cluster_domain: &str) -> bool {
+fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: &str) -> bool {
     if let Some(is_its) = attribution::is_of(rule, exposed) {
         return is_its;
     }
@@ -104,12 +104,12 @@ fn may_be_of(rule: &LiveRule<'_>, exposed: &ExposedIngress, cluster_domain: &str
 
 /// Returns whether a rule leads to an Ingress that may not use its host. Such a rule is never kept.
 fn denied<'a>(
-    all: impl Iterator<Item = &'a ExposedIngress>,
+    all: impl Iterator<Item = &'a Exposed>,
     cluster_domain: &'a str,
 ) -> impl Fn(&LiveRule<'_>) -> bool {
-    let all: Vec<&ExposedIngress> = all.filter(|one| !one.denied_hosts.is_empty()).collect();
+    let all: Vec<&Exposed> = all.filter(|one| !one.denied_hosts.is_empty()).collect();
     move |rule| {
-        let is_its = |one: &&ExposedIngress| {
+        let is_its = |one: &&Exposed| {
             rule.host.is_some_and(|host| one.denied_hosts.contains(host))
                 && may_be_of(rule, one, cluster_domain)
         };
@@ -123,7 +123,7 @@ pub(crate) fn namespace_of<'a>(service: &'a str, cluster_domain: &str) -> Option
     Some(namespace)
 }
 
-fn may_name(exposed: &ExposedIngress, host: Option<&str>) -> bool {
+fn may_name(exposed: &Exposed, host: Option<&str>) -> bool {
     match (&exposed.hosts, host) {
         (Some(hosts), Some(host)) => hosts.contains(host),
         _ => true,
@@ -159,12 +159,12 @@ impl From<&DefaultBackend> for LastRule {
 /// Returns the live rules to keep for held Ingresses and for handovers.
 pub(crate) fn kept(
     live: &[Value],
-    all: &[ExposedIngress],
+    all: &[Exposed],
     staying: &RetainedRules,
     cluster_domain: &str,
 ) -> Retained {
     let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
-    let held: Vec<&ExposedIngress> = all.iter().filter(|one| one.is_held()).collect();
+    let held: Vec<&Exposed> = all.iter().filter(|one| one.is_held()).collect();
     let (mut kept, is_denied) = (Retained::default(), denied(all.iter(), cluster_domain));
     for rule in rules.iter().filter(|rule| !is_denied(rule)) {
         let holders = held.iter().copied().filter(|one| may_be_of(rule, one, cluster_domain));
@@ -173,11 +173,11 @@ pub(crate) fn kept(
         if !may_stay || is_guard(rule, &rules, holders.clone()) || !is_taken(rule) {
             continue;
         }
-        let names_it = |one: &ExposedIngress| match rule.is_last() {
+        let names_it = |one: &Exposed| match rule.is_last() {
             true => one.declares_default_backend(),
             false => one.named().iter().any(|exposure| rule.is_of(exposure)),
         };
-        let writes_it = |one: &ExposedIngress| match rule.is_last() {
+        let writes_it = |one: &Exposed| match rule.is_last() {
             true => one.catch_all.is_some(),
             false => one.named().iter().any(|exposure| rule.is_by(exposure)),
         };
@@ -194,7 +194,7 @@ pub(crate) fn kept(
             .filter(|one| !one.is_held() && (!is_named || !one.is_elsewhere && one.owner < holder.owner));
         // A rule of an earlier controller is ambiguous: `/` can be Exact or Prefix, and the last rule can be any default
         // backend. So such a match does not take over a rule that the held Ingress itself would write.
-        let stands_for_it = |one: &ExposedIngress| names_it(one) && (!writes_it(holder) || writes_it(one));
+        let stands_for_it = |one: &Exposed| names_it(one) && (!writes_it(holder) || writes_it(one));
         let is_anothers = others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
         if is_anothers {
             kept.rules.extend(handed_over(rule, all, staying));
@@ -225,21 +225,20 @@ pub(crate) fn kept(
 pub(crate) fn kept_for_rejected(
     live: &[Value],
     routes: &Routes,
-    (refused, others): (&[ExposedIngress], &[ExposedIngress]),
+    (refused, others): (&[Exposed], &[Exposed]),
     cluster_domain: &str,
 ) -> Retained {
     let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let kept = |rule: &LiveRule<'_>| {
-        let names_it = |one: &ExposedIngress| one.named().iter().any(|exposure| rule.is_of(exposure));
-        let is_at_host = |one: &ExposedIngress| {
+        let names_it = |one: &Exposed| one.named().iter().any(|exposure| rule.is_of(exposure));
+        let is_at_host = |one: &Exposed| {
             let is_near = match target(rule.service, cluster_domain) {
                 Target::Namespace(namespace) => namespace == one.owner.key.namespace,
                 Target::Name(_) | Target::Nowhere503 | Target::Other => true,
             };
             is_near && one.named().iter().any(|exposure| exposure.host.as_deref() == rule.host)
         };
-        let leads_there =
-            |one: &ExposedIngress| one.named().iter().any(|exposure| exposure.service == rule.service);
+        let leads_there = |one: &Exposed| one.named().iter().any(|exposure| exposure.service == rule.service);
         let owner = rule.url().and_then(|url| routes.get(&url)?.owner.as_ref());
         let owners = refused.iter().filter(|one| match owner {
             Some(owner) => *owner == one.owner.key,
@@ -269,7 +268,7 @@ pub(crate) fn kept_for_rejected(
 
 /// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an Ingress of this tunnel
 /// declares are omitted.
-fn handed_over(rule: &LiveRule<'_>, all: &[ExposedIngress], staying: &RetainedRules) -> Vec<Candidate> {
+fn handed_over(rule: &LiveRule<'_>, all: &[Exposed], staying: &RetainedRules) -> Vec<Candidate> {
     let Some(stay) = rule.url().and_then(|url| staying.get(&url)) else { return Vec::new() };
     let with_path = |path: &Option<String>| {
         let mut narrower = rule.json.clone();
@@ -278,7 +277,7 @@ fn handed_over(rule: &LiveRule<'_>, all: &[ExposedIngress], staying: &RetainedRu
     };
     let narrowed: Vec<Value> = stay.narrowed.iter().map(with_path).collect();
     let rules = narrowed.iter().map(LiveRule::read).chain(narrowed.is_empty().then_some(*rule));
-    let named = || all.iter().filter(|one| !one.is_elsewhere).flat_map(ExposedIngress::named);
+    let named = || all.iter().filter(|one| !one.is_elsewhere).flat_map(Exposed::named);
     let is_free = |rule: &LiveRule<'_>| !named().any(|exposure| rule.is_by(exposure));
     rules.filter(is_free).map(|rule| candidate(&rule, &[], &stay.until.owner)).collect()
 }
@@ -297,13 +296,12 @@ fn is_taken(rule: &LiveRule<'_>) -> bool {
 fn is_guard<'e>(
     rule: &LiveRule<'_>,
     rules: &[LiveRule<'_>],
-    owners: impl IntoIterator<Item = &'e ExposedIngress>,
+    owners: impl IntoIterator<Item = &'e Exposed>,
 ) -> bool {
     let leads_as_last = rules
         .last()
         .is_some_and(|last| last.is_last() && (rule.service, rule.origin) == (last.service, last.origin));
-    let is_declared =
-        || owners.into_iter().flat_map(ExposedIngress::named).any(|exposure| rule.is_by(exposure));
+    let is_declared = || owners.into_iter().flat_map(Exposed::named).any(|exposure| rule.is_by(exposure));
     dot_segments::is_guard(rule)
         || rule.host.is_some()
             && rule.path.is_none()

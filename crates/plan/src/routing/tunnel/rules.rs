@@ -15,10 +15,10 @@ use super::retained::{LastRule, LiveRule, Retained, kept, kept_for_rejected};
 use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
 use crate::model::snapshot::Lookup;
-use crate::routing::exposure::{ExposedIngress, Exposure, Owner};
+use crate::routing::exposure::{Exposed, Exposure, Owner};
 use crate::routing::notice::Notice;
+use crate::routing::options::OriginSettings;
 use crate::routing::path::{Path, matches_all};
-use crate::routing::source::ingress::annotations::OriginSettings;
 
 /// The service of the catch-all rule if no Ingress has a default backend.
 pub const NOT_FOUND: &str = "http_status:404";
@@ -43,7 +43,7 @@ pub struct Rule {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
     /// This Ingress declares it.
-    Ingress(OwnerKey),
+    Declared(OwnerKey),
     /// It is a live rule that is kept because this Ingress is held or its replacement is not reachable yet.
     Kept(OwnerKey),
     /// It stops unmatched paths of a host from falling through to a wildcard, a hostless rule or the last rule. With
@@ -87,29 +87,20 @@ impl Assembled {
     /// their hosts and paths, or the tunnel has no room.
     #[must_use]
     pub fn outdone(&self) -> BTreeSet<OwnerKey> {
-        let standing = self.rules.iter().filter_map(|rule| match &rule.source {
-            Source::Ingress(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
-            Source::Guard | Source::Last(None) => None,
-        });
-        let standing: BTreeSet<&OwnerKey> = standing.collect();
-        let told = self.notices.iter().map(|(key, _)| key).chain(&self.empty);
-        told.filter(|key| !standing.contains(key)).cloned().collect()
+        let standing: BTreeSet<&OwnerKey> = self.rules.iter().filter_map(Rule::owner).collect();
+        let reported = self.notices.iter().map(|(key, _)| key).chain(&self.empty);
+        reported.filter(|key| !standing.contains(key)).cloned().collect()
     }
 }
 
 /// Assembles the desired rules from `all` Ingresses, the `live` rules, and the rules `staying` for a handover.
 #[must_use]
-pub fn assemble(
-    all: &[ExposedIngress],
-    live: &[Value],
-    staying: &RetainedRules,
-    cluster_domain: &str,
-) -> Assembled {
+pub fn assemble(all: &[Exposed], live: &[Value], staying: &RetainedRules, cluster_domain: &str) -> Assembled {
     assemble_with(all, &BTreeSet::new(), live, kept(live, all, staying, cluster_domain))
 }
 
 fn assemble_with(
-    all: &[ExposedIngress],
+    all: &[Exposed],
     rejected: &BTreeSet<OwnerKey>,
     live: &[Value],
     Retained { rules: kept_rules, last: kept_last }: Retained,
@@ -119,7 +110,7 @@ fn assemble_with(
     let mut notices = drop_canaries(&mut candidates);
     let (winners, beaten) = settle(candidates);
     let whole = whole_hosts(winners.iter().filter(|rule| !rule.is_default));
-    notices.extend(beaten.into_iter().filter_map(|shadowed| told(shadowed, &whole)));
+    notices.extend(beaten.into_iter().filter_map(|shadowed| shadow_notice(shadowed, &whole)));
     // Losing rules are sorted by owner, so duplicate notices for one Ingress are adjacent.
     notices.dedup();
     let (last, last_owner) = last_rule(all, kept_last, &mut notices);
@@ -148,8 +139,9 @@ fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
         match stable.get(&rule.host.as_deref()) {
             None => alone.push(rule),
             Some(owner) => {
+                let kind = rule.owner.key.kind;
                 let (host, stable) = (rule.host.clone().unwrap_or_default(), owner.key.clone());
-                notices.push((rule.owner.key, Notice::CanaryIgnored { host, stable }));
+                notices.push((rule.owner.key, Notice::CanaryIgnored { kind, host, stable }));
             }
         }
     }
@@ -164,7 +156,7 @@ fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
 /// succeed. Each Ingress that is held back gets the notice `why`.
 #[must_use]
 pub fn assemble_without_suspects(
-    all: &[ExposedIngress],
+    all: &[Exposed],
     (live, routes): (&[Value], &Routes),
     staying: &RetainedRules,
     cluster_domain: &str,
@@ -179,7 +171,7 @@ pub fn assemble_without_suspects(
                 changes_count && (rule.service != service || rule.origin != origin.to_json().as_ref())
             })
         };
-        let is_suspect = |one: &ExposedIngress| {
+        let is_suspect = |one: &Exposed| {
             let mut paths = one.served().iter();
             paths.any(|path| {
                 let adds_guard = !matches_all(path.expression.as_deref())
@@ -197,7 +189,7 @@ pub fn assemble_without_suspects(
             return None;
         }
         let theirs = kept_for_rejected(live, routes, (&suspects, &all), cluster_domain);
-        all.extend(suspects.iter().map(ExposedIngress::without_rules));
+        all.extend(suspects.iter().map(Exposed::without_rules));
         // Do not narrow a suspect's rule: it keeps the original too, so the list would grow.
         let unsplit = |stay: &RetainReason| match suspects.iter().any(|one| one.owner == stay.until.owner) {
             true => RetainReason { narrowed: Vec::new(), ..stay.clone() },
@@ -218,7 +210,7 @@ pub fn assemble_without_suspects(
     lists
 }
 
-fn of_exposure(exposed: &ExposedIngress, exposure: &Exposure) -> Candidate {
+fn of_exposure(exposed: &Exposed, exposure: &Exposure) -> Candidate {
     let Exposure { host, path, expression, service, origin, is_default, .. } = exposure.clone();
     Candidate {
         place: SortKey::new(host.as_deref(), &path),
@@ -234,7 +226,7 @@ fn of_exposure(exposed: &ExposedIngress, exposure: &Exposure) -> Candidate {
 }
 
 /// The notice for a shadowed rule. A default backend is not missed on the `whole` hosts, whose paths match everything.
-fn told(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(OwnerKey, Notice)> {
+fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(OwnerKey, Notice)> {
     if candidate.kept.is_some() {
         return None;
     }
@@ -243,7 +235,7 @@ fn told(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<
     let notice = if candidate.is_default {
         (differs && !whole.contains(host.as_str())).then_some(Notice::HostDefaultConflict { host, winner })?
     } else if winner == candidate.owner.key {
-        Notice::DuplicatePath { host, path, differs }
+        Notice::DuplicatePath { kind: winner.kind, host, path, differs }
     } else {
         Notice::PathConflict { host, path, winner }
     };
@@ -252,7 +244,7 @@ fn told(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<
 
 /// Selects the catch-all rule. The oldest Ingress that asks for it wins, and the others get a notice.
 fn last_rule(
-    all: &[ExposedIngress],
+    all: &[Exposed],
     kept: Option<(Owner, LastRule)>,
     notices: &mut Vec<(OwnerKey, Notice)>,
 ) -> (LastRule, Option<OwnerKey>) {
@@ -266,7 +258,7 @@ fn last_rule(
     let Some((winner, last, _)) = wanting.next() else {
         return (LastRule { service: NOT_FOUND.to_owned(), origin: None }, None);
     };
-    let losers = wanting.filter(|(_, _, is_told)| *is_told);
+    let losers = wanting.filter(|(_, _, is_declared)| *is_declared);
     notices.extend(
         losers.map(|(owner, _, _)| (owner.key, Notice::DefaultConflict { winner: winner.key.clone() })),
     );
@@ -288,7 +280,7 @@ fn list(
     };
     let declared = winners.iter().cloned().map(|rule| {
         let Candidate { place, host, expression, service, origin, owner, kept, .. } = rule;
-        let source = if kept.is_some() { Source::Kept(owner.key) } else { Source::Ingress(owner.key) };
+        let source = if kept.is_some() { Source::Kept(owner.key) } else { Source::Declared(owner.key) };
         (place, Rule { host, path: expression, service, origin, source, kept })
     });
     let guards = guards.iter().map(|(host, guard)| {
@@ -306,6 +298,14 @@ fn list(
 }
 
 impl Rule {
+    /// The owner that the rule exists for, if any.
+    pub(crate) const fn owner(&self) -> Option<&OwnerKey> {
+        match &self.source {
+            Source::Declared(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
+            Source::Guard | Source::Last(None) => None,
+        }
+    }
+
     /// The rule as JSON for the configuration. A kept rule is returned unchanged, including any unknown fields.
     #[must_use]
     pub fn to_json(&self) -> Value {
@@ -377,8 +377,8 @@ pub(crate) fn compared(rule: &Value) -> BTreeMap<&str, &Value> {
 /// Returns the `removed` rules whose host no known Ingress lists. Their removal is only inferred, so an incomplete list
 /// of Ingresses could have caused it.
 #[must_use]
-pub fn derived<'r>(removed: &'r [Value], all: &[ExposedIngress]) -> Vec<&'r Value> {
-    let listed: BTreeSet<&str> = all.iter().flat_map(ExposedIngress::named_hosts).collect();
+pub fn derived<'r>(removed: &'r [Value], all: &[Exposed]) -> Vec<&'r Value> {
+    let listed: BTreeSet<&str> = all.iter().flat_map(Exposed::named_hosts).collect();
     let is_listed = |rule: &LiveRule<'_>| rule.host.map_or(!all.is_empty(), |host| listed.contains(host));
     removed.iter().filter(|rule| !is_listed(&LiveRule::read(rule))).collect()
 }
@@ -406,7 +406,7 @@ impl fmt::Display for Rule {
             write!(f, " {origin}")?;
         }
         match &self.source {
-            Source::Ingress(key) | Source::Last(Some(key)) => write!(f, " ({key})"),
+            Source::Declared(key) | Source::Last(Some(key)) => write!(f, " ({key})"),
             Source::Kept(key) => write!(f, " (kept for {key})"),
             Source::Guard => write!(f, " (guard)"),
             Source::Last(None) => write!(f, " (last)"),

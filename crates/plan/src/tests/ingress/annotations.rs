@@ -17,8 +17,8 @@ fn outcome(annotations: &str) -> String {
         "ingresses: [{{name: apps/web, annotations: {{{annotations}}}, rules: [{{host: a.b, paths: [Prefix /x web-a:80]}}]}}]"
     ));
     let exposed = world.exposed();
-    if let Some(Notice::BadAnnotation(error)) = exposed[0].notices.first() {
-        return format!("{error}");
+    if let Some(Notice::Invalid(error)) = exposed[0].notices.first() {
+        return error.clone();
     }
     let first = assemble(&exposed, &[], &RetainedRules::new(), "cluster.local")
         .rules

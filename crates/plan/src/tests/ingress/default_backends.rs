@@ -4,6 +4,7 @@ use expect_test::expect;
 
 use super::harness::{World, check, key, told};
 use crate::routing::assemble;
+use crate::routing::source::ingress::SOURCE;
 use crate::routing::tunnel::handover::RetainedRules;
 
 #[test]
@@ -185,6 +186,6 @@ fn an_ingress_that_is_left_without_hosts_gets_neither_the_last_rule_nor_an_addre
     .assert_eq(&told(&[], &assembled));
     assert_eq!(
         assembled.outdone(),
-        ["apps/denied", "apps/invalid", "apps/skipped"].map(key).map(crate::OwnerKey::ingress).into()
+        ["apps/denied", "apps/invalid", "apps/skipped"].map(key).map(|key| SOURCE.key(key)).into()
     );
 }

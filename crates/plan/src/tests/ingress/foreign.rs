@@ -4,7 +4,7 @@ use expect_test::expect;
 
 use super::harness::{World, check};
 use crate::routing::Notice;
-use crate::routing::source::ingress::annotations::is_relevant_annotation;
+use crate::routing::source::ingress::INGRESS;
 
 #[test]
 fn an_unknown_annotation_gets_the_nearest_known_one() {
@@ -102,4 +102,11 @@ fn only_annotations_with_an_effect_are_relevant() {
     ] {
         assert_eq!(is_relevant_annotation(key), is_relevant, "{key}");
     }
+}
+
+fn is_relevant_annotation(key: &str) -> bool {
+    let mut ingress = kinds::Resource::default();
+    ingress.metadata.annotations.insert(key.to_owned(), String::new());
+    (INGRESS.prune)(&mut ingress);
+    !ingress.metadata.annotations.is_empty()
 }

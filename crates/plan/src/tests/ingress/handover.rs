@@ -7,15 +7,15 @@ use expect_test::{Expect, expect};
 use super::harness::World;
 use crate::routing::dns::desired::{TunnelName, desired_hosts};
 use crate::routing::tunnel::handover::{Handover, RetainedRules, Routes, Tunnels, routes};
-use crate::routing::{ExposedIngress, assemble};
+use crate::routing::{Exposed, assemble};
 
 const BEFORE: &str = "{name: apps/web, rules: [{host: a.example.com, paths: [Prefix /api web-a:80]}]}";
 
-fn exposed(ingresses: &str) -> Vec<ExposedIngress> {
+fn exposed(ingresses: &str) -> Vec<Exposed> {
     World::read(&format!("ingresses: [{ingresses}]")).exposed()
 }
 
-fn routes_of(exposed: &[ExposedIngress]) -> Routes {
+fn routes_of(exposed: &[Exposed]) -> Routes {
     routes(&assemble(exposed, &[], &RetainedRules::new(), "cluster.local").rules)
 }
 

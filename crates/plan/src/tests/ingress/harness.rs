@@ -7,16 +7,17 @@ use std::collections::BTreeMap;
 
 use expect_test::Expect;
 use kinds::cloudflared::{Configuration, PathExpression};
-use kinds::{Key, names};
+use kinds::{Key, Resource, names};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::model::snapshot::Lookup;
-use crate::routing::backend::Services;
-use crate::routing::source::ingress::objects::Service;
+use crate::routing::backend::{ServiceSpec, Services};
+use crate::routing::source::ingress::SOURCE;
+use crate::routing::source::{Selection, SourceSettings};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::{self, Assembled};
-use crate::routing::{ExposedIngress, ExposureContext, assemble, change, expose};
+use crate::routing::{Exposed, ExposureContext, assemble, change, parse};
 
 #[derive(Deserialize, Default)]
 #[serde(default, deny_unknown_fields)]
@@ -70,7 +71,7 @@ impl World {
         services
     }
 
-    pub(super) fn exposed(&self) -> Vec<ExposedIngress> {
+    pub(super) fn exposed(&self) -> Vec<Exposed> {
         let services = self.services();
         let around = ExposureContext {
             services: &services,
@@ -82,6 +83,30 @@ impl World {
     }
 }
 
+pub(super) fn resource(object: &Value) -> Resource {
+    let metadata = serde_json::from_value(object["metadata"].clone()).unwrap_or_default();
+    Resource { metadata, spec: object["spec"].clone(), status: object["status"].clone() }
+}
+
+pub(super) fn service(object: &Value) -> Result<ServiceSpec, String> {
+    parse::spec(&resource(object))
+}
+
+pub(super) fn expose(object: &Value, around: &ExposureContext<'_>) -> Exposed {
+    (SOURCE.expose)(&resource(object), around)
+}
+
+/// Selects an Ingress, given the name and spec of each class.
+pub(super) fn select<'c>(object: &Value, classes: impl IntoIterator<Item = (&'c str, Value)>) -> Selection {
+    let class =
+        |(name, spec)| ((SOURCE.class.kind, Key::new("", name)), Resource { spec, ..Resource::default() });
+    let settings = SourceSettings {
+        ingress_class: "cloudflare-tunnel".to_owned(),
+        controller_class: names::ingress::CONTROLLER.to_owned(),
+    };
+    (SOURCE.select)(&resource(object), &classes.into_iter().map(class).collect(), &settings)
+}
+
 pub(super) fn compiles(expression: &str) -> Result<(), String> {
     PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
 }
@@ -91,7 +116,7 @@ pub(super) fn key(text: &str) -> Key {
     Key::new(namespace, name)
 }
 
-fn found(what: Value) -> Lookup<Service> {
+fn found(what: Value) -> Lookup<ServiceSpec> {
     let port = |port: &Value| match port {
         Value::Number(number) => json!({"port": number, "targetPort": 8080}),
         named => named.clone(),
@@ -100,7 +125,7 @@ fn found(what: Value) -> Lookup<Service> {
         Value::Array(ports) => json!({"ports": ports.iter().map(port).collect::<Value>()}),
         spec => spec,
     };
-    Lookup::Found(Service::read(&json!({ "spec": spec })).unwrap())
+    Lookup::Found(service(&json!({ "spec": spec })).unwrap())
 }
 
 impl Short {
@@ -169,7 +194,7 @@ fn backend(to: &str) -> Value {
 }
 
 /// Renders all rules and notices, one per line.
-pub(super) fn told(exposed: &[ExposedIngress], assembled: &Assembled) -> String {
+pub(super) fn told(exposed: &[Exposed], assembled: &Assembled) -> String {
     let mut lines: Vec<String> = assembled.rules.iter().map(ToString::to_string).collect();
     let own = exposed.iter().flat_map(|one| one.notices.iter().map(|notice| (&one.owner.key, notice)));
     let others = assembled.notices.iter().map(|(key, notice)| (key, notice));

@@ -3,14 +3,13 @@
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use super::harness::{compiles, told};
+use super::harness::{compiles, expose, service, told};
 use crate::routing::backend::Services;
-use crate::routing::exposure::{HoldReason, IngressState, PathOutcome};
-use crate::routing::source::ingress::objects::{ParseError, Service};
+use crate::routing::exposure::{HoldReason, OwnerState, PathOutcome};
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::{ExposedIngress, ExposureContext, assemble, expose};
+use crate::routing::{Exposed, ExposureContext, assemble};
 
-fn exposed(object: &Value) -> ExposedIngress {
+fn exposed(object: &Value) -> Exposed {
     let services = Services::new();
     expose(
         object,
@@ -50,7 +49,7 @@ proptest! {
         prop_assert!(!told(&all, &assembled).is_empty());
         let last = assembled.rules.last().unwrap();
         prop_assert!(last.host.is_none() && last.path.is_none());
-        let _: Result<Service, ParseError> = Service::read(&object);
+        drop(service(&object));
     }
 }
 
@@ -61,7 +60,7 @@ fn an_object_of_wrong_types_is_held_with_its_name() {
         "spec": {"rules": "all"},
     });
     let exposed = exposed(&object);
-    assert_eq!(exposed.standing, IngressState::Held(HoldReason::Unreadable));
+    assert_eq!(exposed.standing, OwnerState::Held(HoldReason::Unreadable));
     assert_eq!(exposed.owner.key.key(), super::harness::key("apps/web"));
     let live = [
         json!({"hostname": "a.example.com", "service": "http://web.apps.svc.cluster.local:80"}),

@@ -11,7 +11,7 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use serde_json::{Value, json};
 
-use super::harness::compiles;
+use super::harness::{compiles, expose, service};
 use super::zone::{apply, assert_proven, id_of, tunnel};
 use crate::model::snapshot::Lookup;
 use crate::routing::backend::Services;
@@ -19,10 +19,9 @@ use crate::routing::dns::desired::desired_hosts;
 use crate::routing::dns::record::{LiveRecord, RecordWrite, tunnel_target};
 use crate::routing::dns::zone::Zone;
 use crate::routing::dns::{ZoneScope, owner_record, plan_zone};
-use crate::routing::source::ingress::objects::Service;
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::{NOT_FOUND, Rule};
-use crate::routing::{ExposedIngress, ExposureContext, assemble, expose};
+use crate::routing::{Exposed, ExposureContext, assemble};
 
 const HOSTS: &[&str] = &["", "a.example.com", "b.a.example.com", "*.example.com", "*.a.example.com"];
 const PATHS: &[&str] = &["/", "/foo", "/foo/", "/foo/bar", "/Foo", "/foo.x", "/f+", "/*", "/foo/bar/"];
@@ -118,11 +117,11 @@ fn made() -> impl Strategy<Value = Vec<Made>> {
     })
 }
 
-fn exposed(all: &[Made], unknown: &[(&str, &str)]) -> Vec<ExposedIngress> {
+fn exposed(all: &[Made], unknown: &[(&str, &str)]) -> Vec<Exposed> {
     let mut services = Services::new();
     for namespace in ["apps", "team"] {
         for name in SERVICES {
-            let service = Service::read(&json!({"spec": {"ports": [{"port": 80}]}})).unwrap();
+            let service = service(&json!({"spec": {"ports": [{"port": 80}]}})).unwrap();
             let found =
                 if unknown.contains(&(namespace, name)) { Lookup::Unread } else { Lookup::Found(service) };
             services.insert(Key::new(namespace, *name), found);
@@ -246,7 +245,7 @@ fn record() -> impl Strategy<Value = LiveRecord> {
         })
 }
 
-pub(super) fn plan(all: &[ExposedIngress], live: &[LiveRecord]) -> Vec<crate::routing::dns::HostPlan> {
+pub(super) fn plan(all: &[Exposed], live: &[LiveRecord]) -> Vec<crate::routing::dns::HostPlan> {
     let (edge, second) = (tunnel("edge"), tunnel("second"));
     let through: Vec<_> = all
         .iter()

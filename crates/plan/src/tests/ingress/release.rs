@@ -3,6 +3,7 @@
 use expect_test::expect;
 
 use super::dns::{GOING, OWNED, WEB};
+use super::harness::expose;
 use super::zone::check_dns;
 
 #[test]
@@ -223,9 +224,9 @@ ingresses: [{name: apps/web, rules: [{host: app.example.com, paths: [Prefix / sl
 fn while_an_ingress_cannot_be_read_nothing_of_anyone_goes() {
     use super::property::plan;
     use super::zone::apply;
+    use crate::routing::ExposureContext;
     use crate::routing::backend::Services;
     use crate::routing::dns::HostOutcome;
-    use crate::routing::{ExposureContext, expose};
 
     let services = Services::new();
     let around = ExposureContext {

@@ -5,23 +5,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use expect_test::expect_file;
-use kinds::{Key, names};
+use kinds::Key;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::harness::compiles;
+use super::harness::{compiles, expose, resource, select, service};
 use super::zone::{apply, assert_proven};
 use crate::model::snapshot::Lookup;
+use crate::routing::backend::Services;
 use crate::routing::dns::comment::Template;
 use crate::routing::dns::desired::{TunnelName, desired_hosts};
 use crate::routing::dns::record::LiveRecord;
 use crate::routing::dns::zone::Zone;
 use crate::routing::dns::{HostPlan, ZoneScope, plan_zone};
-use crate::routing::source::ingress::class::{ClassNames, Classes};
-use crate::routing::source::ingress::objects::{Ingress, IngressClass, Metadata, Service};
+use crate::routing::source::Selection;
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::{Change, Rule, live_rules};
-use crate::routing::{ExposedIngress, ExposureContext, Selection, assemble, change, expose, select};
+use crate::routing::{Exposed, ExposureContext, assemble, change};
 
 /// The state of the cluster and of Cloudflare after STRRL's ingress controller had settled.
 #[derive(Deserialize)]
@@ -67,38 +67,30 @@ const WHY: &[(&str, &str)] = &[
 ];
 
 impl Situation {
-    fn exposed(&self) -> Vec<ExposedIngress> {
-        let class = |(name, controller): (&String, &String)| {
-            let class = IngressClass::read(&json!({"spec": {"controller": controller}})).unwrap();
-            (name.clone(), Lookup::Found(class))
+    fn exposed(&self) -> Vec<Exposed> {
+        let classes = || {
+            self.classes.iter().map(|(name, controller)| (name.as_str(), json!({"controller": controller})))
         };
-        let mut classes: Classes = self.classes.iter().map(class).collect();
         let services = self
             .services
             .iter()
-            .map(|object| (Metadata::salvage(object).key(), Lookup::Found(Service::read(object).unwrap())));
-        let mut services: BTreeMap<Key, Lookup<Service>> = services.collect();
+            .map(|object| (resource(object).key(), Lookup::Found(service(object).unwrap())));
+        let mut services: Services = services.collect();
         // What an Ingress names and nobody made is known not to be there.
         for object in &self.ingresses {
             let namespace = object["metadata"]["namespace"].as_str().unwrap();
             for name in named(object, "/service/name") {
                 services.entry(Key::new(namespace, name)).or_insert(Lookup::Missing);
             }
-            let class = object["spec"]["ingressClassName"].as_str().unwrap_or_default();
-            classes.entry(class.to_owned()).or_insert(Lookup::Missing);
         }
-        let flags =
-            ClassNames { ingress_class: "cloudflare-tunnel", controller_class: names::ingress::CONTROLLER };
         let around = ExposureContext {
             services: &services,
             cluster_domain: "cluster.local",
             connector: None,
             compiles: &compiles,
         };
-        let ours = self
-            .ingresses
-            .iter()
-            .filter(|object| select(&Ingress::read(object).unwrap(), &classes, flags) == Selection::Flags);
+        let ours =
+            self.ingresses.iter().filter(|object| select(object, classes()) == Selection::DefaultTunnel);
         ours.map(|object| expose(object, &around)).collect()
     }
 

@@ -91,7 +91,7 @@ impl Traffic {
         let mut class = class(CLASSES[0], key::CONTROLLER);
         if self.is_by_class {
             class["spec"]["parameters"] = json!({
-                "apiGroup": names::GROUP, "kind": key::PARAMETERS_KIND, "name": TUNNEL, "namespace": "default",
+                "apiGroup": names::GROUP, "kind": names::routing::PARAMETERS_KIND, "name": TUNNEL, "namespace": "default",
                 "scope": "Namespace",
             });
         }

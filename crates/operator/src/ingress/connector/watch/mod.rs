@@ -8,7 +8,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::time::Duration;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use kinds::names::ingress::PARAMETERS_KIND;
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::names::{self, connector as key};
 use kinds::{Key, Reason};
 use kube::core::PartialObjectMeta;

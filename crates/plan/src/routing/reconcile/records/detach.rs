@@ -9,7 +9,7 @@ use kinds::Key;
 use kinds::hooks::domain_name::in_zone;
 use kinds::names::ADOPT_ID;
 
-use super::{Context, Records, deletes};
+use super::{Records, UnitContext, deletes};
 use crate::MemberId;
 use crate::model::unit::Projection;
 use crate::routing::dns::HostPlan;
@@ -18,7 +18,7 @@ use crate::routing::index::{Index, Resources};
 
 impl Records {
     /// Restricts this reconcile to the hosts that are being written. Returns its new name in the work queue.
-    pub(super) fn keep_only_sending(&mut self, cx: &mut Context<'_>) -> Option<MemberId> {
+    pub(super) fn keep_only_sending(&mut self, cx: &mut UnitContext<'_>) -> Option<MemberId> {
         let plans = self.batches.sending.clone();
         let name = Projection::HostRecords.member(Key::new(&plans.first()?.host, &self.facts.zone.id));
         self.store_batches(cx);
@@ -31,7 +31,7 @@ impl Records {
     }
 
     /// Stores which writes were rejected or hung, except for the hosts of other reconciles.
-    pub(super) fn store_batches(&self, cx: &mut Context<'_>) {
+    pub(super) fn store_batches(&self, cx: &mut UnitContext<'_>) {
         let last = self.last(cx.index);
         let kept = self.detached.as_ref().and_then(|name| last.detached.get(name));
         let is_own = |host: &String| match kept {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cf_api::budget::Class;
 
-use super::{Batches, Context, Flow, Observed, Planned, Records};
+use super::{Answers, Batches, Flow, Planned, Records, UnitContext};
 use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
 use crate::routing::Notice;
 use crate::routing::dns::zone::is_below;
@@ -15,7 +15,7 @@ use crate::{NextCheck, OwnerKey};
 
 impl Records {
     /// Stores the result and queues the affected Ingresses and tunnels.
-    pub(super) fn finish(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+    pub(super) fn finish(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let (Planned { plans, postponed, has_unknown_tunnels }, zone) =
             (self.planned.take().unwrap_or_default(), &self.facts.zone);
         if self.batches.star_refused && !std::mem::replace(&mut self.last(cx.index).hashes_wildcards, true) {
@@ -69,7 +69,7 @@ impl Records {
         last.due_for = last.due_for.filter(|digest| *digest != self.digest);
         let has_news = !news.is_empty();
         cx.index.wake_handed_over(cx.wakes);
-        cx.index.wake_ingresses(news, cx.wakes);
+        cx.index.wake_owners(news, cx.wakes);
         cx.index.wake_unreferenced_tunnels(cx.wakes);
         match (failure, self.removal_waits) {
             (Some(failure), _) => Err(failure.into()),

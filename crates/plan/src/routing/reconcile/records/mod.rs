@@ -13,11 +13,11 @@ use cf_api::error::Class as ErrorClass;
 use cf_api::items::Items;
 use kinds::hooks::domain_name::canonical;
 use kinds::limits::{dns_batch, dns_comment};
-use kinds::names::ingress::RECORD_KIND;
+use kinds::names::routing::RECORD_KIND;
 
 use super::batches::{Batches, deletes};
 use super::takeover::is_connected;
-use super::{Context, Endpoint, Flow, Observed, ReconcileError, Step, Unit, end, send};
+use super::{Answers, Endpoint, Flow, NextStep, ReconcileError, Unit, UnitContext, end, send};
 use crate::limits::{CATCH_UP_DELAY, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -31,6 +31,7 @@ use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, Moment, TunnelSource};
 use crate::routing::mass_removal::Removal;
+use crate::routing::source::OWNER;
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 
@@ -73,7 +74,7 @@ struct Planned {
 }
 
 impl Unit for Records {
-    fn decide(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<NextCheck> {
+    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         if self.live.is_none() {
             self.live = Some(self.read(seen, cx)?);
         }
@@ -91,7 +92,7 @@ impl Unit for Records {
         }
     }
 
-    fn absorb(&mut self, outcome: Outcome, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let (plans, desired): (Vec<&HostPlan>, _) = (self.batches.sending.iter().collect(), &self.desired);
         if let Some(LastRecordsSync { synced, .. }) = cx.index.records.get(&self.facts.zone.id) {
             let live = self.live.as_deref().unwrap_or_default();
@@ -110,14 +111,14 @@ impl Unit for Records {
         Ok(())
     }
 
-    fn detach(&mut self, cx: &mut Context<'_>) -> Option<MemberId> {
+    fn detach(&mut self, cx: &mut UnitContext<'_>) -> Option<MemberId> {
         self.keep_only_sending(cx)
     }
 
     fn report(
         &mut self,
         done: &mut Result<NextCheck, ReconcileError>,
-        Context { index, wakes, .. }: &mut Context<'_>,
+        UnitContext { index, wakes, .. }: &mut UnitContext<'_>,
     ) {
         if let Some(name) = &self.detached {
             self.last(index).detached.remove(name);
@@ -129,7 +130,7 @@ impl Unit for Records {
                 if index.changes() > self.view.at =>
             {
                 index.view().iter().for_each(|view| index.compare_desired(view, wakes));
-                index.wake_ingresses([], wakes);
+                index.wake_owners([], wakes);
                 index.wake_unreferenced_tunnels(wakes);
             }
             Ok(_) => {}
@@ -137,7 +138,7 @@ impl Unit for Records {
                 let last = self.last(index);
                 last.failure = Some(error.notice());
                 last.due_for = last.due_for.filter(|due| *due != self.digest);
-                index.wake_ingresses([], wakes);
+                index.wake_owners([], wakes);
                 if matches!(error.class, Some(ErrorClass::Forbidden | ErrorClass::NotFound)) {
                     // List the zones again, so that Ingresses stop waiting for a zone that was deleted.
                     index.wake_zones(&self.account, wakes);
@@ -148,7 +149,7 @@ impl Unit for Records {
 }
 
 impl Records {
-    pub(super) fn begin(zone: &str, class: Class, cx: &mut Context<'_>) -> Flow<Self> {
+    pub(super) fn begin(zone: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
         let begun = Self::snapshot(zone, class, cx);
         if let (Err(_), Some(last)) = (&begun, cx.index.records.get_mut(zone)) {
             last.due_for = None;
@@ -157,7 +158,7 @@ impl Records {
     }
 
     /// Until kflare owns a tunnel in the account, records are read only to prove ownership.
-    fn snapshot(zone: &str, class: Class, cx: &mut Context<'_>) -> Flow<Self> {
+    fn snapshot(zone: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
         let index = &*cx.index;
         let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
         let asks = |(source, served): (&TunnelSource, &ManagedTunnel)| match &served.taken {
@@ -234,12 +235,12 @@ impl Records {
     }
 
     /// Lists the records, and uses them as evidence for the tunnels whose ownership is open.
-    fn read(&self, seen: &Observed, cx: &mut Context<'_>) -> Flow<Vec<LiveRecord>> {
+    fn read(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<Vec<LiveRecord>> {
         let zone = &self.facts.zone;
         let doing = format!("list the records of zone {}", zone.name);
         let live = match seen.list(&self.source, Endpoint::Records(zone.id.clone()), &doing) {
             // A token may see more zones than it can edit. Nothing is planned in this one, so nothing is written.
-            Err(Step::Done(Err(error)))
+            Err(NextStep::Done(Err(error)))
                 if error.class == Some(ErrorClass::Forbidden) && !self.is_needed(cx.index) =>
             {
                 Vec::new()
@@ -284,7 +285,7 @@ impl Records {
                 .is_some_and(|predicted| predicted.has_live_host(|host| self.is_here(host)))
     }
 
-    fn plan(&self, seen: &Observed, cx: &mut Context<'_>) -> Flow<Planned> {
+    fn plan(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<Planned> {
         let (index, live) = (&*cx.index, self.live.as_deref().unwrap_or_default());
         let mut deleted: BTreeSet<String> =
             index.within(&self.account).flat_map(|(_, served)| served.deleted_tunnels.clone()).collect();
@@ -313,7 +314,7 @@ impl Records {
         orphans.retain(|name| self.desired.is_complete && index.config.domains.includes(name));
         let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
         cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
-            format!("CNAME {name} points at the tunnel, but no Ingress names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
+            format!("CNAME {name} points at the tunnel, but no {OWNER} names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
         }));
         self.last(cx.index).synced.planned(&plans, &self.desired);
         // Keep the ownership TXT record while the tunnel is unchecked. Without it, a CNAME to a deleted tunnel could
@@ -346,7 +347,7 @@ impl Records {
     }
 
     /// Drops the plans that would move a host from a connected tunnel to one without a cloudflared.
-    fn hold_moves(&mut self, seen: &Observed, cx: &Context<'_>) -> Flow<()> {
+    fn hold_moves(&mut self, seen: &Answers, cx: &UnitContext<'_>) -> Flow<()> {
         let Some(Planned { plans, .. }) = self.planned.as_mut().filter(|_| !cx.index.is_preview()) else {
             return Ok(());
         };
@@ -367,7 +368,7 @@ impl Records {
     }
 
     /// Hands the plans that may be written now to `batches`. Unconfirmed removals wait, but block nothing else.
-    fn select(&mut self, seen: &Observed, cx: &mut Context<'_>) -> Flow<()> {
+    fn select(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let plans = self.planned.as_ref().map_or(&[][..], |planned| &planned.plans);
         if plans.iter().any(|plan| !plan.writes.is_empty()) {
             cx.wait_for_predecessor(seen)?;
@@ -376,7 +377,7 @@ impl Records {
         let removal =
             Removal::of(derived, plans.iter().filter(|plan| plan.is_owned).count(), self.view.is_class_gone);
         match cx.confirm(removal.as_ref(), self.view.at, seen) {
-            Err(Step::Done(Ok(next))) => self.removal_waits = Some(next),
+            Err(NextStep::Done(Ok(next))) => self.removal_waits = Some(next),
             confirmed => confirmed?,
         }
         self.batches.select(plans.iter().filter(|plan| self.removal_waits.is_none() || !plan.is_derived()));
@@ -390,7 +391,7 @@ fn hosts_of<'r>(all: &[&'r Routed]) -> BTreeSet<&'r String> {
 }
 
 /// Parses the listed records, and flags those that a DNSRecord manages.
-pub(super) fn parse(listed: &Items, cx: &Context<'_>) -> Vec<LiveRecord> {
+pub(super) fn parse(listed: &Items, cx: &UnitContext<'_>) -> Vec<LiveRecord> {
     let mut live: Vec<LiveRecord> = listed.iter().filter_map(|item| LiveRecord::read(&item, false)).collect();
     let claims = cx.resources.claims(RECORD_KIND, &live.iter().map(|record| &*record.id).collect::<Vec<_>>());
     for record in &mut live {

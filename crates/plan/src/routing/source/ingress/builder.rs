@@ -1,36 +1,60 @@
-//! Builds an [`ExposedIngress`] from the rules, default backend and annotations of one Ingress.
+//! Builds an [`Exposed`] from the rules, default backend and annotations of one Ingress.
 
 use std::collections::BTreeSet;
+use std::fmt::Display;
 
+use jiff::Timestamp;
+use kinds::names::ingress::BACKEND_PROTOCOL;
 use kinds::names::{MANAGEMENT_POLICY, PAUSED};
+use kinds::resource::Meta;
+use kinds::{Key, Reason, Resource};
 
-use super::annotations::{self, AnnotationError, IngressOptions, OriginSettings, path_syntax, retains};
-use super::objects::{Backend, Ingress, PathEntry, Rule};
-use super::{foreign, protection};
-use crate::routing::backend::{Resolved, UNAVAILABLE, resolve};
+use super::annotations::{self, AnnotationError, path_syntax, retains};
+use super::objects::{Backend, PathEntry, Rule, Spec};
+use super::paths::{self, PathError, PathNote, Syntax};
+use super::{SOURCE, foreign, status};
+use crate::routing::backend::{Resolved, UNAVAILABLE, Unavailable, resolve};
 use crate::routing::exposure::{
-    DefaultBackend, ExposedIngress, Exposure, ExposureContext, ExternalTargets, HoldReason, IngressState,
+    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Owner, OwnerState,
     PathOutcome, PathReport,
 };
-use crate::routing::host;
 use crate::routing::notice::Notice;
+use crate::routing::notice::Severity::{self, Advisory, Blocking, Normal};
 use crate::routing::observation::is_frozen;
-use crate::routing::path::{Path, PathError, Syntax, matches_all};
+use crate::routing::options::{Options, OriginSettings};
+use crate::routing::path::{Path, matches_all};
+use crate::routing::{host, parse, protection};
 
-/// Builds an [`ExposedIngress`] one rule at a time.
-pub(crate) struct ExposureBuilder<'a> {
-    ingress: &'a Ingress,
+/// Resolves an Ingress. One that cannot be parsed is returned as held.
+pub(super) fn expose(ingress: &Resource, around: &ExposureContext<'_>) -> Exposed {
+    let metadata = &ingress.metadata;
+    // An Ingress without a creation time is treated as the newest.
+    let created = metadata.creation_timestamp.unwrap_or(Timestamp::MAX);
+    let owner = Owner { is_canary: false, created, key: SOURCE.key(ingress.key()) };
+    let exposed = match parse::spec(ingress) {
+        Ok(spec) => ExposureBuilder::new(owner, metadata, &spec, around).done(metadata),
+        Err(why) => Exposed {
+            notices: vec![Notice::Invalid(why)],
+            ..Exposed::unknown(owner, OwnerState::Held(HoldReason::Unreadable))
+        },
+    };
+    Exposed { address: status::address(ingress).map(str::to_owned), ..exposed }
+}
+
+/// Builds an [`Exposed`] one rule at a time.
+struct ExposureBuilder<'a> {
+    spec: &'a Spec,
     around: &'a ExposureContext<'a>,
-    options: IngressOptions,
+    options: Options,
     syntax: Syntax,
     unknown: Option<String>,
-    exposed: ExposedIngress,
+    exposed: Exposed,
 }
 
 impl<'a> ExposureBuilder<'a> {
-    pub(crate) fn new(ingress: &'a Ingress, around: &'a ExposureContext<'a>) -> Self {
-        let metadata = &ingress.metadata;
-        let options = IngressOptions::of(metadata).and_then(|options| {
+    fn new(owner: Owner, metadata: &Meta, spec: &'a Spec, around: &'a ExposureContext<'a>) -> Self {
+        let is_deleting = metadata.deletion_timestamp.is_some();
+        let options = annotations::options(metadata).and_then(|options| {
             match (&options.origin.ca_pool, around.connector) {
                 (Some(file), Some(connector)) if !connector.may_have_file(file) => {
                     Err(AnnotationError::UnmountedCaPool(file.clone()))
@@ -40,53 +64,53 @@ impl<'a> ExposureBuilder<'a> {
         });
         let retains = retains(metadata);
         let standing = match &options {
-            _ if is_frozen(|key| metadata.annotation(key)) => IngressState::Held(HoldReason::Paused),
-            _ if metadata.is_going() && retains.is_ok() => IngressState::Going,
-            Err(_) => IngressState::Held(HoldReason::BadAnnotation),
-            Ok(_) => IngressState::Served,
+            _ if is_frozen(|key| metadata.raw_annotation(key)) => OwnerState::Held(HoldReason::Paused),
+            _ if is_deleting && retains.is_ok() => OwnerState::Going,
+            Err(_) => OwnerState::Held(HoldReason::BadAnnotation),
+            Ok(_) => OwnerState::Served,
         };
         let mistakes = metadata.annotations.iter().filter(|(key, _)| key.starts_with(protection::WARNING));
         let mut notices: Vec<Notice> = mistakes.map(|(_, text)| Notice::Misplaced(text.clone())).collect();
-        if metadata.is_going() && standing == IngressState::Held(HoldReason::Paused) {
-            let is_paused = metadata.annotation(PAUSED) == Some("true");
+        if is_deleting && standing == OwnerState::Held(HoldReason::Paused) {
+            let is_paused = metadata.raw_annotation(PAUSED) == Some("true");
             let key = if is_paused { PAUSED } else { MANAGEMENT_POLICY };
             notices.push(Notice::DeletionFrozen(format!("annotation {key}")));
         }
-        if ingress.has_tls() && standing == IngressState::Served {
-            notices.push(Notice::TlsIgnored);
+        if let (Err(error), OwnerState::Held(HoldReason::BadAnnotation)) = (&options, &standing) {
+            notices.push(Notice::Invalid(error.to_string()));
         }
-        if let (Err(error), IngressState::Held(HoldReason::BadAnnotation)) = (&options, &standing) {
-            notices.push(Notice::BadAnnotation(error.clone()));
-        }
-        let exposed = ExposedIngress {
+        let exposed = Exposed {
             hosts: Some(BTreeSet::new()),
             options: options.clone().ok(),
             retains: retains == Ok(true),
             outside: ExternalTargets::Names(BTreeSet::new()),
             notices,
-            ..ExposedIngress::unknown(metadata, standing)
+            ..Exposed::unknown(Owner { is_canary: foreign::is_canary(metadata), ..owner }, standing)
         };
         // With invalid annotations the origin settings are unknown, but the declared hosts and paths are still needed.
-        let options = options.unwrap_or_else(|_| IngressOptions::plain());
-        Self { ingress, around, options, syntax: path_syntax(metadata), unknown: None, exposed }
+        let options = options.unwrap_or_else(|_| Options { scheme: "http".to_owned(), ..Options::default() });
+        Self { spec, around, options, syntax: path_syntax(metadata), unknown: None, exposed }
     }
 
-    pub(crate) fn done(mut self) -> ExposedIngress {
-        for rule in &self.ingress.spec.rules {
+    fn done(mut self, metadata: &Meta) -> Exposed {
+        if !self.spec.tls.is_empty() {
+            let text = "spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate";
+            self.notice(Advisory, Reason::TLSIgnored, text);
+        }
+        for rule in &self.spec.rules {
             self.rule(rule);
         }
-        if let Some(backend) = &self.ingress.spec.default_backend {
+        if let Some(backend) = &self.spec.default_backend {
             self.default_backend(backend);
         }
-        let metadata = &self.ingress.metadata;
-        annotations::unknown(metadata).for_each(|unknown| self.notice(Notice::UnknownAnnotation(unknown)));
+        annotations::unknown(metadata).for_each(|one| self.notice(Blocking, Reason::UnknownAnnotation, one));
         if let Some(unenforced) = foreign::unenforced(metadata, &self.options) {
-            self.notice(Notice::NotEnforced(unenforced));
+            self.notice(Blocking, Reason::AnnotationNotEnforced, unenforced);
         }
         if let Some(why) = self.unknown {
             self.exposed.outside = ExternalTargets::Unknown;
-            if self.exposed.standing == IngressState::Served {
-                self.exposed.standing = IngressState::Held(HoldReason::LookupFailed);
+            if self.exposed.standing == OwnerState::Served {
+                self.exposed.standing = OwnerState::Held(HoldReason::LookupFailed);
                 self.exposed.notices.push(Notice::LookupFailed(why));
             }
         }
@@ -96,16 +120,22 @@ impl<'a> ExposureBuilder<'a> {
     }
 
     fn rule(&mut self, rule: &Rule) {
-        let host = host::read(&rule.host);
+        let (written, host) = (&rule.host, host::read(&rule.host));
         if host.is_none() && !rule.host.is_empty() {
-            self.notice(Notice::InvalidHost { host: rule.host.clone() });
+            let why = "the host must be a DNS name, optionally prefixed with \"*.\"";
+            self.notice(
+                Blocking,
+                Reason::RuleSkipped,
+                format!("the rule for host {written:?} is skipped: {why}"),
+            );
             return;
         }
         let paths = rule.http.as_ref().map(|http| http.paths.as_slice());
-        if paths.is_none_or(<[_]>::is_empty) && self.ingress.spec.default_backend.is_none() {
+        if paths.is_none_or(<[_]>::is_empty) && self.spec.default_backend.is_none() {
             let has_paths = |other: &Rule| other.http.as_ref().is_some_and(|http| !http.paths.is_empty());
-            if !self.ingress.spec.rules.iter().any(|other| other.host == rule.host && has_paths(other)) {
-                self.notice(Notice::RuleSkipped { host: rule.host.clone() });
+            if !self.spec.rules.iter().any(|other| other.host == rule.host && has_paths(other)) {
+                let text = "has no paths and is skipped; add http.paths or spec.defaultBackend";
+                self.notice(Blocking, Reason::RuleSkipped, format!("the rule for host {written:?} {text}"));
             }
             if paths.is_none() {
                 self.exposed.skipped_hosts.extend(host);
@@ -121,24 +151,33 @@ impl<'a> ExposureBuilder<'a> {
     }
 
     fn path(&mut self, written_host: &str, host: Option<&str>, entry: &PathEntry) {
-        let outcome = match Path::read(&entry.path_type, &entry.path, self.syntax, self.around.compiles) {
+        let subject = format_args!("path {:?} of host {written_host:?}", entry.path);
+        let outcome = match paths::read(&entry.path_type, &entry.path, self.syntax, self.around.compiles) {
             Err(why) => {
-                let closed = (matches!(why, PathError::Expression(_)) && self.is_http())
-                    .then(|| self.close(host, entry));
-                let (host, path) = (written_host.to_owned(), entry.path.clone());
-                self.notice(Notice::PathRefused { host, path, why: why.clone(), closed });
-                PathOutcome::Refused(why)
+                let mut text = format!("{subject} is skipped: {why}");
+                if matches!(why, PathError::Expression(_)) && self.is_http() {
+                    let start = self.close(host, entry);
+                    text = format!(
+                        "{text}; until it is corrected, requests below {start:?} return 503 unless a longer path matches"
+                    );
+                }
+                self.notice(Blocking, Reason::PathRefused, text);
+                PathOutcome::Refused(why.to_string())
             }
             Ok((path, note)) => {
                 if let Some(note) = note {
-                    let (host, path) = (written_host.to_owned(), entry.path.clone());
-                    self.notice(Notice::PathNote { host, path, note });
+                    let severity = if note == PathNote::StarDropped { Normal } else { Blocking };
+                    self.notice(severity, Reason::PathNoted, format!("{subject} {note}"));
                 }
                 let outcome = self.backend(&entry.backend);
-                self.notice_unavailable(written_host, &entry.path, &outcome);
-                if let Some(service) = service_of(&outcome) {
-                    self.expose(host, entry, path, service);
+                if let PathOutcome::Unavailable(why) = &outcome {
+                    self.notice(
+                        Blocking,
+                        Reason::BackendUnavailable,
+                        format!("{subject} returns 503: {why}"),
+                    );
                 }
+                self.expose(host, entry, path, service_of(&outcome));
                 outcome
             }
         };
@@ -179,7 +218,7 @@ impl<'a> ExposureBuilder<'a> {
             self.exposed.catch_all = Some(DefaultBackend { service, origin });
             return;
         }
-        let mut former = Path::former_expressions(&entry.path_type, &entry.path);
+        let mut former = paths::former_expressions(&entry.path_type, &entry.path);
         former.retain(|former| Some(former) != expression.as_ref());
         let host = host.map(str::to_owned);
         self.exposed.exposures.push(Exposure {
@@ -195,9 +234,9 @@ impl<'a> ExposureBuilder<'a> {
 
     fn default_backend(&mut self, backend: &Backend) {
         let outcome = self.backend(backend);
-        let Some(service) = service_of(&outcome) else { return };
+        let service = service_of(&outcome);
         let origin = self.origin_of(&service);
-        let is_used = if self.ingress.spec.rules.iter().all(|rule| rule.host.is_empty()) {
+        let is_used = if self.spec.rules.iter().all(|rule| rule.host.is_empty()) {
             self.exposed.catch_all.get_or_insert(DefaultBackend { service, origin });
             true
         } else {
@@ -208,7 +247,11 @@ impl<'a> ExposureBuilder<'a> {
             is_used
         };
         if let (PathOutcome::Unavailable(why), true) = (outcome, is_used) {
-            self.notice(Notice::DefaultUnavailable(why));
+            self.notice(
+                Blocking,
+                Reason::BackendUnavailable,
+                format!("the default backend returns 503: {why}"),
+            );
         }
     }
 
@@ -230,8 +273,9 @@ impl<'a> ExposureBuilder<'a> {
     }
 
     fn backend(&mut self, backend: &Backend) -> PathOutcome {
-        let namespace = &self.exposed.owner.key.namespace;
-        match resolve(namespace, backend, self.around.services, self.around.cluster_domain) {
+        let Some(service) = &backend.service else { return PathOutcome::Unavailable(Unavailable::NoService) };
+        let key = Key::new(&self.exposed.owner.key.namespace, &service.name);
+        match resolve(key, &service.port, self.around.services, self.around.cluster_domain) {
             Resolved::Unavailable(why) => PathOutcome::Unavailable(why),
             Resolved::Unknown(why) => {
                 self.unknown.get_or_insert_with(|| why.clone());
@@ -239,8 +283,11 @@ impl<'a> ExposureBuilder<'a> {
             }
             Resolved::Reached { host, port, looks_like_tls } => {
                 if looks_like_tls && self.options.scheme == "http" {
-                    let service = backend.service.as_ref().map(|service| service.name.clone());
-                    self.notice(Notice::PlainHttp { service: service.unwrap_or_default(), port });
+                    let text = format!(
+                        "port {port} of Service {:?} is accessed over plain HTTP; if it expects TLS, set annotation {BACKEND_PROTOCOL} to \"https\"",
+                        service.name
+                    );
+                    self.notice(Advisory, Reason::PlainHTTP, text);
                 }
                 let url = format!("{}://{host}:{port}", self.options.scheme);
                 if let ExternalTargets::Names(names) = &mut self.exposed.outside {
@@ -251,32 +298,22 @@ impl<'a> ExposureBuilder<'a> {
         }
     }
 
-    fn notice_unavailable(&mut self, host: &str, path: &str, outcome: &PathOutcome) {
-        if let PathOutcome::Unavailable(why) = outcome {
-            let (host, path) = (host.to_owned(), path.to_owned());
-            self.notice(Notice::PathUnavailable { host, path, why: why.clone() });
-        }
-    }
-
     fn origin_of(&self, service: &str) -> OriginSettings {
         if service == UNAVAILABLE { OriginSettings::default() } else { self.options.origin.clone() }
     }
 
     /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the Ingress is served.
-    fn notice(&mut self, notice: Notice) {
-        let is_served = self.exposed.standing == IngressState::Served;
+    fn notice(&mut self, severity: Severity, reason: Reason, text: impl Display) {
+        let notice = Notice::OfSource(severity, reason, text.to_string());
+        let is_served = self.exposed.standing == OwnerState::Served;
         if is_served && !self.exposed.notices.contains(&notice) {
             self.exposed.notices.push(notice);
         }
     }
 }
 
-/// The `service` of the tunnel rule for this outcome, or `None` if the path gets no rule. A path whose lookup failed
-/// gets a placeholder so that it still counts as declared. The Ingress is then held, so the placeholder is not written.
-fn service_of(outcome: &PathOutcome) -> Option<String> {
-    match outcome {
-        PathOutcome::Leads(url) => Some(url.clone()),
-        PathOutcome::Unavailable(_) | PathOutcome::Unknown(_) => Some(UNAVAILABLE.to_owned()),
-        PathOutcome::Refused(_) => None,
-    }
+/// The `service` of the tunnel rule for a backend. One whose lookup failed gets a placeholder so that its path still
+/// counts as declared. The Ingress is then held, so the placeholder is not written.
+fn service_of(outcome: &PathOutcome) -> String {
+    if let PathOutcome::Leads(url) = outcome { url.clone() } else { UNAVAILABLE.to_owned() }
 }

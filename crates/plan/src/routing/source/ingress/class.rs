@@ -2,69 +2,66 @@
 //!
 //! If an IngressClass cannot be read, its Ingresses are neither selected nor released.
 
-use std::collections::BTreeMap;
-
-use kinds::Key;
 use kinds::names::{self, ingress as key};
+use kinds::{Key, Resource};
+use serde::Deserialize;
+use serde_json::Value;
 
-use super::objects::{Ingress, IngressClass};
-use crate::model::snapshot::Lookup;
+use super::INGRESS_CLASS;
+use super::objects::Spec;
+use crate::protective::on_class;
+use crate::routing::parse;
+use crate::routing::source::{Objects, Selection, SourceSettings};
 
-/// IngressClasses by name.
-pub type Classes = BTreeMap<String, Lookup<IngressClass>>;
-
-/// The class names configured by command-line flags.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ClassNames<'a> {
-    /// The value that the legacy `kubernetes.io/ingress.class` annotation must have.
-    pub ingress_class: &'a str,
-    /// The value that `spec.controller` of an IngressClass must have.
-    pub controller_class: &'a str,
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct ClassSpec {
+    controller: String,
+    parameters: Option<Parameters>,
 }
 
-/// Whether kflare serves an Ingress, and through which tunnel.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Selection {
-    /// It is served through the default tunnel.
-    Flags,
-    /// It is served through the tunnel of this Tunnel resource.
-    Tunnel(Key),
-    /// It is not served by kflare. If it was before, its rules and records are removed.
-    Foreign,
-    /// The `spec.parameters` of its IngressClass are not a valid reference to a Tunnel.
-    NoTunnel(String),
-    /// Its IngressClass could not be read.
-    Unknown(String),
+#[derive(Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct Parameters {
+    api_group: String,
+    kind: String,
+    name: String,
+    namespace: String,
+}
+
+/// Keeps the spec of an IngressClass, and the protective annotations and labels that are misplaced on it.
+pub(super) fn prune(class: &mut Resource) {
+    let protective: Vec<String> = on_class(INGRESS_CLASS.kind, &class.metadata).map(|one| one.key).collect();
+    class.metadata.labels.retain(|key, _| protective.contains(key));
+    class.metadata.annotations.retain(|key, _| protective.contains(key));
+    class.status = Value::Null;
 }
 
 /// Selects an Ingress by the legacy class annotation or, if that does not match, by its IngressClass.
-#[must_use]
-pub fn select(ingress: &Ingress, classes: &Classes, flags: ClassNames<'_>) -> Selection {
-    if ingress.metadata.annotation(key::LEGACY_CLASS) == Some(flags.ingress_class) {
-        return Selection::Flags;
+pub(super) fn select(ingress: &Resource, classes: &Objects, settings: &SourceSettings) -> Selection {
+    let Ok(spec) = parse::spec::<Spec>(ingress) else { return Selection::Unknown(None) };
+    if ingress.metadata.annotations.get(key::LEGACY_CLASS) == Some(&settings.ingress_class) {
+        return Selection::DefaultTunnel;
     }
-    let Some(name) = &ingress.spec.ingress_class_name else { return Selection::Foreign };
-    let class = match classes.get(name) {
-        Some(Lookup::Found(class)) => class,
-        Some(Lookup::Missing) => return Selection::Foreign,
-        Some(Lookup::Unknown(why)) => return Selection::Unknown(format!("IngressClass {name}: {why}")),
-        Some(Lookup::Unread) | None => {
-            return Selection::Unknown(format!("IngressClass {name} has not been read yet"));
-        }
-    };
-    of_class(name, class, flags.controller_class)
+    let Some(name) = spec.ingress_class_name else { return Selection::Foreign };
+    let class = classes.get(&(INGRESS_CLASS.kind, Key::new("", name)));
+    class.map_or(Selection::ClassMissing, |class| select_class(class, Some(settings)))
 }
 
 /// Returns the selection for all Ingresses of an IngressClass.
-#[must_use]
-pub fn of_class(name: &str, class: &IngressClass, controller_class: &str) -> Selection {
-    if class.spec.controller != controller_class {
+pub(super) fn select_class(class: &Resource, settings: Option<&SourceSettings>) -> Selection {
+    let name = &class.metadata.name;
+    let spec: ClassSpec = match parse::spec(class) {
+        Ok(spec) => spec,
+        Err(why) => return Selection::Unknown(Some(format!("IngressClass {name}: {why}"))),
+    };
+    if settings.is_some_and(|settings| settings.controller_class != spec.controller) {
         return Selection::Foreign;
     }
-    match &class.spec.parameters {
+    match &spec.parameters {
         // Parameters of other API groups are ignored, as they are by STRRL's ingress controller.
         Some(parameters) if parameters.api_group == names::GROUP => {
-            if parameters.kind == key::PARAMETERS_KIND
+            if parameters.kind == names::routing::PARAMETERS_KIND
                 && !parameters.name.is_empty()
                 && !parameters.namespace.is_empty()
             {
@@ -75,6 +72,6 @@ pub fn of_class(name: &str, class: &IngressClass, controller_class: &str) -> Sel
                 ))
             }
         }
-        _ => Selection::Flags,
+        _ => Selection::DefaultTunnel,
     }
 }

@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use kinds::names::ingress as key;
+use kinds::resource::Meta;
 
-use super::annotations::IngressOptions;
-use super::objects::Metadata;
+use crate::routing::options::Options;
 
 /// The annotation prefixes of ingress-nginx. Old versions used the second, as do Traefik 1 and HAProxy.
 const NGINX: [&str; 2] = ["nginx.ingress.kubernetes.io/", "ingress.kubernetes.io/"];
@@ -124,25 +124,25 @@ const FEATURES: [(Feature, &str); 18] = [
 
 /// The annotations of one Ingress that kflare does not enforce, by feature.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unenforced(BTreeMap<Feature, Vec<String>>);
+pub(super) struct Unenforced(BTreeMap<Feature, Vec<String>>);
 
 /// Whether kflare reads the annotation or may warn about it.
-pub(crate) fn is_relevant(key: &str) -> bool {
+pub(super) fn is_relevant(key: &str) -> bool {
     name_of(key) == Some(USE_REGEX) || feature_of(key).is_some()
 }
 
 /// Whether the Ingress asks ingress-nginx to read its paths as regular expressions.
-pub(crate) fn uses_regex(metadata: &Metadata) -> bool {
+pub(super) fn uses_regex(metadata: &Meta) -> bool {
     is_true(metadata, USE_REGEX)
 }
 
 /// Whether the Ingress is meant to get only a share of another Ingress's requests.
-pub(crate) fn is_canary(metadata: &Metadata) -> bool {
+pub(super) fn is_canary(metadata: &Meta) -> bool {
     is_true(metadata, CANARY)
 }
 
 /// Returns the annotations that ask for something that neither kflare nor its own `options` provide.
-pub(crate) fn unenforced(metadata: &Metadata, options: &IngressOptions) -> Option<Unenforced> {
+pub(super) fn unenforced(metadata: &Meta, options: &Options) -> Option<Unenforced> {
     let mut found: BTreeMap<Feature, Vec<String>> = BTreeMap::new();
     for (key, value) in &metadata.annotations {
         let Some(feature) = feature_of(key) else { continue };
@@ -155,12 +155,12 @@ pub(crate) fn unenforced(metadata: &Metadata, options: &IngressOptions) -> Optio
     (!found.is_empty()).then_some(Unenforced(found))
 }
 
-fn nginx<'m>(metadata: &'m Metadata, name: &str) -> Option<&'m str> {
-    NGINX.iter().find_map(|prefix| metadata.annotation(&format!("{prefix}{name}")))
+fn nginx<'m>(metadata: &'m Meta, name: &str) -> Option<&'m str> {
+    NGINX.iter().find_map(|prefix| metadata.raw_annotation(&format!("{prefix}{name}")))
 }
 
 /// Parses a boolean as ingress-nginx does.
-fn is_true(metadata: &Metadata, name: &str) -> bool {
+fn is_true(metadata: &Meta, name: &str) -> bool {
     matches!(nginx(metadata, name), Some("true" | "True" | "TRUE" | "t" | "T" | "1"))
 }
 
@@ -180,7 +180,7 @@ fn feature_of(key: &str) -> Option<Feature> {
 
 impl Feature {
     /// Whether visitors already get what an annotation with this lowercase value asks for.
-    fn is_satisfied(self, value: &str, options: &IngressOptions) -> bool {
+    fn is_satisfied(self, value: &str, options: &Options) -> bool {
         let (origin, is_https) = (&options.origin, options.scheme == "https");
         OFF.contains(&value)
             || match (self, value) {

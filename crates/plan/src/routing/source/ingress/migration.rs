@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
-use crate::routing::exposure::{ExposedIngress, Exposure};
+use crate::routing::exposure::{Exposed, Exposure};
 use crate::routing::path::{PathKind, matches_all};
 use crate::routing::tunnel::retained::LiveRule;
 use crate::routing::tunnel::rules::{NOT_FOUND, Rule, Source};
@@ -80,11 +80,7 @@ pub enum RoutingChange {
 
 /// Returns the changes from the `live` to the `wanted` rules of a tunnel, each with the Ingress that it concerns.
 #[must_use]
-pub fn routing_changes(
-    all: &[ExposedIngress],
-    live: &[Value],
-    wanted: &[Rule],
-) -> Vec<(OwnerKey, RoutingChange)> {
+pub fn routing_changes(all: &[Exposed], live: &[Value], wanted: &[Rule]) -> Vec<(OwnerKey, RoutingChange)> {
     let live: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let services: BTreeMap<_, _> = live.iter().map(|rule| ((rule.host, rule.path), rule.service)).collect();
     let places: BTreeSet<_> =
@@ -114,7 +110,7 @@ fn of_path(exposure: &Exposure, former: &str) -> Option<RoutingChange> {
     }
     let (host, path) = (exposure.host.clone().unwrap_or_default(), exposure.path.text.clone());
     let was_verbatim = !former.starts_with('^');
-    Some(match (exposure.path.kind == PathKind::ImplementationSpecific, was_verbatim) {
+    Some(match (exposure.path.kind == PathKind::Expression, was_verbatim) {
         _ if former.contains('%') && !path.contains('%') => RoutingChange::Decoded { host, path },
         (true, true) => RoutingChange::Anchored { host, path },
         (true, false) => RoutingChange::Expression { host, path },
@@ -124,7 +120,7 @@ fn of_path(exposure: &Exposure, former: &str) -> Option<RoutingChange> {
 }
 
 fn of_last_rule(
-    all: &[ExposedIngress],
+    all: &[Exposed],
     live: &[LiveRule<'_>],
     wanted: &[Rule],
 ) -> Option<(OwnerKey, RoutingChange)> {

@@ -1,15 +1,10 @@
 //! Makes misspelled or misplaced protective annotations of an Ingress take effect.
-//!
-//! kflare's copy of the Ingress gets the right annotation, so that no other module has to know about the mistake, and
-//! the text of its Warning. That copy's annotations are never written to the cluster.
 
 use kinds::names::{DELETION_POLICY, ingress as key};
 use kinds::resource::Meta;
 
-use crate::protective::{self, Attempt, Protection, YES, entries, letters, name_of, resembles};
-
-/// Starts the keys that hold the Warnings. No real annotation can contain a space.
-pub(crate) const WARNING: &str = "warning ";
+use crate::protective::{self, Attempt, YES, entries, letters, name_of, resembles};
+use crate::routing::protection::{apply, warn};
 
 /// The protective annotations that only Ingresses have, each with its protective value and the names that users give it.
 /// Any file protects as a CA.
@@ -21,7 +16,7 @@ const SETTINGS: [(&str, Option<&str>, &[&str]); 4] = [
 ];
 
 /// Corrects the mistakes in an Ingress's own metadata.
-pub(crate) fn correct(metadata: &mut Meta, deletion_guards: bool) {
+pub(super) fn correct(metadata: &mut Meta, deletion_guards: bool) {
     // An invalid value of the deletion policy already holds the Ingress.
     let is_invalid = |one: &Attempt| one.field == "annotation" && one.key == DELETION_POLICY;
     let attempts: Vec<Attempt> = protective::attempts(metadata).filter(|one| !is_invalid(one)).collect();
@@ -53,32 +48,6 @@ pub(crate) fn correct(metadata: &mut Meta, deletion_guards: bool) {
             metadata.annotations.insert(DELETION_POLICY.to_owned(), "retain".to_owned());
         }
     }
-}
-
-/// Applies an attempt on the Ingress's Namespace or IngressClass. Only Ingresses that ask for it themselves are compared
-/// with Cloudflare, so an attempt to observe pauses.
-pub(crate) fn inherit(metadata: &mut Meta, attempt: &Attempt, deletion_guards: bool) {
-    if !metadata.annotations.contains_key(attempt.protection.form().0) {
-        let protection =
-            if attempt.protection == Protection::Retain { Protection::Retain } else { Protection::Pause };
-        apply(metadata, attempt, protection, deletion_guards);
-    }
-}
-
-/// An annotation in the right form wins over the attempt.
-fn apply(metadata: &mut Meta, attempt: &Attempt, protection: Protection, deletion_guards: bool) {
-    let (key, value) = protection.form();
-    if (deletion_guards || protection != Protection::Retain)
-        && metadata.annotations.get(key).is_none_or(String::is_empty)
-    {
-        metadata.annotations.insert(key.to_owned(), value.to_owned());
-    }
-    warn(metadata, attempt.to_string());
-}
-
-fn warn(metadata: &mut Meta, text: String) {
-    let number = metadata.annotations.keys().filter(|key| key.starts_with(WARNING)).count();
-    metadata.annotations.insert(format!("{WARNING}{number}"), text);
 }
 
 /// The annotation and value that a key and value ask for, if they protect.

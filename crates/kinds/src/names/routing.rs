@@ -1,0 +1,24 @@
+//! Names that all sources of routes share. Existing manifests and DNS records contain them, so they must never change.
+
+/// The kind that manages DNS records, in the same zones as the records of Ingress hosts.
+pub const RECORD_KIND: &str = "DNSRecord";
+/// The kind that manages a tunnel's entire list of rules.
+pub const CONFIGURATION_KIND: &str = "TunnelConfiguration";
+/// The kind that an IngressClass may reference in `spec.parameters`.
+pub const PARAMETERS_KIND: &str = "Tunnel";
+
+/// The value of `controller` in an IngressClass and in an ownership TXT record.
+pub const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";
+/// If `true`, kflare does not manage the host's DNS records.
+pub const DISABLE_DNS_MANAGEMENT: &str =
+    "cloudflare-tunnel-ingress-controller.strrl.dev/disable-dns-management";
+/// Prefix added to a hostname to form the name of its ownership TXT record.
+pub const MARK_PREFIX: &str = "_ctic_managed.";
+/// The domain of tunnel hostnames, which have the form `<tunnel ID>.cfargotunnel.com`.
+pub const TUNNEL_DOMAIN: &str = "cfargotunnel.com";
+
+/// The record comment that early versions of STRRL's ingress controller wrote instead of an ownership TXT record.
+#[must_use]
+pub fn old_comment(tunnel: &str) -> String {
+    format!("managed by {CONTROLLER}, tunnel [{tunnel}]")
+}
