@@ -8,7 +8,7 @@ use anyhow::{Context as _, bail};
 use serde_json::{Map, Value, json};
 
 use super::facts::{Facts, REFERENCE};
-use super::operations::{OPERATIONS, Operation};
+use super::operations::{self, Operation};
 
 /// Keywords that say something about a value.
 const KEPT: [&str; 12] = [
@@ -45,10 +45,10 @@ pub(super) fn facts(file: &Path) -> anyhow::Result<Facts> {
     }
     let mut operations = BTreeMap::new();
     let mut met = BTreeMap::new();
-    for operation in OPERATIONS {
-        match find(&document, operation)? {
+    for operation in operations::operations() {
+        match find(&document, &operation)? {
             Some(found) => {
-                let facts = operation_facts(found, operation).with_context(|| operation.name.to_owned())?;
+                let facts = operation_facts(found, &operation).with_context(|| operation.name.to_owned())?;
                 collect(&facts, &schemas, &mut met)?;
                 operations.insert(operation.name.to_owned(), facts);
             }

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::facts::{Facts, REFERENCE};
-use super::operations::OPERATIONS;
+use super::operations;
 use crate::clients::program::Program;
 
 /// What every operation answers that refuses.
@@ -45,7 +45,7 @@ pub(super) fn facts(root: &Path) -> anyhow::Result<Facts> {
     let refusal = printed.operations.remove(REFUSAL).context("there is no type of a refusal")?;
     printed.schemas.insert(REFUSAL.to_owned(), refusal.answer);
     let mut operations = BTreeMap::new();
-    for operation in OPERATIONS {
+    for operation in operations::operations() {
         let Some(parts) = printed.operations.remove(operation.name) else {
             println!("{}: not among the SDK's types", operation.name);
             continue;
@@ -63,7 +63,7 @@ pub(super) fn facts(root: &Path) -> anyhow::Result<Facts> {
         operations.insert(operation.name.to_owned(), facts);
     }
     if let Some(name) = printed.operations.keys().next() {
-        bail!("operations.ts has {name}, which is no operation of xtask/src/schemas/operations.rs");
+        bail!("operations.ts has {name}, which is not in crates/sandbox/schemas/operations.txt");
     }
     Ok(Facts::new(printed.source, operations, printed.schemas))
 }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use sandbox::cloudflare::{CloudObject, Cloudflare, PRODUCTS};
+use sandbox::cloudflare::{CloudObject, Cloudflare, PRODUCTS, is_zone_scoped, key_field};
 use serde_json::{Value, json};
 
 use super::perform::zone_id;
@@ -50,18 +50,6 @@ fn key(selector: &ObjectSelector) -> Result<Option<String>, String> {
     selector.key.as_ref().map(|key| resolved(selector.product, key)).transpose()
 }
 
-/// The field that holds an object's key.
-fn key_field(product: &str) -> &'static str {
-    match product {
-        "kv" => "title",
-        "queue" => "queue_name",
-        "worker-route" => "pattern",
-        "rule" => "ref",
-        "ruleset" => "phase",
-        _ => "name",
-    }
-}
-
 /// The ID of the account or zone that the scenario names, if it names one.
 fn scope(api: &Cloudflare, selector: &ObjectSelector) -> Result<Option<String>, String> {
     selector.zone.as_ref().map_or(Ok(selector.account.clone()), |name| zone_id(api, name).map(Some))
@@ -72,7 +60,7 @@ fn default_scope(api: &Cloudflare, product: &str, json: &Value) -> Result<String
     match product {
         "worker-route" => zone_of_pattern(api, json["pattern"].as_str().unwrap_or_default()),
         "managed-transforms" => zone_or_only(api, json["name"].as_str()),
-        "rule" | "ruleset" => zone_or_only(api, None),
+        _ if is_zone_scoped(product) => zone_or_only(api, None),
         _ => Ok(ACCOUNT_ID.to_owned()),
     }
 }

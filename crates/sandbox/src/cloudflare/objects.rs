@@ -25,6 +25,24 @@ pub const PRODUCTS: [&str; READ_ONLY.len() + products::ALL.len()] = {
     names
 };
 
+/// The member that holds the key of a product's objects.
+#[must_use]
+pub fn key_field(product: &str) -> &'static str {
+    products::find(product).map_or("name", |product| product.key)
+}
+
+/// Whether [`Cloudflare::put_object`] takes the ID of a zone for this product, instead of an account's.
+#[must_use]
+pub fn is_zone_scoped(product: &str) -> bool {
+    products::find(product).is_some_and(|product| product.is_zone_scoped)
+}
+
+/// Each product that declares examples, with a valid create and update for the zone `example.com` or its account.
+pub fn examples() -> impl Iterator<Item = (&'static str, Value, Value)> {
+    let json = |text| serde_json::from_str(text).unwrap_or_default();
+    products::collections().map(move |it| (it.name, json(it.example), json(it.edit)))
+}
+
 /// One live object of any product.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct CloudObject {

@@ -24,6 +24,20 @@ impl Query {
         self.0.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str())
     }
 
+    /// Applies `order`, which must be one of these members, and `direction`. Returns `None` if either is invalid.
+    pub(super) fn sort(&self, rows: &mut [&serde_json::Value], members: &[&str]) -> Option<()> {
+        if let Some(order) = self.get("order") {
+            let member = members.iter().find(|member| **member == order)?;
+            rows.sort_by_key(|row| row[member].as_str());
+        }
+        match self.get("direction") {
+            None | Some("asc") => {}
+            Some("desc") => rows.reverse(),
+            Some(_) => return None,
+        }
+        Some(())
+    }
+
     pub(super) fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.iter().map(|(key, value)| (key.as_str(), value.as_str()))
     }

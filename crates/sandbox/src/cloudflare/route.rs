@@ -89,7 +89,7 @@ pub(super) enum BodyKind {
 }
 
 /// One operation.
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(super) struct Row {
     pub(super) method: &'static str,
     pub(super) template: &'static str,

@@ -64,6 +64,16 @@ pub struct PermissionGroup {
     pub(super) category: &'static str,
 }
 
+impl PermissionGroup {
+    pub(super) const fn account(read: &'static str, edit: &'static str, category: &'static str) -> Self {
+        Self { read, edit, is_zone_scoped: false, category }
+    }
+
+    pub(super) const fn zone(read: &'static str, edit: &'static str, category: &'static str) -> Self {
+        Self { read, edit, is_zone_scoped: true, category }
+    }
+}
+
 const PERMISSION_COUNT: usize = {
     let (mut count, mut product) = (Permission::BUILT_IN.len(), 0);
     while product < products::ALL.len() {

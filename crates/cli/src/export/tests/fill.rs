@@ -2,6 +2,7 @@
 
 use harness::random::Random;
 use kinds::table::Parents;
+use sandbox::cloudflare::{examples, is_zone_scoped};
 
 use super::*;
 
@@ -66,6 +67,9 @@ impl Filler<'_> {
             let zone = add_zone(self.world, name);
             self.records(&zone, name, &tunnel);
             self.rules(&zone);
+            for (product, example, _) in examples().filter(|_| name == "example.com") {
+                put(self.world, product, if is_zone_scoped(product) { &zone } else { ACCOUNT_ID }, example);
+            }
             put(
                 self.world,
                 "worker-route",
@@ -87,10 +91,8 @@ impl Filler<'_> {
     fn storage(&mut self) -> Vec<Value> {
         let world = self.world;
         let kv = put(world, "kv", ACCOUNT_ID, json!({"title": self.text()}));
-        put(world, "kv", ACCOUNT_ID, json!({"title": "倉庫"}));
         let d1 = json!({"name": "Orders_1", "read_replication": {"mode": self.pick(&["auto", "disabled"])}});
         let d1 = put(world, "d1", ACCOUNT_ID, d1);
-        put(world, "d1", ACCOUNT_ID, json!({"name": "orders-1", "jurisdiction": "eu"}));
         put(
             world,
             "queue",

@@ -37,11 +37,11 @@ fn is_same_object(one: &Change, other: &Change) -> bool {
         && json(one)["jurisdiction"] == json(other)["jurisdiction"]
 }
 
-/// Whether an object in the history has the key that a resource asks for. Queues call their name `queue_name`.
+/// Whether an object in the history has the key that a resource asks for.
 fn wants(model: &Model, resource: &Value, change: &Change) -> bool {
     let mut keys = [&change.before, &change.after].into_iter().flatten();
     let wanted = model.key(&resource["spec"]);
-    keys.any(|json| json["queue_name"] == wanted || model.key(json) == wanted)
+    keys.any(|json| model.live_key(json) == wanted)
 }
 
 /// The resources that ever claimed the object that changed.

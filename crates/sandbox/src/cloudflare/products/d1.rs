@@ -1,214 +1,79 @@
 //! D1 databases. Queries are not simulated.
 
-use jiff::Timestamp;
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::table::{self, Object, Table};
-use super::{Context, Outcome, Product, Tables, one_of, route};
-use crate::cloudflare::call::Call;
-use crate::cloudflare::envelope::{Coded, Reply};
-use crate::cloudflare::objects::CloudObject;
-use crate::cloudflare::query::{Page, PageBounds};
-use crate::cloudflare::state::{World, stamp};
+use super::Outcome;
+use super::collection::{Collection, Error, Field, Use, Write};
+use super::shape::Shape::{TextThat, Word};
+use crate::cloudflare::query::PageBounds;
+use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 use crate::cloudflare::tunnel::uuid_of;
 
-const GROUP: &PermissionGroup = &PermissionGroup {
-    read: "D1 Read",
-    edit: "D1 Edit",
-    is_zone_scoped: false,
-    category: "developer_platform",
-};
-const DATABASES: &str = "/accounts/{account_id}/d1/database";
-const DATABASE: &str = "/accounts/{account_id}/d1/database/{database_id_or_name}";
-/// Cloudflare API docs: the page sizes of the list.
-const PAGES: PageBounds = PageBounds { default: 1000, min: 10, max: 10_000 };
-/// Bytes of an empty database: three SQLite pages.
-const EMPTY_SIZE: u64 = 12_288;
-const HINTS: [&str; 6] = ["wnam", "enam", "weur", "eeur", "apac", "oc"];
-const JURISDICTIONS: [&str; 3] = ["eu", "us", "fedramp"];
+const INVALID: Error = Error(400, 7400, "Invalid property: {}");
+const BAD_MODE: Error = Error(400, 7400, "Invalid property: read_replication.mode");
+const HINTS: &[&str] = &["wnam", "enam", "weur", "eeur", "apac", "oc"];
 
-pub(super) const PRODUCT: Product = Product {
-    name: Database::PRODUCT,
-    is_zone_scoped: false,
-    permissions: &[GROUP],
-    routes: &[
-        route(GROUP, "GET", DATABASES, list),
-        route(GROUP, "POST", DATABASES, |world, context, call| {
-            Ok(Reply::value(&create(world, context, &call.json()?)?.json()))
-        }),
-        route(GROUP, "GET", DATABASE, |world, context, call| {
-            Ok(Reply::value(&find(world, context, call.id(1))?.json()))
-        }),
-        route(GROUP, "PUT", DATABASE, update),
-        route(GROUP, "PATCH", DATABASE, update),
-        route(GROUP, "DELETE", DATABASE, |world, context, call| {
-            delete(world, context, call.id(1)).map(|()| Reply::value(&Value::Null))
-        }),
+/// The limits are from Cloudflare's API docs.
+pub(super) const DATABASES: &Collection = &Collection {
+    name: "d1",
+    permission: PermissionGroup::account("D1 Read", "D1 Edit", "developer_platform"),
+    path: "/accounts/{account_id}/d1/database",
+    item: "/accounts/{account_id}/d1/database/{database_id_or_name}",
+    updates: &["PUT", "PATCH"],
+    id: "uuid",
+    new_id: uuid_of,
+    is_addressed_by_key: true,
+    created: Some("created_at"),
+    // An empty database has three SQLite pages.
+    defaults: r#"{"version": "production", "jurisdiction": null, "file_size": 12288, "num_tables": 0,
+        "read_replication": {"mode": "disabled"}}"#,
+    fields: &[
+        Field("/name", Use::Fixed, TextThat(is_name), INVALID),
+        Field("/primary_location_hint", Use::CreateOnly, Word(HINTS), INVALID),
+        Field("/jurisdiction", Use::CreateOnly, Word(&["eu", "us", "fedramp"]), INVALID),
+        Field("/read_replication/mode", Use::Optional, Word(&["auto", "disabled"]), BAD_MODE),
     ],
-    objects: table::objects::<Database>,
-    put: |world, context, json| Ok(create(world, context, json)?.uuid),
-    set,
-    delete: |world, context, object| delete(world, context, &object.id),
-    advance: None,
+    not_found: Error(404, 7404, "The database could not be found"),
+    exists: Some(Error(400, 7502, "A database with that name already exists")),
+    pages: Some(PageBounds { default: 1000, min: 10, max: 10_000 }),
+    bad_page: Some(Error(400, 7400, "Invalid property: page or per_page")),
+    unlisted: &["file_size", "num_tables", "read_replication", "running_in_region"],
+    select: |query, rows| {
+        let search = query.get("name").unwrap_or_default().to_lowercase();
+        rows.retain(|row| row["name"].as_str().is_some_and(|name| name.to_lowercase().contains(&search)));
+        Ok(())
+    },
+    prepare,
+    example: r#"{"name": "Orders-1", "primary_location_hint": "weur", "jurisdiction": "eu",
+        "read_replication": {"mode": "disabled"}}"#,
+    edit: r#"{"read_replication": {"mode": "auto"}}"#,
+    ..Collection::PLAIN
 };
 
-#[derive(Debug, thiserror::Error)]
-enum D1Error {
-    #[error("Invalid property: {0}")]
-    Invalid(&'static str),
-    #[error("Invalid property: only read_replication can be changed")]
-    Immutable,
-    #[error("The database could not be found")]
-    NotFound,
-    #[error("A database with that name already exists")]
-    Exists,
+fn is_name(name: &str) -> bool {
+    name.starts_with(|first: char| first.is_ascii_alphanumeric())
+        && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
 }
 
-impl Coded for D1Error {
-    fn code(&self) -> u32 {
-        match self {
-            Self::Invalid(_) | Self::Immutable => 7400,
-            Self::NotFound => 7404,
-            Self::Exists => 7502,
-        }
+fn prepare(_: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()> {
+    match &write.body["read_replication"] {
+        Value::Null if write.method == Some("PUT") => return Err(INVALID.about("read_replication")),
+        given if !given.is_null() && given["mode"].is_null() => return Err(BAD_MODE.into()),
+        _ => {}
     }
-
-    fn status(&self) -> u16 {
-        if matches!(self, Self::NotFound) { 404 } else { 400 }
+    let is_edited = |field: &&str| json[field] != write.body[field];
+    if write.before.is_none() {
+        let hint = json.as_object_mut().and_then(|json| json.remove("primary_location_hint"));
+        // The jurisdiction wins over the hint.
+        let region = match (json["jurisdiction"].as_str(), hint.as_ref().and_then(Value::as_str)) {
+            (Some("eu"), _) => "eeur",
+            (None, Some(hint)) => hint,
+            _ => "enam",
+        };
+        json["running_in_region"] = region.to_uppercase().into();
+    } else if write.method.is_none() && ["name", "jurisdiction", "running_in_region"].iter().any(is_edited) {
+        return Err(INVALID.about("only read_replication can be changed"));
     }
-}
-
-#[derive(Clone)]
-pub(super) struct Database {
-    uuid: String,
-    name: String,
-    jurisdiction: Option<&'static str>,
-    region: String,
-    replication: &'static str,
-    created: Timestamp,
-}
-
-impl Database {
-    /// What the list shows, which is less than a read.
-    fn row(&self) -> Value {
-        json!({
-            "uuid": self.uuid,
-            "name": self.name,
-            "version": "production",
-            "created_at": stamp(self.created),
-            "jurisdiction": self.jurisdiction,
-        })
-    }
-}
-
-impl Object for Database {
-    const PRODUCT: &'static str = "d1";
-
-    fn table(tables: &Tables) -> &Table<Self> {
-        &tables.databases
-    }
-
-    fn table_mut(tables: &mut Tables) -> &mut Table<Self> {
-        &mut tables.databases
-    }
-
-    fn id(&self) -> &str {
-        &self.uuid
-    }
-
-    fn key(&self) -> String {
-        self.name.clone()
-    }
-
-    fn json(&self) -> Value {
-        let mut json = self.row();
-        json["file_size"] = EMPTY_SIZE.into();
-        json["num_tables"] = 0.into();
-        json["read_replication"] = json!({ "mode": self.replication });
-        json["running_in_region"] = self.region.as_str().into();
-        json
-    }
-}
-
-fn find<'a>(world: &'a World, context: &Context<'_>, id_or_name: &str) -> Result<&'a Database, D1Error> {
-    let databases = &world.tables.databases;
-    let by_name = || databases.in_scope(context.scope).find(|database| database.name == id_or_name);
-    databases.get(context.scope, id_or_name).or_else(by_name).ok_or(D1Error::NotFound)
-}
-
-fn list(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
-    let page = Page::of(&call.query, PAGES, world.switches.too_large_per_page);
-    let page = page.map_err(|_| D1Error::Invalid("page or per_page"))?;
-    let search = call.query.get("name").unwrap_or_default().to_lowercase();
-    let mut rows: Vec<&Database> = world.tables.databases.in_scope(context.scope).collect();
-    rows.retain(|database| database.name.to_lowercase().contains(&search));
-    let (rows, info) = page.cut(&rows);
-    Ok(Reply::page(rows.iter().map(|database| database.row()).collect::<Value>().to_string(), info))
-}
-
-/// The replication mode in a request, if it has one.
-fn replication(body: &Value) -> Result<Option<&'static str>, D1Error> {
-    let invalid = || D1Error::Invalid("read_replication.mode");
-    match &body["read_replication"] {
-        Value::Null => Ok(None),
-        given => one_of(&given["mode"], &["auto", "disabled"], invalid())?.ok_or_else(invalid).map(Some),
-    }
-}
-
-fn create(world: &mut World, context: &Context<'_>, body: &Value) -> Outcome<Database> {
-    let is_name = |name: &&str| {
-        name.starts_with(|first: char| first.is_ascii_alphanumeric())
-            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
-    };
-    let name = body["name"].as_str().filter(is_name).ok_or(D1Error::Invalid("name"))?;
-    let hint = one_of(&body["primary_location_hint"], &HINTS, D1Error::Invalid("primary_location_hint"))?;
-    let jurisdiction = one_of(&body["jurisdiction"], &JURISDICTIONS, D1Error::Invalid("jurisdiction"))?;
-    let replication = replication(body)?.unwrap_or("disabled");
-    if world.tables.databases.in_scope(context.scope).any(|other| other.name == name) {
-        return Err(D1Error::Exists.into());
-    }
-    // The jurisdiction wins over the hint.
-    let region = match (jurisdiction, hint) {
-        (Some("eu"), _) => "eeur",
-        (None, Some(hint)) => hint,
-        _ => "enam",
-    };
-    let database = Database {
-        uuid: uuid_of(&world.ids.next()),
-        name: name.to_owned(),
-        jurisdiction,
-        region: region.to_uppercase(),
-        replication,
-        created: context.now,
-    };
-    table::store(world, context, database.clone());
-    Ok(database)
-}
-
-fn update(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
-    let (database, body) = (find(world, context, call.id(1))?.clone(), call.json()?);
-    let replication = match replication(&body)? {
-        Some(mode) => mode,
-        None if call.routed.row.method == "PATCH" => database.replication,
-        None => return Err(D1Error::Invalid("read_replication").into()),
-    };
-    Ok(Reply::value(&table::store(world, context, Database { replication, ..database })))
-}
-
-fn set(world: &mut World, context: &Context<'_>, object: &CloudObject) -> Outcome<()> {
-    let database = find(world, context, &object.id)?.clone();
-    let before = database.json();
-    if ["name", "jurisdiction", "running_in_region"].iter().any(|field| before[field] != object.json[field]) {
-        return Err(D1Error::Immutable.into());
-    }
-    let replication = replication(&object.json)?.unwrap_or("disabled");
-    table::store(world, context, Database { replication, ..database });
-    Ok(())
-}
-
-fn delete(world: &mut World, context: &Context<'_>, id_or_name: &str) -> Outcome<()> {
-    let uuid = find(world, context, id_or_name)?.uuid.clone();
-    table::remove::<Database>(world, context, &uuid);
     Ok(())
 }

@@ -14,12 +14,8 @@ use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
 const NAME: &str = "managed-transforms";
-const GROUP: &PermissionGroup = &PermissionGroup {
-    read: "Managed Headers Read",
-    edit: "Managed Headers Edit",
-    is_zone_scoped: true,
-    category: "rules_and_configuration",
-};
+const GROUP: &PermissionGroup =
+    &PermissionGroup::zone("Managed Headers Read", "Managed Headers Edit", "rules_and_configuration");
 const PATH: &str = "/zones/{zone_id}/managed_headers";
 const REQUEST: &str = "managed_request_headers";
 const RESPONSE: &str = "managed_response_headers";
@@ -46,6 +42,7 @@ pub(super) type Transforms = BTreeMap<String, Enabled>;
 
 pub(super) const PRODUCT: Product = Product {
     name: NAME,
+    key: "name",
     is_zone_scoped: true,
     permissions: &[GROUP],
     routes: &[
@@ -78,6 +75,7 @@ pub(super) const PRODUCT: Product = Product {
         Ok(())
     },
     advance: None,
+    collection: None,
 };
 
 /// The category and ID of each transform in the zone's plan.

@@ -1,8 +1,10 @@
 //! The registry of Cloudflare products that follow one pattern: objects of an account or zone, with their own routes.
 //!
-//! A product is one module with a [`Product`] constant. To add one, list it in [`ALL`] and give it a field in
-//! [`Tables`]. Routing, token permissions, the change history and the generic object view follow from that.
+//! A product is one module with a [`Collection`] or, if its API is unusual, a [`Product`] and a field in [`Tables`].
+//! Routing, token permissions, the change history and the generic object view follow from its entry in [`ALL`].
 
+mod collection;
+mod collection_calls;
 mod d1;
 mod kv;
 mod lists;
@@ -10,13 +12,17 @@ mod managed_transforms;
 mod queues;
 mod r2;
 mod rulesets;
+mod shape;
 mod table;
 mod worker_routes;
 mod workers;
 
+use std::collections::BTreeMap;
+
 use jiff::Timestamp;
 use serde_json::Value;
 
+use self::collection::{Collection, product};
 use self::table::Table;
 use super::account;
 use super::call::{Actor, Call};
@@ -28,12 +34,12 @@ use super::token::{Permission, PermissionGroup};
 
 /// Every registered product.
 pub(super) const ALL: &[Product] = &[
-    kv::PRODUCT,
+    product!(kv::NAMESPACES),
     r2::PRODUCT,
-    d1::PRODUCT,
-    queues::PRODUCT,
+    product!(d1::DATABASES),
+    product!(queues::QUEUES),
     workers::PRODUCT,
-    worker_routes::PRODUCT,
+    product!(worker_routes::ROUTES),
     lists::PRODUCT,
     rulesets::RULESET_PRODUCT,
     rulesets::RULE_PRODUCT,
@@ -46,12 +52,10 @@ const LABEL_MAX: usize = 63;
 /// The objects of every registered product.
 #[derive(Default)]
 pub(super) struct Tables {
-    namespaces: Table<kv::Namespace>,
+    /// By product name.
+    collections: BTreeMap<&'static str, Table<collection_calls::Stored>>,
     buckets: Table<r2::Bucket>,
-    databases: Table<d1::Database>,
-    queues: Table<queues::Queue>,
     scripts: Table<workers::Script>,
-    routes: Table<worker_routes::Route>,
     lists: Table<lists::List>,
     list_operations: lists::Operations,
     rulesets: rulesets::Rulesets,
@@ -67,6 +71,8 @@ pub(super) type Handler = fn(&mut World, &Context<'_>, &Call) -> Outcome;
 /// A product's routes, permissions and dashboard edits.
 pub(super) struct Product {
     pub(super) name: &'static str,
+    /// The member that holds the key of a new object.
+    pub(super) key: &'static str,
     /// Its objects belong to zones, not to accounts.
     pub(super) is_zone_scoped: bool,
     /// The permission groups that it registers.
@@ -80,6 +86,7 @@ pub(super) struct Product {
     pub(super) delete: fn(&mut World, &Context<'_>, &CloudObject) -> Outcome<()>,
     /// Finishes asynchronous work that is due. It runs before every request and every look at the state.
     advance: Option<fn(&mut World, Timestamp)>,
+    collection: Option<&'static Collection>,
 }
 
 /// When, by whom and where an operation is carried out.
@@ -88,6 +95,10 @@ pub(super) struct Context<'a> {
     pub(super) actor: &'a Actor,
     /// The ID of the account or zone.
     pub(super) scope: &'a str,
+}
+
+pub(super) fn collections() -> impl Iterator<Item = &'static Collection> {
+    ALL.iter().filter_map(|product| product.collection)
 }
 
 pub(super) fn find(name: &str) -> Option<&'static Product> {

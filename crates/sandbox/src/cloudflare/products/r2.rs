@@ -14,12 +14,8 @@ use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
-const GROUP: &PermissionGroup = &PermissionGroup {
-    read: "Workers R2 Storage Read",
-    edit: "Workers R2 Storage Edit",
-    is_zone_scoped: false,
-    category: "developer_platform",
-};
+const GROUP: &PermissionGroup =
+    &PermissionGroup::account("Workers R2 Storage Read", "Workers R2 Storage Edit", "developer_platform");
 const BUCKETS: &str = "/accounts/{account_id}/r2/buckets";
 const BUCKET: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}";
 /// Cloudflare API docs: the page sizes of the list.
@@ -32,6 +28,7 @@ const STORAGE_CLASSES: [&str; 2] = ["Standard", "InfrequentAccess"];
 
 pub(super) const PRODUCT: Product = Product {
     name: Bucket::PRODUCT,
+    key: "name",
     is_zone_scoped: false,
     permissions: &[GROUP],
     routes: &[
@@ -53,6 +50,7 @@ pub(super) const PRODUCT: Product = Product {
     set,
     delete: |world, context, object| delete(world, context, &object.key),
     advance: None,
+    collection: None,
 };
 
 #[derive(Debug, thiserror::Error)]

@@ -42,11 +42,17 @@ pub(super) struct Table<T>(BTreeMap<String, BTreeMap<String, T>>);
 
 impl<T> Default for Table<T> {
     fn default() -> Self {
-        Self(BTreeMap::new())
+        Self::EMPTY
     }
 }
 
 impl<T> Table<T> {
+    pub(super) const EMPTY: Self = Self(BTreeMap::new());
+
+    pub(super) fn scope_mut(&mut self, scope: &str) -> &mut BTreeMap<String, T> {
+        self.0.entry(scope.to_owned()).or_default()
+    }
+
     pub(super) fn get(&self, scope: &str, slot: &str) -> Option<&T> {
         self.0.get(scope)?.get(slot)
     }
@@ -81,7 +87,7 @@ pub(super) fn objects<T: Object>(world: &World) -> Vec<CloudObject> {
 /// Creates or replaces an object, and returns what a read of it returns.
 pub(super) fn store<T: Object>(world: &mut World, context: &Context<'_>, object: T) -> Value {
     let (id, after) = (object.id().to_owned(), object.json());
-    let objects = T::table_mut(&mut world.tables).0.entry(context.scope.to_owned()).or_default();
+    let objects = T::table_mut(&mut world.tables).scope_mut(context.scope);
     let before = objects.insert(object.slot(), object).map(|before| before.json());
     record(world, context, T::PRODUCT, id, before.as_ref(), Some(&after));
     after

@@ -26,13 +26,15 @@ fn key(method: &str, template: &str) -> String {
 
 #[test]
 fn there_are_facts_of_every_operation_that_is_answered_and_of_no_other() {
-    let answered: BTreeSet<String> =
+    let mut answered: BTreeSet<String> =
         route::operations().map(|(method, template)| key(method, template)).collect();
-    let mut known: BTreeSet<String> = known_operations().into_keys().collect();
     for operation in tour::WITHOUT_SCHEMA {
-        assert!(known.insert(operation.to_owned()), "{operation} has a schema");
+        assert!(answered.remove(operation), "{operation} has no route");
     }
-    assert_eq!(answered, known);
+    // `cargo xtask schemas` reads this file, so that it need not link the sandbox.
+    let lines: String = answered.iter().flat_map(|operation| [operation, "\n"]).collect();
+    expect_test::expect_file!["../../../schemas/operations.txt"].assert_eq(&lines);
+    assert_eq!(answered, known_operations().into_keys().collect(), "run `cargo xtask schemas`");
 }
 
 /// Plays every operation once or more, and what is refused, with every type of record.

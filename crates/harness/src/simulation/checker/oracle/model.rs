@@ -2,7 +2,7 @@
 //! description how its resources are drawn and checked.
 
 use kinds::names;
-use sandbox::cloudflare::CloudObject;
+use sandbox::cloudflare::{CloudObject, key_field};
 use serde_json::{Value, json};
 
 use super::{MODELS, Subject};
@@ -151,6 +151,12 @@ impl Model {
             }
             _ => name.to_owned(),
         }
+    }
+
+    /// The key of an object in Cloudflare's history.
+    pub(in crate::simulation) fn live_key(&self, json: &Value) -> String {
+        let key = json[key_field(self.product)].as_str().filter(|_| !self.is_named);
+        key.map_or_else(|| self.key(json), str::to_owned)
     }
 
     /// The objects in the resource's account or zone.

@@ -4,7 +4,9 @@ use serde_json::{Value, json};
 
 use super::super::tests::after;
 use super::super::{leaks, products, ready, reasons};
+use super::model::{Draw, Model, Planned};
 use super::{MODELS, Oracle, config_map, secret};
+use crate::random::Random;
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -16,6 +18,14 @@ fn manifest(kind: &str, name: &str, mut spec: Value) -> String {
     }
     let object = json!({ "apiVersion": kinds::names::API_VERSION, "kind": kind, "metadata": { "name": name }, "spec": spec });
     format!("apply {object}\n")
+}
+
+fn drawn(model: &'static Model) -> String {
+    let (name, key) = ("it".to_owned(), model.keys[0].replace("{domain}", "example.com"));
+    let parent = if model.is_in_zone { "it" } else { "main" };
+    let mut it = Planned { model, namespace: "default", name, parent, key, spec: Value::Null, policy: None };
+    it.spec = model.draw_spec(&mut Draw { random: &mut Random::new(1), resource: &it, others: &[] });
+    format!("apply {}\n", it.manifest())
 }
 
 /// A script that ends with a Ready resource `it` of every kind, and without an operator.
@@ -47,7 +57,9 @@ fn ready_world() -> String {
         ("WorkerRoute", json!({ "pattern": "example.com/*", "workerScriptRef": { "name": "it" } })),
         ("IPList", json!({ "name": "office", "items": [{ "ip": "2001:DB8::1/128", "comment": "a" }] })),
     ];
-    let resources = resources.map(|(kind, spec)| manifest(kind, "it", spec)).concat();
+    let others = MODELS.iter().filter(|model| resources.iter().all(|(kind, _)| *kind != model.kind));
+    let others: String = others.map(|model| drawn(model)).collect();
+    let resources = resources.map(|(kind, spec)| manifest(kind, "it", spec)).concat() + &others;
     let (code, secret) = (config_map("default", 0), secret("default", 0));
     format!(
         "world cf.tunnel-names-repeat=on\napply {code}\napply {secret}\n{resources}advance 2m\nsettle\ncrash\n"
@@ -112,9 +124,7 @@ fn no_reason_is_accepted_for_a_resource_that_is_in_sync() {
     let reasons = kinds::Reason::ALL.iter().map(|reason| reason.name());
     let accepted = found("", |world, facts| {
         let (live, mut accepted) = (&world.cloudflare.objects(), Vec::new());
-        for (kind, object) in
-            world.resources().iter().filter(|(kind, _)| super::Model::of_kind(kind).is_some())
-        {
+        for (kind, object) in world.resources().iter().filter(|(kind, _)| Model::of_kind(kind).is_some()) {
             let subject = super::Subject { world, facts, live, kind, object };
             let wrong = reasons.clone().filter(|reason| subject.is_explained(reason, "", true));
             accepted.extend(wrong.map(|reason| format!("{kind} {reason}")));

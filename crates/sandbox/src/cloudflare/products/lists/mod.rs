@@ -23,12 +23,11 @@ use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::state::{World, digest_of, stamp};
 use crate::cloudflare::token::PermissionGroup;
 
-const GROUP: &PermissionGroup = &PermissionGroup {
-    read: "Account Filter Lists Read",
-    edit: "Account Filter Lists Edit",
-    is_zone_scoped: false,
-    category: "rules_and_configuration",
-};
+const GROUP: &PermissionGroup = &PermissionGroup::account(
+    "Account Filter Lists Read",
+    "Account Filter Lists Edit",
+    "rules_and_configuration",
+);
 const LISTS: &str = "/accounts/{account_id}/rules/lists";
 const LIST: &str = "/accounts/{account_id}/rules/lists/{list_id}";
 const ITEMS: &str = "/accounts/{account_id}/rules/lists/{list_id}/items";
@@ -42,6 +41,7 @@ const KINDS: [&str; 4] = ["ip", "redirect", "hostname", "asn"];
 
 pub(super) const PRODUCT: Product = Product {
     name: List::PRODUCT,
+    key: "name",
     is_zone_scoped: false,
     permissions: &[GROUP],
     routes: &[
@@ -71,6 +71,7 @@ pub(super) const PRODUCT: Product = Product {
     set,
     delete: |world, context, object| delete(world, context, &object.id),
     advance: Some(operations::advance),
+    collection: None,
 };
 
 #[derive(Clone)]

@@ -4,11 +4,11 @@ use serde_json::Value;
 
 use super::error;
 use super::parameters::{PORT, TEXTS};
-use super::shape::Shape::{
+use crate::cloudflare::plan::Plan;
+use crate::cloudflare::products::shape::Shape::{
     AnyOf, Bool, Integer, List, Map, NonEmptyText, Object, OneOf, Refused, True, Where, Word,
 };
-use super::shape::{Field, Shape, count_of, ensure, flag, items, optional, required};
-use crate::cloudflare::plan::Plan;
+use crate::cloudflare::products::shape::{Field, Shape, count_of, ensure, flag, items, optional, required};
 
 /// Cloudflare API docs: the headers of `vary`, and the media types and languages of one header.
 const VARY_HEADERS_MAX: usize = 50;

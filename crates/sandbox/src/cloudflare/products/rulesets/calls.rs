@@ -23,7 +23,7 @@ pub(in crate::cloudflare::products) fn authorise(
 }
 
 fn authorise_any_phase(call: &Call) -> Outcome<()> {
-    let is_any = Phase::ALL.into_iter().any(|phase| is_permitted(call, phase.permission()));
+    let is_any = Phase::all().any(|phase| is_permitted(call, phase.permission()));
     if is_any { Ok(()) } else { Err(error::forbidden()) }
 }
 
@@ -37,7 +37,8 @@ pub(in crate::cloudflare::products) fn is_dry_run(call: &Call) -> Outcome<bool> 
 
 pub(super) fn phase_named(name: &Value) -> Outcome<Phase> {
     name.as_str().and_then(Phase::named).ok_or_else(|| {
-        let reason = format!("the sandbox has only these phases: {}", Phase::ALL.map(Phase::name).join(", "));
+        let names: Vec<&str> = Phase::all().map(Phase::name).collect();
+        let reason = format!("the sandbox has only these phases: {}", names.join(", "));
         error::invalid(NO_CODE, "/phase", name, &reason)
     })
 }

@@ -4,8 +4,9 @@ use serde_json::{Value, json};
 
 use super::error;
 use super::phase::Phase;
-use super::shape::{Validator, count_of, items};
+use super::validator::Validator;
 use crate::cloudflare::plan::Plan;
+use crate::cloudflare::products::shape::{count_of, items};
 
 /// The sandbox never updates a managed ruleset.
 const UPDATED: &str = "2026-01-01T00:00:00.000000Z";

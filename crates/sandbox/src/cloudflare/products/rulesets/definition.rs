@@ -4,10 +4,11 @@ use serde_json::{Map, Value, json};
 
 use super::error;
 use super::phase::Phase;
-use super::shape::Shape::{Any, Bool, Expression, NonEmptyText, Object, Text, Where};
-use super::shape::{Shape, Validator, ensure, flag, optional, required};
+use super::validator::Validator;
 use crate::cloudflare::envelope::NO_CODE;
 use crate::cloudflare::plan::Plan;
+use crate::cloudflare::products::shape::Shape::{Any, Bool, Expression, NonEmptyText, Object, Text, Where};
+use crate::cloudflare::products::shape::{Shape, ensure, flag, optional, required};
 
 /// Bytes of a ref.
 const REF_MAX: usize = 128;
@@ -49,18 +50,18 @@ impl Validator<'_> {
             let parameters = rule.get("action_parameters");
             self.parameters(action, &at("action_parameters"), parameters.unwrap_or(&json!({})));
         }
-        if self.phase == Phase::RateLimit {
+        if self.target.phase == Phase::RateLimit {
             self.ratelimit(action, &at("ratelimit"), &rule["ratelimit"]);
         }
         let restricted = [
             ("logging", action == "skip", error::LOGGING_NOT_ALLOWED, "with the skip action"),
             (
                 "ratelimit",
-                self.phase == Phase::RateLimit,
+                self.target.phase == Phase::RateLimit,
                 error::RATELIMIT_NOT_ALLOWED,
                 "in rate limiting rules",
             ),
-            ("exposed_credential_check", self.phase == Phase::Custom, NO_CODE, "in custom rules"),
+            ("exposed_credential_check", self.target.phase == Phase::Custom, NO_CODE, "in custom rules"),
         ];
         for (field, is_allowed, code, place) in restricted {
             if !is_allowed && !rule[field].is_null() {
@@ -77,16 +78,16 @@ impl Validator<'_> {
 
     /// Returns whether the phase has the rule's action.
     fn action(&mut self, pointer: &str, rule: &Value) -> bool {
-        let Some(action) = self.phase.actions().iter().find(|known| rule["action"] == **known) else {
+        let Some(action) = self.target.phase.actions().iter().find(|known| rule["action"] == **known) else {
             if rule["action"].is_null() && !rule["action_parameters"].is_null() {
                 self.problems.plain(NO_CODE, pointer, "action is required for action parameters");
             } else {
-                let reason = format!("the phase {} does not allow it", self.phase.name());
+                let reason = format!("the phase {} does not allow it", self.target.phase.name());
                 self.problems.invalid(NO_CODE, pointer, &rule["action"], &reason);
             }
             return false;
         };
-        let plan = match (*action, self.phase) {
+        let plan = match (*action, self.target.phase) {
             ("log", _) => Plan::Enterprise,
             ("challenge" | "js_challenge" | "managed_challenge", Phase::RateLimit) => Plan::Pro,
             _ => Plan::Free,

@@ -7,11 +7,12 @@ use serde_json::Value;
 
 use super::error::{self, Problems};
 use super::phase::Phase;
-use super::shape::Shape::{self, Any, NonEmptyText, Object, Text, Where};
-use super::shape::{Validator, ensure, items, optional, required};
 use super::store::{Rule, Ruleset};
+use super::validator::{Target, Validator};
 use super::{RULE, RULESET, position};
 use crate::cloudflare::envelope::{ApiErrors, NO_CODE};
+use crate::cloudflare::products::shape::Shape::{self, Any, NonEmptyText, Object, Text, Where};
+use crate::cloudflare::products::shape::{ensure, items, optional, required};
 use crate::cloudflare::products::{Context, Outcome, lists, table};
 use crate::cloudflare::state::{Ids, World};
 use crate::cloudflare::zone::Zone;
@@ -158,16 +159,16 @@ impl<'a> Draft<'a> {
         problems: &mut Problems,
         run: impl FnOnce(&mut Validator<'_>) -> T,
     ) -> (T, BTreeSet<String>) {
+        let has_list = &|name: &str| lists::exists(self.world, &self.zone.account_id, name);
         let mut validator = Validator {
-            phase: self.write.ruleset.phase,
             plan: self.zone.plan,
-            has_list: &|name| lists::exists(self.world, &self.zone.account_id, name),
             problems: std::mem::take(problems),
-            lists: BTreeSet::new(),
+            expression: Validator::expression,
+            target: Target { phase: self.write.ruleset.phase, has_list, lists: BTreeSet::new() },
         };
         let result = run(&mut validator);
         *problems = validator.problems;
-        (result, validator.lists)
+        (result, validator.target.lists)
     }
 
     /// Validates a new rule, or a replacement for `old`, which must not be among the draft's rules.

@@ -1,8 +1,7 @@
 //! The errors of the Rulesets API. A validation error names its field, and one response lists all of them.
 
-use serde_json::Value;
-
 use crate::cloudflare::envelope::{ApiErrors, NO_CODE};
+pub(super) use crate::cloudflare::products::shape::{Problems, invalid};
 
 pub(super) const VERSION_NOT_LATEST: u32 = 20055;
 pub(super) const ALREADY_DEPLOYED: u32 = 20014;
@@ -46,11 +45,6 @@ pub(super) const VARY: u32 = 20289;
 pub(super) const QUOTA: u32 = 50001;
 pub(super) const NOT_ENTITLED: u32 = 50002;
 
-/// Characters of a value that a message repeats, so that a response stays small whatever the request holds.
-const QUOTED_MAX: usize = 200;
-/// Errors in one response, for the same reason.
-const ERRORS_MAX: usize = 50;
-
 pub(in crate::cloudflare::products) fn forbidden() -> ApiErrors {
     ApiErrors::single(403, NO_CODE, "request is not authorized")
 }
@@ -69,53 +63,4 @@ pub(super) fn no_rule(id: &str) -> ApiErrors {
 
 pub(super) fn no_entry_point(phase: &str) -> ApiErrors {
     ApiErrors::single(404, 10003, format!("could not find entrypoint ruleset in the {phase} phase"))
-}
-
-/// An error about the field at `pointer`, in the form that most messages of this API have.
-pub(super) fn invalid(code: u32, pointer: &str, value: &Value, reason: &str) -> ApiErrors {
-    let field = pointer.rsplit('/').find(|step| step.parse::<usize>().is_err()).unwrap_or_default();
-    let text = match value {
-        Value::Null => String::new(),
-        Value::String(text) => text.clone(),
-        other => other.to_string(),
-    };
-    let text: String = text.chars().take(QUOTED_MAX).collect();
-    ApiErrors::single(400, code, format!("'{text}' is not a valid value for {field} because {reason}"))
-        .pointing_at(pointer.to_owned())
-}
-
-/// The validation errors of one request.
-#[derive(Default)]
-pub(super) struct Problems {
-    errors: Option<ApiErrors>,
-    /// Includes those beyond [`ERRORS_MAX`].
-    count: usize,
-}
-
-impl Problems {
-    pub(super) fn push(&mut self, error: ApiErrors) {
-        self.count += 1;
-        match &mut self.errors {
-            None => self.errors = Some(error),
-            Some(all) if self.count <= ERRORS_MAX => all.errors.extend(error.errors),
-            Some(_) => {}
-        }
-    }
-
-    pub(super) fn invalid(&mut self, code: u32, pointer: &str, value: &Value, reason: &str) {
-        self.push(invalid(code, pointer, value, reason));
-    }
-
-    /// Adds an error whose message does not repeat the value.
-    pub(super) fn plain(&mut self, code: u32, pointer: &str, message: impl Into<String>) {
-        self.push(ApiErrors::single(400, code, message).pointing_at(pointer.to_owned()));
-    }
-
-    pub(super) fn count(&self) -> usize {
-        self.count
-    }
-
-    pub(super) fn finish(self) -> Result<(), ApiErrors> {
-        self.errors.map_or(Ok(()), Err)
-    }
 }

@@ -14,8 +14,8 @@ mod parameters;
 mod phase;
 mod position;
 mod ratelimit;
-mod shape;
 mod store;
+mod validator;
 
 pub(super) use self::calls::{authorise, is_dry_run};
 pub(super) use self::error::bad_request;
@@ -34,6 +34,7 @@ const RULE_PATH: &str = "/zones/{zone_id}/rulesets/{ruleset_id}/rules/{rule_id}"
 
 pub(super) const RULESET_PRODUCT: Product = Product {
     name: RULESET,
+    key: "phase",
     is_zone_scoped: true,
     permissions: phase::GROUPS,
     routes: &[
@@ -50,10 +51,12 @@ pub(super) const RULESET_PRODUCT: Product = Product {
     set: dashboard::set_ruleset,
     delete: dashboard::delete_ruleset,
     advance: None,
+    collection: None,
 };
 
 pub(super) const RULE_PRODUCT: Product = Product {
     name: RULE,
+    key: "ref",
     is_zone_scoped: true,
     permissions: &[],
     routes: &[
@@ -66,6 +69,7 @@ pub(super) const RULE_PRODUCT: Product = Product {
     set: dashboard::set_rule,
     delete: dashboard::delete_rule,
     advance: None,
+    collection: None,
 };
 
 /// Whether a rule in any zone of the account uses the list with this name.

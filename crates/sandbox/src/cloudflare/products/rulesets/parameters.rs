@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::phase::Phase;
-use super::shape::Shape::{
-    AnyOf, Expression, Integer, List, Map, NonEmptyText, Object, OneOf, Refused, Text, True, Where, Word,
-};
-use super::shape::{Field, Shape, Validator, count_of, ensure, flag, optional, required};
+use super::validator::Validator;
 use super::{cache, error};
 use crate::cloudflare::envelope::NO_CODE;
 use crate::cloudflare::plan::Plan;
+use crate::cloudflare::products::shape::Shape::{
+    AnyOf, Expression, Integer, List, Map, NonEmptyText, Object, OneOf, Refused, Text, True, Where, Word,
+};
+use crate::cloudflare::products::shape::{Field, Shape, count_of, ensure, flag, optional, required};
 
 /// Bytes of a custom response in a WAF custom rule and in a rate limiting rule.
 const CUSTOM_RESPONSE_MAX: usize = 2048;
@@ -175,7 +176,7 @@ fn request_headers(headers: &Value) -> Result<(), &'static str> {
 impl Validator<'_> {
     /// Validates the parameters of an action that the phase allows.
     pub(super) fn parameters(&mut self, action: &str, pointer: &str, parameters: &Value) {
-        let (shape, code) = match (action, self.phase) {
+        let (shape, code) = match (action, self.target.phase) {
             ("block", _) => (&BLOCK, NO_CODE),
             ("skip", _) => (&SKIP, error::SKIP_EMPTY),
             ("execute", _) => (&EXECUTE, NO_CODE),
@@ -205,7 +206,7 @@ impl Validator<'_> {
 
     fn custom_response(&mut self, pointer: &str, response: &Value) {
         let Some(content) = response["content"].as_str() else { return };
-        let (max, plan) = match self.phase {
+        let (max, plan) = match self.target.phase {
             Phase::RateLimit => (RATE_LIMIT_RESPONSE_MAX, Plan::Free),
             _ => (CUSTOM_RESPONSE_MAX, Plan::Pro),
         };

@@ -3,10 +3,11 @@
 use serde_json::Value;
 
 use super::error;
-use super::shape::Shape::{Expression, Integer, List, NonEmptyText, Object, Where};
-use super::shape::{Shape, Validator, count_of, ensure, flag, items, optional, required};
+use super::validator::Validator;
 use crate::cloudflare::envelope::NO_CODE;
 use crate::cloudflare::plan::Plan;
+use crate::cloudflare::products::shape::Shape::{Expression, Integer, List, NonEmptyText, Object, Where};
+use crate::cloudflare::products::shape::{Shape, count_of, ensure, flag, items, optional, required};
 
 /// The seconds over which requests can be counted.
 const PERIODS: [u64; 20] =

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::error::{WorkerError, invalid};
-use crate::cloudflare::products::{one_of, r2};
+use crate::cloudflare::products::{d1, kv, one_of, queues, r2};
 use crate::cloudflare::state::World;
 
 /// Cloudflare docs: bytes of one variable or secret, and their number on a paid plan.
@@ -118,7 +118,7 @@ pub(super) fn checked(target: &Target<'_>, mut binding: Value) -> Result<Value, 
         }
         "kv_namespace" => {
             let id = field(&binding, "namespace_id")?;
-            require(tables.namespaces.get(account, id).is_some(), WorkerError::NoNamespace, id)?;
+            require(kv::NAMESPACES.table(world).get(account, id).is_some(), WorkerError::NoNamespace, id)?;
         }
         "r2_bucket" => {
             let bucket = field(&binding, "bucket_name")?;
@@ -132,18 +132,14 @@ pub(super) fn checked(target: &Target<'_>, mut binding: Value) -> Result<Value, 
         }
         "d1" => {
             let id = field(&binding, "database_id").or_else(|_| field(&binding, "id"))?.to_owned();
-            require(tables.databases.get(account, &id).is_some(), WorkerError::NoDatabase, &id)?;
+            require(d1::DATABASES.table(world).get(account, &id).is_some(), WorkerError::NoDatabase, &id)?;
             // The API accepts the field's old and new name, and returns both.
             binding["id"] = id.as_str().into();
             binding["database_id"] = id.into();
         }
         "queue" => {
             let queue = field(&binding, "queue_name")?;
-            require(
-                tables.queues.in_scope(account).any(|other| other.name == queue),
-                WorkerError::NoQueue,
-                queue,
-            )?;
+            require(queues::QUEUES.by_key(world, account, queue).is_some(), WorkerError::NoQueue, queue)?;
         }
         "service" => {
             let service = field(&binding, "service")?;

@@ -24,12 +24,8 @@ use crate::cloudflare::route::{BodyKind, Row};
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
-const GROUP: &PermissionGroup = &PermissionGroup {
-    read: "Workers Scripts Read",
-    edit: "Workers Scripts Edit",
-    is_zone_scoped: false,
-    category: "developer_platform",
-};
+const GROUP: &PermissionGroup =
+    &PermissionGroup::account("Workers Scripts Read", "Workers Scripts Edit", "developer_platform");
 const SCRIPTS: &str = "/accounts/{account_id}/workers/scripts";
 const SCRIPT: &str = "/accounts/{account_id}/workers/scripts/{script_name}";
 const CONTENT: &str = "/accounts/{account_id}/workers/scripts/{script_name}/content/v2";
@@ -44,6 +40,7 @@ const DEPLOYMENTS: &str = "/accounts/{account_id}/workers/scripts/{script_name}/
 
 pub(super) const PRODUCT: Product = Product {
     name: Script::PRODUCT,
+    key: "name",
     is_zone_scoped: false,
     permissions: &[GROUP],
     routes: &[
@@ -78,6 +75,7 @@ pub(super) const PRODUCT: Product = Product {
     // The dashboard warns about service bindings, and then deletes the Worker anyway.
     delete: |world, context, object| delete(world, context, &object.id, true),
     advance: None,
+    collection: None,
 };
 
 /// The names of an account's Workers that have a binding whose `field` is `target`.
@@ -107,7 +105,7 @@ fn find<'a>(world: &'a World, context: &Context<'_>, name: &str) -> Result<&'a S
 fn list(world: &mut World, context: &Context<'_>, _: &Call) -> Outcome {
     let row = |script: &Script| {
         let routes = worker_routes::to_script(world, context.scope, &script.name);
-        let routes: Vec<Value> = routes.map(|(_, route)| route.json()).collect();
+        let routes: Vec<Value> = routes.map(|(_, route)| route.clone()).collect();
         let mut entry = script.entry();
         entry["routes"] = (!routes.is_empty()).then_some(routes).into();
         entry

@@ -12,6 +12,8 @@ mod workers;
 use serde_json::json;
 
 use super::*;
+use crate::cloudflare::examples;
+use crate::cloudflare::products::collections;
 
 const MODULE: &str = "application/javascript+module";
 const HELLO: &str = "export default { fetch() { return new Response('hello') } }";
@@ -34,6 +36,10 @@ impl Got {
 }
 
 impl Scene {
+    fn path(&self, template: &str) -> String {
+        template.replace("{account_id}", ACCOUNT).replace("{zone_id}", &self.zone)
+    }
+
     fn put(&self, product: &str, json: Value) -> String {
         self.cloudflare.put_object(product, ACCOUNT, &json).unwrap()
     }

@@ -1,7 +1,7 @@
 //! Tests of what all registered products share: the generic view, dashboard edits, permissions and faults.
 
 use super::*;
-use crate::cloudflare::PRODUCTS;
+use crate::cloudflare::{PRODUCTS, is_zone_scoped};
 use crate::fault::{Fault, Target};
 
 #[tokio::test(start_paused = true)]
@@ -15,12 +15,8 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         cloudflare.put_tunnel(ACCOUNT, &json!({ "name": "web", "config_src": "cloudflare" })).unwrap();
     cloudflare.configure_tunnel(&tunnel, &json!({ "ingress": [{ "service": "http_status:404" }] })).unwrap();
     let edits = [
-        ("kv", json!({ "title": "a" }), "title", json!("b")),
         ("r2", json!({ "name": "aaa" }), "storage_class", json!("InfrequentAccess")),
-        ("d1", json!({ "name": "a" }), "read_replication", json!({ "mode": "auto" })),
-        ("queue", json!({ "queue_name": "a" }), "queue_name", json!("b")),
         ("worker", json!({ "name": "a" }), "schedules", json!(["0 * * * *"])),
-        ("worker-route", json!({ "pattern": "example.com/*" }), "pattern", json!("example.com/a")),
         ("list", json!({ "name": "a" }), "description", json!("b")),
         ("ruleset", json!({ "phase": rulesets::CUSTOM }), "description", json!("b")),
         ("rule", json!({ "ref": "a" }), "expression", json!("ssl")),
@@ -31,13 +27,18 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
             json!(["remove_visitor_ip_headers"]),
         ),
     ];
-    for (product, json, field, value) in &edits {
-        let is_in_zone = ["worker-route", "ruleset", "rule", "managed-transforms"].contains(product);
-        let scope = if is_in_zone { &scene.zone } else { ACCOUNT };
+    let edits = edits.map(|(product, json, field, value)| (product, json, json!({ field: value })));
+    let edits: Vec<_> = examples().chain(edits).collect();
+    for (product, json, edit) in &edits {
+        let scope = if is_zone_scoped(product) { &scene.zone } else { ACCOUNT };
         let id = cloudflare.put_object(product, scope, json).unwrap();
-        assert!(cloudflare.put_object(product, scope, json).is_err(), "a second {product} with that key");
-        cloudflare.set_object(product, &id, &json!({ *field: value })).unwrap();
-        assert_eq!(cloudflare.objects_of(product)[0].json[field], *value);
+        if !collections().any(|it| it.name == *product && it.exists.is_none()) {
+            assert!(cloudflare.put_object(product, scope, json).is_err(), "a second {product} with that key");
+        }
+        cloudflare.set_object(product, &id, edit).unwrap();
+        let mut edited = cloudflare.objects_of(product).remove(0).json;
+        json_patch::merge(&mut edited, edit);
+        assert_eq!(cloudflare.objects_of(product)[0].json, edited);
         assert!(cloudflare.set_object(product, &id, &json!("not an object")).is_err(), "{product}");
     }
     let objects = cloudflare.objects();
@@ -84,15 +85,13 @@ async fn a_dashboard_edit_of_a_worker_keeps_the_rest_and_moves_modified_on() {
 #[tokio::test(start_paused = true)]
 async fn each_product_needs_its_own_permission() {
     let scene = Scene::new(Plan::Free);
-    let groups = [
-        ("Workers KV Storage", account("storage/kv/namespaces")),
+    let mut groups = vec![
         ("Workers R2 Storage", account("r2/buckets")),
-        ("D1", account("d1/database")),
-        ("Queues", account("queues")),
         ("Workers Scripts", account("workers/scripts")),
-        ("Workers Routes", format!("/zones/{}/workers/routes", scene.zone)),
         ("Account Filter Lists", account("rules/lists")),
     ];
+    groups
+        .extend(collections().map(|it| (it.permission.edit.trim_end_matches(" Edit"), scene.path(it.path))));
     for (granted, own) in &groups {
         scene.grant(&format!("{granted} Edit"));
         for (group, path) in &groups {

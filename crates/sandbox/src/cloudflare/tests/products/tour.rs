@@ -9,28 +9,14 @@ pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 1] = ["GET /accoun
 
 /// The operations that kflare may call.
 pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
-    let title = json!({ "title": "cache" });
-    life_cycle(scene, &account("storage/kv/namespaces"), "id", title.clone(), &[("PUT", title)]).await;
+    for (it, (_, example, edit)) in collections().zip(examples()) {
+        let updates: Vec<_> = it.updates.iter().map(|method| (*method, edit.clone())).collect();
+        life_cycle(scene, &scene.path(it.path), it.id, example, &updates).await;
+    }
     let bucket = json!({ "name": "media", "locationHint": "oc", "storageClass": "Standard" });
     life_cycle(scene, &account("r2/buckets"), "name", bucket, &[]).await;
-    let replication = json!({ "read_replication": { "mode": "auto" } });
-    let database = json!({
-        "name": "App",
-        "primary_location_hint": "weur",
-        "jurisdiction": "eu",
-        "read_replication": { "mode": "auto" },
-    });
-    let updates = [("PUT", replication.clone()), ("PATCH", replication)];
-    life_cycle(scene, &account("d1/database"), "uuid", database, &updates).await;
-    let queue = json!({ "queue_name": "jobs", "jurisdiction": "eu", "settings": { "delivery_delay": 5 } });
-    life_cycle(
-        scene,
-        &account("queues"),
-        "queue_id",
-        queue.clone(),
-        &[("PUT", queue.clone()), ("PATCH", queue)],
-    )
-    .await;
+    let queue = json!({ "queue_name": "jobs", "jurisdiction": "eu" });
+    life_cycle(scene, &account("queues"), "queue_id", queue.clone(), &[("PUT", queue)]).await;
     scene.get(&account("storage/kv/namespaces?page=1&per_page=1000")).await.ok();
     scene.get(&account("queues?page=1&per_page=100&name=jobs")).await.ok();
     let list = json!({ "name": "office", "kind": "ip" });
@@ -136,7 +122,6 @@ async fn worker(scene: &Scene) {
     scene.delete(&format!("{script}/secrets/KEY")).await.ok();
     let routes = format!("/zones/{}/workers/routes", scene.zone);
     let route = json!({ "pattern": "example.com/*", "script": "tour", "request_limit_fail_open": true });
-    life_cycle(scene, &routes, "id", json!({ "pattern": "example.com/*" }), &[("PUT", route.clone())]).await;
     scene.ask("POST", &routes, route).await.ok();
     scene.get(&account("workers/scripts")).await.ok();
     scene.delete(&format!("{script}?force=true")).await.ok();

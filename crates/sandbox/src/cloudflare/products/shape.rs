@@ -1,17 +1,14 @@
-//! Validates the JSON of a rule against a table of its fields: types, ranges, required fields and entitlements.
-
-use std::collections::BTreeSet;
+//! Validates JSON against a table of its fields: types, ranges, required fields and entitlements.
 
 use serde_json::Value;
 
-use super::error::{self, Problems};
-use super::expression;
-use super::phase::Phase;
-use crate::cloudflare::envelope::NO_CODE;
+use crate::cloudflare::envelope::{ApiErrors, NO_CODE};
 use crate::cloudflare::plan::Plan;
 
-/// Cloudflare API docs: characters of an expression.
-const EXPRESSION_MAX: usize = 4096;
+/// Characters of a value that a message repeats, so that a response stays small whatever the request holds.
+const QUOTED_MAX: usize = 200;
+/// Errors in one response, for the same reason.
+const ERRORS_MAX: usize = 50;
 
 /// The values that a field accepts.
 pub(super) enum Shape {
@@ -21,6 +18,10 @@ pub(super) enum Shape {
     True,
     Text,
     NonEmptyText,
+    /// A string of 1 to so many bytes.
+    TextUpTo(usize),
+    /// A string that passes the test.
+    TextThat(fn(&str) -> bool),
     Expression,
     Word(&'static [&'static str]),
     /// An integer from the first to the second number.
@@ -90,18 +91,26 @@ pub(super) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// Collects the errors of a request to one phase of a zone.
-pub(super) struct Validator<'a> {
-    pub(super) phase: Phase,
-    pub(super) plan: Plan,
-    /// Whether the zone's account has a list of this name.
-    pub(super) has_list: &'a dyn Fn(&str) -> bool,
-    pub(super) problems: Problems,
-    /// The lists that the validated expressions use.
-    pub(super) lists: BTreeSet<String>,
+impl Shape {
+    /// For APIs that do not say why a value is invalid.
+    pub(super) fn accepts(&self, value: &Value) -> bool {
+        let problems = Problems::default();
+        Validator { plan: Plan::Enterprise, problems, expression: |_, _, _| {}, target: () }
+            .check(self, NO_CODE, "", value)
+    }
 }
 
-impl Validator<'_> {
+/// Collects the errors of one request.
+pub(super) struct Validator<T> {
+    pub(super) plan: Plan,
+    pub(super) problems: Problems,
+    /// Validates the [`Shape::Expression`] at a pointer.
+    pub(super) expression: fn(&mut Self, &str, &Value),
+    /// What the request writes to, for the product's own checks.
+    pub(super) target: T,
+}
+
+impl<T> Validator<T> {
     /// Validates the value at `pointer`, and returns whether it is valid.
     pub(super) fn check(&mut self, shape: &Shape, code: u32, pointer: &str, value: &Value) -> bool {
         let before = self.problems.count();
@@ -121,7 +130,10 @@ impl Validator<'_> {
             Shape::NonEmptyText => {
                 ensure(value.as_str().is_some_and(|text| !text.is_empty()), "it must be a non-empty string")?;
             }
-            Shape::Expression => self.expression(pointer, value),
+            Shape::TextUpTo(max) if value.as_str().is_some_and(|it| (1..=*max).contains(&it.len())) => {}
+            Shape::TextUpTo(max) => return Err(format!("it must be a string of 1 to {max} bytes")),
+            Shape::TextThat(test) => ensure(value.as_str().is_some_and(test), "it has the wrong format")?,
+            Shape::Expression => (self.expression)(self, pointer, value),
             Shape::Word(words) if words.iter().any(|word| value == word) => {}
             Shape::Word(words) => return Err(format!("it must be one of {}", words.join(", "))),
             Shape::Integer(min, max) if value.as_i64().is_some_and(|it| (*min..=*max).contains(&it)) => {}
@@ -182,39 +194,57 @@ impl Validator<'_> {
         }
         Ok(members.values().filter(|member| !member.is_null()).count())
     }
-
-    pub(super) fn expression(&mut self, pointer: &str, value: &Value) {
-        let mut refuse = |code, reason: &str| self.problems.invalid(code, pointer, value, reason);
-        let text = match value {
-            Value::Null => "",
-            Value::String(text) => text,
-            _ => return refuse(NO_CODE, "it must be a string"),
-        };
-        if text.trim().is_empty() {
-            return refuse(error::BLANK_EXPRESSION, "the expression cannot be blank");
-        }
-        if text.chars().count() > EXPRESSION_MAX {
-            return refuse(error::BAD_EXPRESSION, &format!("it is longer than {EXPRESSION_MAX} characters"));
-        }
-        let uses = match expression::scan(text) {
-            Ok(uses) => uses,
-            Err(why) => {
-                return refuse(error::BAD_EXPRESSION, &format!("could not parse filter expression: {why}"));
-            }
-        };
-        for name in uses.lists {
-            if !(self.has_list)(name) {
-                refuse(error::BAD_EXPRESSION, &format!("could not find list {name}"));
-            }
-            self.lists.insert(name.to_owned());
-        }
-        if uses.has_regex && self.plan < Plan::Business {
-            let message = "not entitled to use regular expressions, which need a Business or Enterprise plan";
-            self.problems.plain(error::NOT_ENTITLED, pointer, message);
-        }
-    }
 }
 
 fn below(pointer: &str, name: &str) -> String {
     format!("{pointer}/{}", name.replace('~', "~0").replace('/', "~1"))
+}
+
+/// An error about the field at `pointer`, in the form that most messages of the Rulesets API have.
+pub(super) fn invalid(code: u32, pointer: &str, value: &Value, reason: &str) -> ApiErrors {
+    let field = pointer.rsplit('/').find(|step| step.parse::<usize>().is_err()).unwrap_or_default();
+    let text = match value {
+        Value::Null => String::new(),
+        Value::String(text) => text.clone(),
+        other => other.to_string(),
+    };
+    let text: String = text.chars().take(QUOTED_MAX).collect();
+    ApiErrors::single(400, code, format!("'{text}' is not a valid value for {field} because {reason}"))
+        .pointing_at(pointer.to_owned())
+}
+
+/// The validation errors of one request.
+#[derive(Default)]
+pub(super) struct Problems {
+    errors: Option<ApiErrors>,
+    /// Includes those beyond [`ERRORS_MAX`].
+    count: usize,
+}
+
+impl Problems {
+    pub(super) fn push(&mut self, error: ApiErrors) {
+        self.count += 1;
+        match &mut self.errors {
+            None => self.errors = Some(error),
+            Some(all) if self.count <= ERRORS_MAX => all.errors.extend(error.errors),
+            Some(_) => {}
+        }
+    }
+
+    pub(super) fn invalid(&mut self, code: u32, pointer: &str, value: &Value, reason: &str) {
+        self.push(invalid(code, pointer, value, reason));
+    }
+
+    /// Adds an error whose message does not repeat the value.
+    pub(super) fn plain(&mut self, code: u32, pointer: &str, message: impl Into<String>) {
+        self.push(ApiErrors::single(400, code, message).pointing_at(pointer.to_owned()));
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.count
+    }
+
+    pub(super) fn finish(self) -> Result<(), ApiErrors> {
+        self.errors.map_or(Ok(()), Err)
+    }
 }

@@ -1,0 +1,182 @@
+//! Stores the objects of every [`Collection`], and answers requests and dashboard edits from its declaration.
+
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use super::collection::{Collection, Field, Use, Write};
+use super::table::{self, Table};
+use super::{Context, Outcome};
+use crate::cloudflare::call::Call;
+use crate::cloudflare::envelope::{Extra, Reply};
+use crate::cloudflare::objects::CloudObject;
+use crate::cloudflare::query::Page;
+use crate::cloudflare::state::{World, stamp};
+use crate::cloudflare::switches::TooLarge;
+use crate::cloudflare::zone::is_younger;
+
+#[derive(Clone)]
+pub(super) struct Stored {
+    pub(super) json: Value,
+    created: Timestamp,
+}
+
+impl Collection {
+    pub(super) fn table<'w>(&self, world: &'w World) -> &'w Table<Stored> {
+        world.tables.collections.get(self.name).unwrap_or(const { &Table::EMPTY })
+    }
+
+    pub(super) fn id_of<'j>(&self, json: &'j Value) -> &'j str {
+        json[self.id].as_str().unwrap_or_default()
+    }
+
+    pub(super) fn key_of<'j>(&self, json: &'j Value) -> &'j str {
+        json[self.key].as_str().unwrap_or_default()
+    }
+
+    pub(super) fn by_key<'w>(&self, world: &'w World, scope: &str, key: &str) -> Option<&'w Stored> {
+        self.table(world).in_scope(scope).find(|stored| self.key_of(&stored.json) == key)
+    }
+
+    fn find<'w>(&self, world: &'w World, scope: &str, id: &str) -> Outcome<&'w Stored> {
+        let by_key = || self.by_key(world, scope, id).filter(|_| self.is_addressed_by_key);
+        Ok(self.table(world).get(scope, id).or_else(by_key).ok_or(self.not_found)?)
+    }
+
+    fn read(&self, world: &World, scope: &str, json: &Value) -> Value {
+        let mut json = json.clone();
+        (self.related)(world, scope, &mut json);
+        json
+    }
+
+    pub(super) fn objects(&self, world: &World) -> Vec<CloudObject> {
+        let view = |(scope, stored): (&String, &Stored)| CloudObject {
+            product: self.name,
+            scope: scope.clone(),
+            id: self.id_of(&stored.json).to_owned(),
+            key: self.key_of(&stored.json).to_owned(),
+            json: self.read(world, scope, &stored.json),
+        };
+        self.table(world).all().map(view).collect()
+    }
+
+    pub(super) fn serve(&self, world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+        let (method, id) = (call.routed.row.method, call.id(1));
+        let result = match method {
+            "GET" if id.is_empty() => return self.list(world, context, call),
+            "GET" => {
+                let stored = self.find(world, context.scope, id)?;
+                let lag = world.switches.lag.read_after_create;
+                if self.lags && is_younger(stored.created, context.now, lag, context.actor) {
+                    return Err(self.not_found.into());
+                }
+                self.read(world, context.scope, &stored.json)
+            }
+            "POST" => self.write(world, context, Some(method), None, &call.json()?)?,
+            "DELETE" => self.delete(world, context, id)?,
+            _ => {
+                let json = self.write(world, context, Some(method), Some(id), &call.json()?)?;
+                self.read(world, context.scope, &json)
+            }
+        };
+        Ok(Reply::value(&result))
+    }
+
+    fn list(&self, world: &World, context: &Context<'_>, call: &Call) -> Outcome {
+        let lag = world.switches.lag.list_after_create;
+        let is_visible =
+            |it: &&Stored| !(self.lags && is_younger(it.created, context.now, lag, context.actor));
+        let mut rows =
+            self.table(world).in_scope(context.scope).filter(is_visible).map(|it| &it.json).collect();
+        (self.select)(&call.query, &mut rows)?;
+        let row = |json: &&Value| without(self.read(world, context.scope, json), self.unlisted);
+        let Some(bounds) = self.pages else { return Ok(Reply::value(&rows.iter().map(row).collect())) };
+        let page = match self.bad_page {
+            Some(error) => Page::of(&call.query, bounds, world.switches.too_large_per_page).or(Err(error))?,
+            None => Page::of(&call.query, bounds, TooLarge::Cap)?,
+        };
+        let (rows, info) = page.cut(&rows);
+        let reply = Reply::page(rows.iter().map(row).collect::<Value>().to_string(), info);
+        Ok(if self.list_has_rate_limit_headers { reply } else { reply.with(Extra::NoRateLimitHeaders) })
+    }
+
+    /// Creates an object, or updates the one with this ID.
+    pub(super) fn write(
+        &self,
+        world: &mut World,
+        context: &Context<'_>,
+        method: Option<&str>,
+        id: Option<&str>,
+        body: &Value,
+    ) -> Outcome<Value> {
+        let old = id.map(|id| self.find(world, context.scope, id)).transpose()?.cloned();
+        let write = Write { context, method, before: old.as_ref().map(|old| &old.json), body };
+        let defaults: Value = serde_json::from_str(self.defaults).unwrap_or_default();
+        let mut json = write.before.unwrap_or(&defaults).clone();
+        self.fields.iter().try_for_each(|field| field.apply(&write, &defaults, &mut json))?;
+        (self.prepare)(world, &write, &mut json)?;
+        let key = self.key_of(&json);
+        if let Some(exists) = self.exists
+            && self
+                .by_key(world, context.scope, key)
+                .is_some_and(|other| other.json[self.id] != json[self.id])
+        {
+            return Err(exists.about(key));
+        }
+        match write.before {
+            Some(before) => (self.updated)(world, context.scope, self.key_of(before), key),
+            None => json[self.id] = (self.new_id)(&world.ids.next()).into(),
+        }
+        for member in self.created.filter(|_| old.is_none()).into_iter().chain(self.modified) {
+            json[member] = stamp(context.now).into();
+        }
+        let stored = Stored { json: json.clone(), created: old.map_or(context.now, |old| old.created) };
+        self.replace(world, context, self.id_of(&json), Some(stored));
+        Ok(json)
+    }
+
+    pub(super) fn delete(&self, world: &mut World, context: &Context<'_>, id: &str) -> Outcome<Value> {
+        let json = self.find(world, context.scope, id)?.json.clone();
+        let result = (self.deleting)(world, context.scope, &json)?;
+        self.replace(world, context, self.id_of(&json), None);
+        Ok(result)
+    }
+
+    /// Stores or removes an object, and records the change.
+    pub(super) fn replace(&self, world: &mut World, context: &Context<'_>, id: &str, new: Option<Stored>) {
+        let objects = world.tables.collections.entry(self.name).or_default().scope_mut(context.scope);
+        let old = objects.remove(id);
+        objects.extend(new.clone().map(|new| (id.to_owned(), new)));
+        let [before, after] = [old, new].map(|stored| stored.map(|stored| stored.json));
+        table::record(world, context, self.name, id.to_owned(), before.as_ref(), after.as_ref());
+    }
+}
+
+impl Field {
+    /// Validates the field of a request, and sets it in the object.
+    fn apply(&self, write: &Write<'_>, defaults: &Value, json: &mut Value) -> Outcome<()> {
+        let Self(pointer, usage, shape, error) = self;
+        let (parent, name) = pointer.rsplit_once('/').unwrap_or_default();
+        let given = write.body.pointer(pointer).filter(|value| !value.is_null());
+        let value = match (usage, given) {
+            (Use::Fixed | Use::CreateOnly, _) | (Use::Kept, None) if write.before.is_some() => return Ok(()),
+            (Use::UpdateOnly, _) if write.method == Some("POST") => return Ok(()),
+            (_, None) if write.method == Some("PATCH") => return Ok(()),
+            (_, Some(value)) if shape.accepts(value) => Some(value),
+            (_, Some(_)) | (Use::Required | Use::Kept | Use::Fixed, None) => return Err(error.about(name)),
+            (_, None) => defaults.pointer(pointer),
+        };
+        let parent = parent.split('/').skip(1).fold(json, |json, step| &mut json[step]);
+        match value {
+            Some(value) => parent[name] = value.clone(),
+            None => json_patch::merge(parent, &json!({ name: null })),
+        }
+        Ok(())
+    }
+}
+
+fn without(mut json: Value, members: &[&str]) -> Value {
+    if let Some(object) = json.as_object_mut() {
+        object.retain(|name, _| !members.contains(&name.as_str()));
+    }
+    json
+}

@@ -1,0 +1,57 @@
+//! The validator of a request to one phase of a zone, and its check of expressions.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use super::phase::Phase;
+use super::{error, expression};
+use crate::cloudflare::envelope::NO_CODE;
+use crate::cloudflare::plan::Plan;
+use crate::cloudflare::products::shape;
+
+/// Cloudflare API docs: characters of an expression.
+const EXPRESSION_MAX: usize = 4096;
+
+pub(super) type Validator<'a> = shape::Validator<Target<'a>>;
+
+pub(super) struct Target<'a> {
+    pub(super) phase: Phase,
+    /// Whether the zone's account has a list of this name.
+    pub(super) has_list: &'a dyn Fn(&str) -> bool,
+    /// The lists that the validated expressions use.
+    pub(super) lists: BTreeSet<String>,
+}
+
+impl Validator<'_> {
+    pub(super) fn expression(&mut self, pointer: &str, value: &Value) {
+        let mut refuse = |code, reason: &str| self.problems.invalid(code, pointer, value, reason);
+        let text = match value {
+            Value::Null => "",
+            Value::String(text) => text,
+            _ => return refuse(NO_CODE, "it must be a string"),
+        };
+        if text.trim().is_empty() {
+            return refuse(error::BLANK_EXPRESSION, "the expression cannot be blank");
+        }
+        if text.chars().count() > EXPRESSION_MAX {
+            return refuse(error::BAD_EXPRESSION, &format!("it is longer than {EXPRESSION_MAX} characters"));
+        }
+        let uses = match expression::scan(text) {
+            Ok(uses) => uses,
+            Err(why) => {
+                return refuse(error::BAD_EXPRESSION, &format!("could not parse filter expression: {why}"));
+            }
+        };
+        for name in uses.lists {
+            if !(self.target.has_list)(name) {
+                refuse(error::BAD_EXPRESSION, &format!("could not find list {name}"));
+            }
+            self.target.lists.insert(name.to_owned());
+        }
+        if uses.has_regex && self.plan < Plan::Business {
+            let message = "not entitled to use regular expressions, which need a Business or Enterprise plan";
+            self.problems.plain(error::NOT_ENTITLED, pointer, message);
+        }
+    }
+}
