@@ -5,20 +5,57 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result, bail};
 use kindgen::project::Kind;
+use kindgen::table::Permission;
 use kindgen::{File, Project, tree};
 
 /// The manual's table of contents.
 const SUMMARY: &str = "docs/SUMMARY.md";
+
+type Rows = fn(&Kind) -> String;
+
+/// The generated tables of hand-written pages: the page, the table's header, and a kind's rows.
+const TABLES: [(&str, &str, Rows); 2] = [
+    (
+        "docs/install.md",
+        "| Kind | Permission | Scope | Needed to |\n| --- | --- | --- | --- |\n",
+        permission_rows,
+    ),
+    ("docs/rules.md", "| Kind | Phase |\n| --- | --- |\n", phase_row),
+];
 
 /// Everything that is generated.
 pub(crate) fn files(root: &Path) -> Result<Vec<File>> {
     let sources = tree::sources(root).context("could not read kinds/*.toml")?;
     let project = Project::load(&sources)?;
     let mut files = kindgen::generate(&project);
-    let summary =
-        fs::read_to_string(root.join(SUMMARY)).with_context(|| format!("could not read {SUMMARY}"))?;
-    files.push(File { path: SUMMARY.to_owned(), text: with_kind_pages(&summary, &project)? });
+    let read = |path| fs::read_to_string(root.join(path)).with_context(|| format!("could not read {path}"));
+    files.push(File { path: SUMMARY.to_owned(), text: with_kind_pages(&read(SUMMARY)?, &project)? });
+    let mut kinds: Vec<&Kind> = project.kinds.iter().collect();
+    kinds.sort_by_key(|kind| &kind.stem);
+    for (path, header, rows) in TABLES {
+        let page = read(path)?;
+        let (head, rest) = page.split_once(header).with_context(|| format!("{path} lacks {header}"))?;
+        let rest = rest.split_inclusive('\n').skip_while(|line| line.starts_with('|')).collect::<String>();
+        let rows: String = kinds.iter().copied().map(rows).collect();
+        files.push(File { path: path.to_owned(), text: format!("{head}{header}{rows}{rest}") });
+    }
     Ok(files)
+}
+
+fn link(kind: &Kind) -> String {
+    format!("[{}](reference/{}.md)", kind.table.kind, kind.stem.replace('_', "-"))
+}
+
+fn permission_rows(kind: &Kind) -> String {
+    let row = |it: &Permission| format!("| {} | {} | {:?} | {} |\n", kind.table.kind, it.name, it.on, it.why);
+    kind.table.permissions.iter().map(row).collect()
+}
+
+fn phase_row(kind: &Kind) -> String {
+    let Some(ruleset) = &kind.table.routes.ruleset else { return String::new() };
+    let phases = ruleset.phase.iter().chain(ruleset.phases.iter().map(|(_, phase)| phase));
+    let by = ruleset.phase_field.as_ref().map(|field| format!("By `{field}`: ")).unwrap_or_default();
+    format!("| {} | {by}`{}` |\n", link(kind), phases.cloned().collect::<Vec<_>>().join("`, `"))
 }
 
 /// Lists the kinds' pages in alphabetical order at the start of the reference. The other lines are hand-written.
@@ -26,9 +63,7 @@ fn with_kind_pages(summary: &str, project: &Project) -> Result<String> {
     const HEADING: &str = "# Reference\n\n";
     let (head, rest) =
         summary.split_once(HEADING).with_context(|| format!("{SUMMARY} has no heading Reference"))?;
-    let entry =
-        |kind: &Kind| format!("- [{}](reference/{}.md)\n", kind.table.kind, kind.stem.replace('_', "-"));
-    let mut entries: Vec<String> = project.kinds.iter().map(entry).collect();
+    let mut entries: Vec<String> = project.kinds.iter().map(|kind| format!("- {}\n", link(kind))).collect();
     entries.sort_by_key(|entry| entry.replace(']', " ").to_lowercase());
     let others: String =
         rest.split_inclusive('\n').filter(|line| !entries.iter().any(|entry| entry == line)).collect();

@@ -113,7 +113,8 @@ pub(crate) fn parse<T: DeserializeOwned>(source: &Source) -> Result<T, TableErro
 
 fn hash<'t>(texts: impl IntoIterator<Item = &'t str>) -> String {
     let mut hasher = Sha256::new();
-    texts.into_iter().for_each(|text| hasher.update(text));
+    // The CRDs carry the hash, and the test cases at the end of a table should not change them.
+    texts.into_iter().for_each(|text| hasher.update(text.split("\n[[invalid]]").next().unwrap_or(text)));
     hasher.finalize().iter().map(|byte| format!("{byte:02x}")).collect()
 }
 

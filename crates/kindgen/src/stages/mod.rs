@@ -1,6 +1,7 @@
 //! The generator's stages, one per output format. Each is a pure function from the parsed kind tables to a list of
 //! files.
 
+mod api_server;
 mod argocd;
 mod chart;
 mod crd;
@@ -44,6 +45,7 @@ pub const STAGES: &[Stage] = &[
     Stage { name: "reference", run: reference::files },
     Stage { name: "reasons", run: reasons::files },
     Stage { name: "scenarios", run: scenarios::files },
+    Stage { name: "api-server", run: api_server::files },
 ];
 
 /// What the top of a file says of where it came from: one kind's table.

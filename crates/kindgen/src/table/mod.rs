@@ -101,6 +101,9 @@ pub struct Table {
     pub samples: Vec<Sample>,
     /// Set if the kind has stock scenarios.
     pub scenarios: Option<Scenarios>,
+    /// Edits that the CRD must reject.
+    #[serde(default)]
+    pub invalid: Vec<Invalid>,
 }
 
 impl Table {
@@ -389,4 +392,16 @@ pub struct Scenarios {
     pub before: Option<Map<String, Value>>,
     /// The same fields after the edit. By default, the values of the edit.
     pub after: Option<Map<String, Value>>,
+}
+
+/// An edit of a sample that the API server must reject.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Invalid {
+    /// The sample's name, if it is not the last one.
+    pub sample: Option<String>,
+    /// A merge patch for the spec. It is JSON because TOML has no null.
+    pub patch: String,
+    /// A part of the error message.
+    pub message: String,
 }

@@ -87,7 +87,7 @@ fn words(project: &Project, kind: &Kind) -> Option<Vec<(&'static str, String)>> 
 }
 
 /// The fields of Cloudflare's object that the edit changes, before and after it.
-fn states(kind: &Kind, scenarios: &Scenarios, sample: &Sample) -> (Value, Value) {
+pub(super) fn states(kind: &Kind, scenarios: &Scenarios, sample: &Sample) -> (Value, Value) {
     let (mut before, mut after) = (json!({}), json!({}));
     for field in &kind.table.spec {
         let (Some(wire), Some(edited)) = (&field.wire, scenarios.edit.get(&field.name)) else { continue };
