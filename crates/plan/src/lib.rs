@@ -16,7 +16,7 @@
 //! The caller builds a snapshot of one unit from its Kubernetes caches, then runs this loop:
 //!
 //! ```text
-//! repeat at most limits::rounds_max(&unit) times:
+//! repeat at most unit.rounds_max() times:
 //!     while reads(&snapshot) is not empty:               // 1. observe Cloudflare
 //!         send each read, then fold(&mut snapshot, read, response, started)
 //!     match decide(&snapshot, now):                      // 2. compare desired with observed state
@@ -56,7 +56,6 @@
 pub mod audit;
 pub mod connector;
 pub mod decide;
-pub mod inventory;
 pub mod limits;
 pub mod model;
 pub mod observe;
@@ -74,14 +73,14 @@ mod tests;
 pub use decide::stage::decide;
 pub use model::act::{Act, CredId, Decision, FieldDiff, Outcome, Patch, Proof, Reply, Request, Write};
 pub use model::hold::Hold;
+pub use model::message::Event;
 pub use model::owner::OwnerKey;
 pub use model::read::{Read, ReadResponse};
 pub use model::request::can_be_id;
-pub use model::snapshot::{Listing, Lookup, Member, Memory, Observed, Snapshot};
+pub use model::snapshot::{Lookup, Member, Memory, Observed, Snapshot};
 pub use model::unit::{MemberId, UnitKey};
 pub use observe::absorb::absorb;
-pub use observe::fold::fold;
-pub use observe::listing::List;
-pub use observe::read::reads;
+pub use observe::read::{fold, reads};
 pub use predict::predict;
-pub use report::{Event, NextCheck, Report, is_in_sync, lacks_only_status, report};
+pub use report::{NextCheck, Report, is_in_sync, lacks_only_status, report};
+pub use shape::List;

@@ -2,8 +2,6 @@
 
 use std::time::Duration;
 
-use crate::model::unit::UnitKey;
-
 /// The maximum number of read-and-write rounds in one reconcile, after which the unit is requeued. A create takes three
 /// rounds. Bisecting a batch of 3,500 to find one rejected item takes ⌈log2 3500⌉ = 12 more. The rest allows for a lost
 /// response.
@@ -11,13 +9,7 @@ pub const ROUNDS_MAX: usize = 24;
 
 /// The same limit for the rules of a phase, which are written one per round. Each create is followed by a round that
 /// removes its creating annotation.
-const PHASE_ROUNDS_MAX: usize = ROUNDS_MAX + 2 * UNBATCHED_CREATES_MAX;
-
-/// Returns the maximum number of rounds in one reconcile of a unit.
-#[must_use]
-pub const fn rounds_max(unit: &UnitKey) -> usize {
-    if matches!(unit, UnitKey::Phase { .. }) { PHASE_ROUNDS_MAX } else { ROUNDS_MAX }
-}
+pub(crate) const PHASE_ROUNDS_MAX: usize = ROUNDS_MAX + 2 * UNBATCHED_CREATES_MAX;
 
 /// The delay before the order of a phase is checked again after a move, in case another client was moving rules too.
 pub const ORDER_RECHECK: Duration = Duration::from_secs(10);

@@ -5,19 +5,14 @@
 
 use std::borrow::Cow;
 
-use cf_api::request::Request as Call;
 use json_patch::merge;
-use kinds::hooks::put;
 use kinds::resource::Meta;
-use kinds::table::IdFormat;
 use kinds::{Key, Resource};
-use serde_json::{Map, Value};
+use serde_json::Value;
 
-use crate::model::act::{Act, FieldDiff, Outcome, Patch, Reply, Request, Target, Verb, Write};
-use crate::model::request::{STAND_IN, reading_context};
-use crate::model::snapshot::{Member, Observed, Snapshot};
-use crate::model::unit::{MemberId, UnitKey};
-use crate::shape::{ruleset, switches};
+use crate::model::act::{Part, Target, Verb};
+use crate::model::request::STAND_IN;
+use crate::{Act, MemberId, Outcome, Patch, Reply, Request, Snapshot, shape};
 
 /// The text shown in place of a value that is known only after the write is sent.
 pub const KNOWN_AFTER_APPLY: &str = "(known after apply)";
@@ -86,24 +81,13 @@ pub fn shown_value(value: &Value) -> Value {
 pub fn predict(act: &Act, snapshot: &Snapshot) -> Outcome {
     match &act.request {
         Request::Kubernetes(patch) => predict_write(act, patch, snapshot),
-        Request::Cloudflare { call, .. } if matches!(snapshot.unit, UnitKey::Phase { .. }) => {
-            let entry_point = act.parts.first().map(|part| ruleset::predict(snapshot, part, call));
-            Outcome::Done(Reply::Cloudflare(entry_point.unwrap_or_default()))
-        }
         Request::Cloudflare { call, .. } => {
-            let results = act.parts.iter().map(|part| {
-                let member = snapshot.members.get(&part.member);
-                member
-                    .map_or(Value::Null, |member| answer(member, &part.member, &part.write, &part.why, call))
-            });
-            let mut results: Vec<Value> = results.collect();
-            match (results.len(), results.pop()) {
-                (1, Some(one)) => Outcome::Done(Reply::Cloudflare(one)),
-                (_, last) => {
-                    results.extend(last);
-                    Outcome::Done(Reply::Batch(results))
-                }
-            }
+            let predict = shape::of_unit(snapshot).predict;
+            let result = |part: &Part| predict(snapshot, part, call, &placeholder_id(&part.member));
+            Outcome::Done(match act.parts.as_slice() {
+                [part] => Reply::Cloudflare(result(part)),
+                parts => Reply::Batch(parts.iter().map(result).collect()),
+            })
         }
     }
 }
@@ -138,79 +122,4 @@ pub fn patched(base: &Resource, patch: &Value) -> serde_json::Result<Resource> {
     let mut object: Resource = serde_json::from_value(whole)?;
     object.metadata.resource_version = format!("{}{LATER}", base.metadata.resource_version);
     Ok(object)
-}
-
-/// Predicts the Cloudflare object after a write.
-fn answer(member: &Member, id: &MemberId, write: &Write, why: &[FieldDiff], call: &Call) -> Value {
-    let with_id = |mut object: Value, external: &str| {
-        put(&mut object, member.kind.identity.wire, Value::String(external.to_owned()));
-        object
-    };
-    match write {
-        Write::Create(body) if member.kind.traits().is_part_of_parent => {
-            let context = reading_context(member);
-            with_id(made(member, body), context.map_or("", |context| context.parent))
-        }
-        Write::Create(body) if member.kind.identity.format == IdFormat::Name => made(member, body),
-        Write::Create(body) => with_id(made(member, body), &placeholder_id(id)),
-        Write::Update(_, list) if list.is_array() => list.clone(),
-        Write::Update(external, body) if switches::is_switches(member.kind) => {
-            with_id(body.clone(), external)
-        }
-        Write::Update(external, body) => {
-            let mut object = before(member, external);
-            if !has_own_call(member, why) && member.kind.content_routes().is_none() {
-                replace(&mut object, body);
-            }
-            // Apply the desired field values directly, because the request body may have a different shape.
-            for diff in why {
-                if let Some(field) = member.kind.field(diff.field) {
-                    put(&mut object, field.wire, diff.to.clone());
-                }
-            }
-            with_id(object, external)
-        }
-        Write::Delete(external) => with_id(Value::Object(Map::new()), external),
-        _ => call.body.clone().unwrap_or_default(),
-    }
-}
-
-/// Predicts a newly created object. Fields that a create cannot set get Cloudflare's initial values.
-fn made(member: &Member, body: &Value) -> Value {
-    let mut object = body.clone();
-    for field in member.kind.fields {
-        if let Some(own) = field.own_call {
-            put(&mut object, field.wire, serde_json::from_str(own.initial).unwrap_or_default());
-        }
-    }
-    object
-}
-
-/// Returns true if a changed field is updated through a separate route, such as a zone's subscription.
-fn has_own_call(member: &Member, why: &[FieldDiff]) -> bool {
-    let own = |diff: &FieldDiff| {
-        member.kind.fields.iter().any(|field| field.name == diff.field && field.own_call.is_some())
-    };
-    why.iter().any(own)
-}
-
-/// Returns the last observed state of the object with this ID.
-fn before(member: &Member, external: &str) -> Value {
-    let found = match &member.found {
-        Observed::Seen(found, _) => found.as_slice(),
-        _ => &[],
-    };
-    let is_it =
-        |object: &&Value| object.pointer(member.kind.identity.wire).and_then(Value::as_str) == Some(external);
-    member.live.seen().into_iter().chain(found).find(is_it).cloned().unwrap_or_default()
-}
-
-/// Replaces the top-level fields that `body` contains, as a Cloudflare PATCH does.
-fn replace(object: &mut Value, body: &Value) {
-    if !object.is_object() {
-        *object = Value::Object(Map::new());
-    }
-    if let (Value::Object(object), Value::Object(body)) = (object, body) {
-        object.extend(body.iter().map(|(name, value)| (name.clone(), value.clone())));
-    }
 }

@@ -4,35 +4,28 @@
 //! Every resource gets a report, however the reconcile ended. An unchanged status is left out of the report so that it
 //! is not written again.
 
-use std::borrow::Cow;
 use std::time::Duration;
 
 use cf_api::budget::Class;
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
 use kinds::hooks::put;
-use kinds::table::{JsonType, Lifecycle};
+use kinds::table::Lifecycle;
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
-use crate::audit::resources::{SYNCED_HASH, synced_hash};
 use crate::decide::account;
-use crate::decide::difference::{remove, set_fields};
 use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
-use crate::limits;
 use crate::model::create_intent::CreateIntent;
-use crate::model::hold::Hold;
-use crate::model::policy;
-use crate::model::request::reading_context;
-use crate::model::snapshot::Observed;
-use crate::model::snapshot::{Member, Snapshot};
+use crate::model::hold::next_poll_delay;
+use crate::model::message::{at_seconds, shortened};
+use crate::model::progress::End;
 use crate::model::step::{MemberStep, Step};
-use crate::model::unit::MemberId;
-use crate::observe::lag;
-use crate::observe::read::is_readable;
+use crate::model::{lag, policy};
+use crate::ownership::synced::{SYNCED_HASH, synced_hash};
 use crate::ownership::{claim, issued_secret, protection, successor};
-use crate::shape::{ruleset, sub_resource, upload};
+use crate::{Event, Hold, Member, MemberId, Observed, Snapshot, limits, shape};
 
 /// The result of a reconcile for one member.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,17 +42,6 @@ pub struct Report {
     pub next: NextCheck,
     /// Whether Cloudflare rejected the token. If so, other resources that use the token can skip their calls.
     pub token_rejected: bool,
-}
-
-/// A Kubernetes Event.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Event {
-    /// True for a `Normal` Event, false for a `Warning`.
-    pub normal: bool,
-    /// The condition's reason.
-    pub reason: Reason,
-    /// The condition's message, truncated to the size limit of an Event.
-    pub note: String,
 }
 
 /// Specifies when to reconcile a member again.
@@ -94,13 +76,11 @@ pub enum NextCheck {
 #[must_use]
 pub fn report(snapshot: &Snapshot, now: Timestamp) -> Vec<(MemberId, Report)> {
     let steps = steps(snapshot, &snapshot.members, now).into_iter();
-    let has_moved = snapshot.members.values().any(|member| member.progress.moved);
+    let recheck = (shape::of_unit(snapshot).recheck)(snapshot);
     let report = |(id, member, step): MemberStep<'_>| {
-        let checks_order = has_moved && step == Step::Done;
+        let recheck = recheck.filter(|_| step == Step::Done);
         let mut report = member_report(snapshot, id, member, step, now);
-        if checks_order {
-            report.next = NextCheck::Unsettled(limits::ORDER_RECHECK);
-        }
+        report.next = recheck.map_or(report.next, NextCheck::Unsettled);
         (id.clone(), report)
     };
     steps.map(report).collect()
@@ -121,8 +101,8 @@ pub fn is_in_sync(snapshot: &Snapshot, id: &MemberId, now: Timestamp) -> Option<
 #[must_use]
 pub fn lacks_only_status(member: &Member) -> bool {
     let (kind, progress) = (member.kind, &member.progress);
-    let id = member.live.seen().and_then(|live| live.pointer(kind.identity.wire)?.as_str());
-    progress.created
+    let id = member.live.seen().and_then(|live| kind.id_of(live));
+    progress.create.done
         && progress.hold.is_none()
         && member.object.status_str(kind.identity.status).is_none()
         && id.is_some_and(|id| member.label() == Some(id))
@@ -134,10 +114,10 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
     let progress = &member.progress;
     let silent =
         |next| Report { status: None, event: None, notice: None, reason: None, next, token_rejected: false };
-    if progress.gone || progress.released {
+    if progress.end == Some(End::Gone) {
         return Report { notice: successor::event(member), ..silent(NextCheck::Forget) };
     }
-    if progress.stale {
+    if progress.end == Some(End::Stale) {
         return silent(NextCheck::Event);
     }
     if progress.deferred {
@@ -145,17 +125,17 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
     }
     let mut report = match step {
         Step::Done => {
-            let mut report = tell(member, None, now);
+            let mut report = final_report(member, None, now);
             if report.next == NextCheck::Drift && lag::may_hide_revert(snapshot, id, member) {
                 report.next = NextCheck::Unsettled(limits::READS_MAY_LAG);
             }
             report
         }
-        Step::Held(hold) => tell(member, Some(hold), now),
+        Step::Held(hold) => final_report(member, Some(hold), now),
         Step::Ended => silent(NextCheck::Forget),
-        Step::Reading if !is_readable(snapshot, member) => {
+        Step::Reading if !(shape::of(member.kind).is_readable)(snapshot, member) => {
             let message = "cannot build a required Cloudflare request; please report this bug with the log";
-            tell(member, Some(Hold::new(Reason::InternalError, message)), now)
+            final_report(member, Some(Hold::new(Reason::InternalError, message)), now)
         }
         Step::Reading | Step::Kubernetes(..) | Step::Cloudflare(..) => silent(NextCheck::Now(member.class)),
     };
@@ -165,7 +145,7 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
     report
 }
 
-fn tell(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
+fn final_report(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     let (old, hold) = (&member.object, hold.as_ref());
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
     record_object(member, hold, &mut status);
@@ -219,24 +199,10 @@ fn stays_ready(member: &Member, hold: &Hold) -> bool {
 
 /// Writes what the status says about the Cloudflare object and the member's Secrets.
 fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
+    shape::record_object(member, hold, status);
     if policy::is_observed(member) {
-        // The object is recorded as soon as it is found, so that it is not looked up and annotated again.
-        if hold.is_none_or(|hold| hold.reason == Reason::DriftDetected) || member.progress.observed.is_some()
-        {
-            mirror_object(member, status);
-        }
-        return sub_resource::record_operation(member, status);
+        return;
     }
-    // An upload or an operation must be recorded even if a later step failed, or it would be repeated.
-    if hold.is_none() || upload::is_complete(member) || member.progress.operation.is_some() {
-        mirror_object(member, status);
-        upload::record_receipt(member, status);
-    }
-    if hold.is_none() {
-        record_applied_fields(member, status);
-        ruleset::record_priority(member, status);
-    }
-    sub_resource::record_operation(member, status);
     account::record_token(member, status);
     // Record the protected Secret even if the member has a hold, so that the protection can be removed later.
     if let (Some(secret), Some(protected)) = (member.kind.secret, protection::protected(member))
@@ -271,7 +237,8 @@ fn record_conditions(
             message = format!("{message}; {note}");
         }
     }
-    let observed = if reason == Reason::Paused { observed_generation(old) } else { old.metadata.generation };
+    let last_observed = old.observed_generation().unwrap_or_default().max(0);
+    let observed = if reason == Reason::Paused { last_observed } else { old.metadata.generation };
     // The message can include untrusted names and text, so remove terminal control characters.
     let message = shortened(&one_line(&message, limits::MESSAGE_BYTES_MAX), limits::MESSAGE_BYTES_MAX);
     status["observedGeneration"] = json!(observed);
@@ -295,7 +262,8 @@ fn record_conditions(
             Reason::Paused | Reason::AwaitingSuccessor | Reason::ReplacingItems | Reason::IPListNotReady
         );
     let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX) };
-    (reason, (turned(old, ready, reason) || is_new_remark).then(event))
+    let has_changed = old.ready() != Some(ready) || !old.has_reason(reason);
+    (reason, (has_changed || is_new_remark).then(event))
 }
 
 fn synced(member: &Member, remark: Option<&str>) -> String {
@@ -318,15 +286,12 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
         return match CreateIntent::of(&member.object).filter(|_| !policy::is_observed(member)) {
             Some(_) if awaits_status => NextCheck::Now(member.class),
             Some(_) => NextCheck::After(limits::CREATE_INTENT_LIFETIME, Class::Drift),
-            None => match member
-                .live
-                .seen()
-                .and_then(member.kind.hooks.recheck)
-                .or(account::next_token_check(member, now))
-            {
-                Some(after) => NextCheck::Unsettled(after),
-                None => NextCheck::Drift,
-            },
+            None => {
+                let recheck = member.live.seen().and_then(member.kind.hooks.recheck);
+                recheck
+                    .or(account::next_token_check(member, now))
+                    .map_or(NextCheck::Drift, NextCheck::Unsettled)
+            }
         };
     };
     match (hold.reason.retry(), hold.retry_after) {
@@ -343,84 +308,6 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
         (Retry::Rejected, None) => NextCheck::Resync,
         (Retry::Fault, after) => NextCheck::Fault(after),
     }
-}
-
-/// Returns the delay before Cloudflare is polled again, which grows with the time that the member has waited.
-pub(crate) fn next_poll_delay(member: &Member, now: Timestamp) -> Duration {
-    let condition = member.object.condition().filter(|_| member.object.ready() == Some("False"));
-    let since = condition.and_then(|condition| condition.get("lastTransitionTime")?.as_str()?.parse().ok());
-    let waited = since.map(|since: Timestamp| now.duration_since(since)).unwrap_or_default();
-    Duration::try_from(waited).unwrap_or_default().clamp(limits::POLL_INTERVAL_MIN, limits::POLL_INTERVAL_MAX)
-}
-
-/// Writes the status fields that mirror the Cloudflare object.
-fn mirror_object(member: &Member, status: &mut Value) {
-    let Some(live) = member.live.seen() else { return };
-    let live = sub_resource::merged(member, live).ok().flatten().unwrap_or(Cow::Borrowed(live));
-    let identity = &member.kind.identity;
-    if let (Some(external), true) = (live.pointer(identity.wire), identity.spec.is_none()) {
-        put(status, identity.status, external.clone());
-    }
-    let parent = reading_context(member).map(|context| context.parent.to_owned()).unwrap_or_default();
-    // The status of an uploaded object describes kflare's last upload. A list may still show an earlier one.
-    let is_current = member.kind.content_routes().is_none()
-        || member.progress.uploaded
-        || !policy::is_observed(member) && upload::is_as_exported(member, &live);
-    for field in member.kind.status.iter().filter(|_| is_current) {
-        let shown = match field.wire {
-            "{parent}" => Some(Value::String(parent.clone())),
-            pointer => live.pointer(pointer).and_then(|value| fit(field.json_type, value)),
-        };
-        match shown {
-            Some(value) => put(status, field.status, value),
-            None => drop(remove(status, field.status)),
-        }
-    }
-    if member.kind.lifecycle == Lifecycle::Managed {
-        let external = live.pointer(identity.wire).and_then(Value::as_str);
-        match external.filter(|external| policy::is_still_adopted(member, external)) {
-            Some(external) => put(status, policy::ADOPTED_ID, json!(external)),
-            None => drop(remove(status, policy::ADOPTED_ID)),
-        }
-    }
-}
-
-/// Records which optional fields the spec sets.
-fn record_applied_fields(member: &Member, status: &mut Value) {
-    if member.kind.lifecycle == Lifecycle::Managed && member.live.seen().is_some() {
-        let set = set_fields(member.kind, &member.object);
-        if let Some(members) = status.as_object_mut() {
-            if set.is_empty() {
-                members.remove("appliedFields");
-            } else {
-                members.insert("appliedFields".to_owned(), json!(set));
-            }
-        }
-    }
-}
-
-/// Converts a Cloudflare value for use in a status: checks its type, limits its length and removes control characters.
-fn fit(json_type: JsonType, value: &Value) -> Option<Value> {
-    let line = |text: &Value| text.as_str().map(|text| one_line(text, limits::SHOWN_CHARACTERS_MAX));
-    match json_type {
-        JsonType::Text => line(value).map(Value::from),
-        JsonType::Texts => {
-            let texts = value.as_array()?.iter().take(limits::SHOWN_TEXTS_MAX);
-            texts.map(line).collect::<Option<Vec<_>>>().map(Value::from)
-        }
-        JsonType::Flag => value.as_bool().map(Value::from),
-        JsonType::Number => value.as_i64().map(Value::from),
-    }
-}
-
-fn observed_generation(resource: &Resource) -> i64 {
-    resource.observed_generation().unwrap_or(-1).max(0)
-}
-
-fn turned(old: &Resource, ready: &str, reason: Reason) -> bool {
-    let Some(condition) = old.condition() else { return true };
-    let text = |name: &str| condition.get(name).and_then(Value::as_str);
-    text("status") != Some(ready) || text("reason") != Some(reason.name())
 }
 
 /// Returns the time since which a condition has had this state.
@@ -446,23 +333,4 @@ fn set_conditions(status: &mut Value, ready: Value, stalled: Option<Value>) {
         (None, stalled) => list.extend(stalled),
     }
     status["conditions"] = Value::Array(list);
-}
-
-/// Formats a time with whole seconds, like `metav1.Time`. A fraction would be truncated when stored, so the status
-/// would differ on every reconcile.
-pub(crate) fn at_seconds(now: Timestamp) -> String {
-    Timestamp::from_second(now.as_second()).unwrap_or(now).to_string()
-}
-
-/// Truncates text to at most `bytes` bytes, at a character boundary.
-#[must_use]
-pub fn shortened(text: &str, bytes: usize) -> String {
-    if text.len() <= bytes {
-        return text.to_owned();
-    }
-    let mut end = bytes - '…'.len_utf8();
-    while !text.is_char_boundary(end) {
-        end -= 1;
-    }
-    format!("{}…", &text[..end])
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::api::events::v1::Event;
 use kinds::{Kind, Reason, Resource, names};
-use plan::decide::deletion::listed;
+use plan::model::message::listed;
 use plan::model::policy::is_paused;
 
 use super::Resources;

@@ -27,7 +27,7 @@ use operator::ingress::DefaultTunnelAccess;
 use operator::telemetry::log;
 use operator::watch::scope::Scope;
 use operator::{Config, Transport};
-use plan::decide::deletion::listed;
+use plan::model::message::listed;
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 
 pub use self::arguments::CheckArguments;

@@ -9,10 +9,10 @@ use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
 use kinds::{Kind, Resource};
 use operator::cloudflare::reader::{Reader, is_temporary};
 use plan::ReadResponse;
-use plan::decide::deletion::listed;
-use plan::inventory::ObjectList;
+use plan::model::message::listed;
+use plan::model::read::unexpected_response;
 use plan::model::snapshot::ReadFault;
-use plan::observe::fold::unexpected_response;
+use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::Resources;

@@ -8,7 +8,7 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use anyhow::{Context, bail};
-use plan::decide::deletion::listed;
+use plan::model::message::listed;
 
 use super::convert::Document;
 use crate::manifest::{self, Manifest};

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use kinds::export::Download;
 use kinds::table::Parents;
 use kinds::{Kind, Resource};
-use plan::inventory::{ObjectList, id_of};
+use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use crate::plan::titles;
@@ -78,7 +78,7 @@ impl Object {
     }
 
     pub(super) fn id(&self) -> &str {
-        id_of(self.kind(), &self.wire)
+        self.kind().id_of(&self.wire).unwrap_or_default()
     }
 
     pub(super) fn canonical(&self) -> Value {

@@ -16,9 +16,9 @@ use kinds::table::{Lifecycle, Paging, Parents, UploadRoute};
 use kinds::{Kind, Resource};
 use operator::cloudflare::reader::{Reader, is_temporary};
 use plan::ReadResponse;
-use plan::inventory::{ObjectList, id_of};
+use plan::model::read::unexpected_response;
 use plan::model::snapshot::ReadFault;
-use plan::observe::fold::unexpected_response;
+use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use super::arguments::ExportArguments;
@@ -186,8 +186,9 @@ impl Reading<'_> {
     /// Returns the ID and normalized form of a kind's objects under a parent, or `None` if Cloudflare refuses the list.
     async fn children(&self, kind: &str, parent: &str) -> anyhow::Result<Option<Vec<(String, Value)>>> {
         let Some(kind) = kinds::kind(kind) else { return Ok(None) };
-        let entry =
-            |wire: &Value| (id_of(kind, wire).to_owned(), (kind.hooks.canonical)(wire, &Parents::new()));
+        let entry = |wire: &Value| {
+            (kind.id_of(wire).unwrap_or_default().to_owned(), (kind.hooks.canonical)(wire, &Parents::new()))
+        };
         let known = self
             .inventory
             .objects
@@ -221,7 +222,7 @@ impl Reading<'_> {
             None if found.is_empty() => {
                 "check --account-id, and that the token has \"Zone: Read\" on the zone".to_owned()
             }
-            None => format!("the token sees only {}", plan::decide::deletion::listed(&found)),
+            None => format!("the token sees only {}", plan::model::message::listed(&found)),
         };
         bail!("the zone {missing} was not found in the account: {hint}")
     }

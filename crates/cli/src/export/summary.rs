@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
-use plan::decide::deletion::listed;
+use plan::model::message::listed;
 
 use super::arguments::ExportArguments;
 use super::convert::Document;

@@ -4,14 +4,11 @@
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
+use kinds::Resource;
 use kinds::hooks::put;
 use kinds::table::Parents;
 use kinds::upload::Inputs;
-use kinds::{Kind, Resource};
-use plan::FieldDiff;
-use plan::decide::difference::differences;
 use plan::model::context::Desired;
-use plan::shape::ruleset;
 use sandbox::kubernetes::Status;
 use serde_json::{Value, json};
 
@@ -61,10 +58,9 @@ impl Verifier {
             .filter_map(|(kind, (at, key))| Some((at, self.resources.get(&(kind, key.name))?)))
             .collect();
         let parents: Parents<'_> = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
-        let body = (hooks.body)(&resource.spec, &parents).map_err(invalid)?;
-        let canonical = (hooks.canonical)(&body, &parents);
-        (hooks.refused)(&canonical, &parents).map_or(Ok(()), |error| Err(invalid(error)))?;
-        if let Some(diff) = compare(kind, &resource, (body, canonical), &object.wire, &parents).first() {
+        let desired = Desired::of(kind, &resource.spec, &parents).map_err(invalid)?;
+        let diffs = (plan::shape::of(kind).differences)(kind, &resource, &desired, &object.wire, &parents);
+        if let Some(diff) = diffs.first() {
             return Err(format!("applying it would change {} from {} to {}", diff.field, diff.from, diff.to));
         }
         let modified =
@@ -112,22 +108,6 @@ impl Verifier {
         }
         self.resources.insert((kind.name, object.name.clone()), resource);
     }
-}
-
-fn compare(
-    kind: &Kind,
-    resource: &Resource,
-    desired: (Value, Value),
-    live: &Value,
-    parents: &Parents<'_>,
-) -> Vec<FieldDiff> {
-    let (body, canonical) = desired;
-    if kind.shape.ruleset().is_some() {
-        return ruleset::differences(kind, &(kind.hooks.canonical)(live, parents), &canonical);
-    }
-    let (key, key_parts, loose_key, rejects_duplicates, upload) = Default::default();
-    let desired = Desired { body, canonical, key, key_parts, loose_key, rejects_duplicates, upload };
-    differences(kind, resource, &[], &desired, live, parents)
 }
 
 fn invalid(problem: impl std::fmt::Display) -> String {

@@ -21,7 +21,7 @@ pub(super) struct Losses {
 }
 
 impl Losses {
-    pub(super) fn of(found: &plan::ownership::losses::Losses) -> Self {
+    pub(super) fn of(found: &plan::shape::Losses) -> Self {
         let objects = found.objects.iter().map(|lost| (lost.kind, titles::cut(&lost.name), lost.id.clone()));
         let mut losses = Self { objects: objects.collect(), ..Self::default() };
         for (kind, fault) in BTreeMap::from_iter(found.unread.iter().cloned()) {

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use operator::preview::PhaseOrder;
 use plan::Act;
-use plan::shape::ruleset::ListedRule;
+use plan::model::phase::ListedRule;
 
 use super::phases::rows;
 use super::style::{Style, is_in_context};

@@ -4,8 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use operator::preview::PhaseOrder;
-use plan::decide::deletion::listed;
-use plan::shape::ruleset::{ListedRule, POSITION};
+use plan::model::message::listed;
+use plan::model::phase::ListedRule;
+use plan::shape::POSITION;
 use plan::{Act, MemberId, Request};
 use serde_json::json;
 

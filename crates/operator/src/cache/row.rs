@@ -88,7 +88,7 @@ impl Row {
                 wants: object::wants(kind, resource),
                 references: kind.dependencies(resource).into(),
                 lists: kind.lists(resource).into(),
-                lacks_first_items: plan::shape::ruleset::lacks_first_items(kind, resource),
+                lacks_first_items: plan::shape::lacks_first_items(kind, resource),
             },
             phase: kind.phase(resource),
             recorded: resource.status_str(kind.identity.status).map(Box::from),

@@ -16,8 +16,8 @@ use jiff::Timestamp;
 use kinds::Key;
 use kinds::table::Paging;
 use plan::CredId;
+use plan::model::read::unexpected_response;
 use plan::model::snapshot::ReadFault;
-use plan::observe::fold::unexpected_response;
 use serde_json::Value;
 
 use super::transport::Transport;

@@ -23,7 +23,7 @@ use std::time::Duration;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use plan::model::unit::Projection;
-use plan::ownership::losses::Losses;
+use plan::shape::Losses;
 use plan::{Act, MemberId, UnitKey};
 use tokio::time::Instant;
 

@@ -133,7 +133,7 @@ impl Context {
     /// reconcile, which would queue the member, may be waiting for the same budget.
     fn has_changed(&self, snapshot: &Snapshot, id: &MemberId) -> bool {
         // Writes that follow a successful create are always sent, so that the status records the new object.
-        let Some(member) = snapshot.members.get(id).filter(|member| !member.progress.created) else {
+        let Some(member) = snapshot.members.get(id).filter(|member| !member.progress.create.done) else {
             return false;
         };
         let state = self.shared.lock();

@@ -18,7 +18,7 @@ use kube::core::ApiResource;
 use kube::{Api, Client};
 use plan::Event;
 use plan::limits::NOTE_BYTES_MAX;
-use plan::report::shortened;
+use plan::model::message::shortened;
 use tokio::sync::mpsc;
 use tokio::sync::mpsc::error::TrySendError;
 

@@ -173,7 +173,7 @@ impl<'c> Reconcile<'c> {
     }
 
     async fn rounds(&mut self) {
-        for round in 0..plan::limits::rounds_max(&self.snapshot.unit) {
+        for round in 0..self.snapshot.unit.rounds_max() {
             // A list that is applied together with its rule can appear while the rule is being reconciled.
             if round == 0 || self.context.effects.overlay().is_none() {
                 gather::lists(&self.context.shared.lock().cache, &mut self.snapshot);
@@ -226,8 +226,9 @@ impl<'c> Reconcile<'c> {
     /// reconcile ends.
     fn record_creation_time(&self, act: &Act) {
         for id in act.parts.iter().map(|part| &part.member) {
-            let founded = self.snapshot.members.get(id).and_then(|member| member.progress.founded);
-            if let Some(at) = founded {
+            let created =
+                self.snapshot.members.get(id).and_then(|member| member.progress.create.new_parent_at);
+            if let Some(at) = created {
                 let ago = Duration::try_from(self.now().duration_since(at)).unwrap_or_default();
                 self.context.shared.lock().found(id, ago);
             }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::limits::{CHANGE_VALUE_BYTES_MAX, CHANGED_VALUES_MAX};
 use crate::model::act::{FieldDiff, HIDDEN};
-use crate::report::shortened;
+use crate::model::message::shortened;
 
 /// The changed fields of one object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

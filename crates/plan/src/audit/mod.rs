@@ -11,9 +11,9 @@ use serde_json::Value;
 
 pub use self::fields::Fields;
 use crate::limits;
-use crate::model::act::{Outcome, Reply};
+use crate::model::act::Outcome;
+use crate::model::message::{Event, shortened};
 use crate::model::unit::MemberId;
-use crate::report::{Event, shortened};
 
 /// One change to one object in Cloudflare.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,11 +122,6 @@ pub(crate) fn confirmation(outcome: &Outcome) -> Option<bool> {
 
 /// Returns the ID in the response to the write at `position` of a request, or an empty string without a response.
 pub(crate) fn created_id(outcome: &Outcome, position: usize, pointer: &str) -> String {
-    let result = match outcome {
-        Outcome::Done(Reply::Cloudflare(result)) => Some(result),
-        Outcome::Done(Reply::Batch(results)) => results.get(position),
-        _ => None,
-    };
-    let id = result.and_then(|result| result.pointer(pointer)).and_then(Value::as_str);
+    let id = outcome.result(position).and_then(|result| result.pointer(pointer)).and_then(Value::as_str);
     fields::bounded(id.unwrap_or_default())
 }

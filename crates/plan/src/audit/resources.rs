@@ -1,20 +1,15 @@
 //! Describes the changes made for custom resources. Only the fields in a kind's table are shown, so a secret in a
 //! request or response, such as a tunnel's, never reaches the log.
 
-use std::collections::BTreeSet;
-
 use kinds::table::Parents;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::fields::bounded;
-use super::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
-use crate::model::act::{Act, Outcome, Part, Reply, Request, Write};
+use super::{Action, Cause, ChangeRecord, Fields, confirmation};
+use crate::model::act::Part;
 use crate::model::policy;
-use crate::model::snapshot::{Member, Snapshot};
-use crate::ownership::fingerprint::digest;
-
-/// The status field that stores [`synced_hash`].
-pub(crate) const SYNCED_HASH: &str = "syncedHash";
+use crate::ownership::synced::{is_applied, was_in_sync};
+use crate::{Act, Member, Outcome, Request, Snapshot, Write, shape};
 
 /// Returns the changes that `act` made. Call it before [`absorb`](crate::absorb), while the snapshot still holds the
 /// old values.
@@ -29,11 +24,11 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
         let canonical = |wire: &Value| (member.kind.hooks.canonical)(wire, &parents);
         let known = |id: &str| last_known(member, id, &parents).map(|wire| canonical(&wire));
         let (id, before, after) = match &part.write {
-            Write::Create(body) if member.kind.shape.ruleset().is_some() => {
-                (created_rule_id(outcome, body), None, Some(canonical(body)))
-            }
             Write::Create(body) => {
-                (created_id(outcome, position, member.kind.identity.wire), None, Some(canonical(body)))
+                let created =
+                    outcome.result(position).and_then(|it| (shape::of(member.kind).created)(it, body));
+                let id = created.and_then(|object| member.kind.id_of(object)).unwrap_or_default();
+                (bounded(id), None, Some(canonical(body)))
             }
             Write::Update(id, _) | Write::Move(id) | Write::Delete(id) | Write::BeforeDelete(id, _) => {
                 (bounded(id), known(id), None)
@@ -53,25 +48,10 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
         };
         let (object_type, object) = describe(member, after.as_ref().or(before.as_ref()), &parents);
         let cause = cause(snapshot, member, part);
-        Some(ChangeRecord {
-            resource: part.member.clone(),
-            action,
-            object_type,
-            object,
-            id,
-            fields,
-            cause,
-            is_confirmed,
-        })
+        let resource = part.member.clone();
+        Some(ChangeRecord { resource, action, object_type, object, id, fields, cause, is_confirmed })
     };
     act.parts.iter().enumerate().filter_map(record).collect()
-}
-
-/// Returns the ID of a new rule. The response is the whole entry point.
-fn created_rule_id(outcome: &Outcome, rule: &Value) -> String {
-    let Outcome::Done(Reply::Cloudflare(entry_point)) = outcome else { return String::new() };
-    let created = entry_point["rules"].as_array().into_iter().flatten().find(|it| it["ref"] == rule["ref"]);
-    bounded(created.and_then(|created| created["id"].as_str()).unwrap_or_default())
 }
 
 fn entry_point_deleted(member: &Member, part: &Part, id: &str, is_confirmed: bool) -> ChangeRecord {
@@ -85,25 +65,6 @@ fn entry_point_deleted(member: &Member, part: &Part, id: &str, is_confirmed: boo
         cause: Cause::Deletion,
         is_confirmed,
     }
-}
-
-/// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
-/// referenced resources, and the content of an upload.
-/// While the hash equals the one in the status, any difference in Cloudflare is drift.
-pub(crate) fn synced_hash(member: &Member) -> String {
-    hash_at(member, member.object.metadata.generation)
-}
-
-fn hash_at(member: &Member, generation: i64) -> String {
-    let mut ids: Vec<&str> = Vec::new();
-    for reference in member.kind.references {
-        let id = |(place, _)| kinds::kind(reference.kind)?.shown_id(member.references.get(&place)?.found()?);
-        ids.extend(reference.targets(&member.object).filter_map(id));
-    }
-    let receipt = member.upload().into_iter().flat_map(|upload| upload.receipt.values());
-    let receipt: BTreeSet<&str> = receipt.filter_map(Value::as_str).collect();
-    ids.extend(receipt);
-    digest(&json!([generation, ids]))
 }
 
 fn cause(snapshot: &Snapshot, member: &Member, part: &Part) -> Cause {
@@ -128,18 +89,6 @@ fn is_newly_edited(member: &Member) -> bool {
     object.observed_generation() != Some(object.metadata.generation) && !policy::is_paused(object)
 }
 
-/// Whether the current desired state has been in sync before. Unlike the `Ready` condition, the hash outlasts a failed
-/// attempt to correct the drift. A status from an earlier version has no hash.
-pub(crate) fn was_in_sync(member: &Member) -> bool {
-    let object = &member.object;
-    match object.status.get(SYNCED_HASH) {
-        Some(hash) => *hash == synced_hash(member),
-        None => {
-            object.ready() == Some("True") && object.observed_generation() == Some(object.metadata.generation)
-        }
-    }
-}
-
 /// Returns every referenced resource that exists, whether or not it is Ready.
 fn parents(member: &Member) -> Parents<'_> {
     member
@@ -154,15 +103,10 @@ fn parents(member: &Member) -> Parents<'_> {
 fn last_known(member: &Member, id: &str, parents: &Parents<'_>) -> Option<Value> {
     let read = member.live.seen().into_iter().chain(member.recorded.seen());
     let mut read = read.chain(member.found.seen().into_iter().flatten());
-    let read = read.find(|wire| wire.pointer(member.kind.identity.wire).and_then(Value::as_str) == Some(id));
+    let read = read.find(|wire| member.kind.id_of(wire) == Some(id));
     read.cloned().or_else(|| {
         is_applied(member).then(|| (member.kind.hooks.body)(&member.object.spec, parents).ok()).flatten()
     })
-}
-
-/// Whether the spec of a resource that is being deleted was in sync before. Deletion increments the generation by one.
-fn is_applied(member: &Member) -> bool {
-    member.object.status[SYNCED_HASH] == hash_at(member, member.object.metadata.generation - 1)
 }
 
 fn all_fields(member: &Member, before: Option<&Value>, after: Option<&Value>) -> Fields {

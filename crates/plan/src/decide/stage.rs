@@ -8,20 +8,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use cf_api::budget::Class;
 use cf_api::request::Method;
 use jiff::Timestamp;
-use kinds::Kind;
-use kinds::table::Batch;
 use serde_json::{Map, Value, json};
 
 use crate::decide::lifecycle::step;
-use crate::decide::{batch, read_only};
 use crate::limits::UNBATCHED_CREATES_MAX;
-use crate::model::act::{Act, CredId, Decision, Part, Patch, Proof, Request, Write};
+use crate::model::act::Part;
+use crate::model::batch;
 use crate::model::create_intent::CreateIntent;
 use crate::model::request::{reading_context, request};
-use crate::model::snapshot::{Member, Snapshot};
-use crate::model::step::{MemberStep, Planned, Step};
-use crate::model::unit::{MemberId, UnitKey};
-use crate::shape::{ruleset, sub_resource};
+use crate::model::step::{MemberCall, MemberStep, Step};
+use crate::ownership::read_only;
+use crate::{Act, CredId, Decision, Member, MemberId, Patch, Proof, Request, Snapshot, Write, shape};
 
 /// Returns the next stage of writes for the unit, or [`Decision::Done`] if there are none.
 ///
@@ -83,7 +80,7 @@ pub(crate) fn steps<'s>(
 ) -> Vec<MemberStep<'s>> {
     let mut steps: Vec<_> =
         members.into_iter().map(|(id, member)| (id, member, step(snapshot, id, member, now))).collect();
-    ruleset::arrange(snapshot, &mut steps);
+    (shape::of_unit(snapshot).arrange)(snapshot, &mut steps);
     steps.iter_mut().for_each(|(_, member, step)| read_only::guard(member, step));
     steps
 }
@@ -123,58 +120,35 @@ fn reserve_key(taken: &mut BTreeSet<String>, member: &Member) -> bool {
 /// work that has already started and are always kept.
 fn slice(snapshot: &Snapshot, patches: Vec<Act>) -> Vec<Act> {
     let Some(member) = snapshot.members.values().next() else { return patches };
-    let limit = batch_of(member.kind).map_or(UNBATCHED_CREATES_MAX, |batch| (batch.limit)(plan_of(member)));
-    let begun = snapshot.members.values().filter(|member| member.progress.marked.is_some()).count();
-    let mut room = limit.saturating_sub(begun);
+    let limit =
+        member.kind.routes.batch.map_or(UNBATCHED_CREATES_MAX, |batch| (batch.limit)(plan_of(member)));
+    let begun = snapshot.members.values().filter(|member| member.progress.create.has_begun()).count();
+    let room = limit.saturating_sub(begun);
     let is_prepare = |act: &Act| act.parts.iter().any(|part| part.write == Write::Prepare);
     let (prepares, others): (Vec<_>, Vec<_>) = patches.into_iter().partition(is_prepare);
-    let mut acts = others;
-    for act in prepares {
-        if room == 0 {
-            break;
-        }
-        room -= 1;
-        acts.push(act);
-    }
-    acts
-}
-
-fn batch_of(kind: &'static Kind) -> Option<Batch> {
-    kind.routes.batch
+    others.into_iter().chain(prepares.into_iter().take(room)).collect()
 }
 
 /// Returns the Cloudflare plan of the member's parent, which determines the batch size limit. Empty if unknown.
 fn plan_of(member: &Member) -> &str {
     let parent = member.kind.parent().and_then(|reference| member.references.get(reference.field)?.found());
     parent
-        .zip(batch_of(member.kind))
+        .zip(member.kind.routes.batch)
         .and_then(|(parent, batch)| parent.status_str(batch.plan))
         .unwrap_or_default()
 }
 
-type Ready<'s> = (&'s MemberId, &'s Member, CredId, Planned);
-
-fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<Ready<'_>>) -> Vec<Act> {
-    if matches!(snapshot.unit, UnitKey::Phase { .. }) {
-        return ruleset::first_write(calls, |(.., planned)| &planned.write).map(act).into_iter().collect();
-    }
+fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<MemberCall<'_>>) -> Vec<Act> {
+    let calls = (shape::of_unit(snapshot).concurrent)(calls);
     let mut single = Vec::new();
-    let mut batches: BTreeMap<(CredId, usize), Vec<Ready<'_>>> = BTreeMap::new();
-    let mut has_operation = false;
+    let mut batches: BTreeMap<(CredId, usize), Vec<MemberCall<'_>>> = BTreeMap::new();
     for ready in calls {
         let (id, member, cred, planned) = &ready;
-        if sub_resource::starts_operation(member, &planned.why) && std::mem::replace(&mut has_operation, true)
-        {
-            continue;
-        }
         let quarantined = snapshot.memory.quarantine.get(*id) == Some(&member.object.metadata.generation);
-        match batch_of(member.kind) {
+        match member.kind.routes.batch {
             Some(batch) if planned.batchable && !quarantined => {
-                let most = (batch.limit)(plan_of(member)).min(batch::limit_after_failure(
-                    &snapshot.memory,
-                    id,
-                    member,
-                ));
+                let after_failure = batch::limit_after_failure(&snapshot.memory, id, member);
+                let most = (batch.limit)(plan_of(member)).min(after_failure);
                 let limit = batch::limit(most, member.progress.rejected_batch_size);
                 batches.entry((cred.clone(), limit)).or_default().push(ready);
             }
@@ -189,7 +163,7 @@ fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<Ready<'_>>) -> Vec<Act> {
     single
 }
 
-fn act((id, member, cred, planned): Ready<'_>) -> Act {
+fn act((id, member, cred, planned): MemberCall<'_>) -> Act {
     let send_by = send_by(member, &planned.write);
     let part = Part { member: id.clone(), write: planned.write, why: planned.why, proof: planned.proof };
     Act { request: Request::Cloudflare { cred, call: planned.call }, parts: vec![part], send_by }
@@ -202,7 +176,7 @@ fn send_by(member: &Member, write: &Write) -> Option<Timestamp> {
 
 /// Builds one batch request, in the order in which Cloudflare executes it: deletes, patches, posts. A single write is
 /// sent as a normal request, so that any error refers to that write alone.
-fn batch(mut chunk: Vec<Ready<'_>>) -> Vec<Act> {
+fn batch(mut chunk: Vec<MemberCall<'_>>) -> Vec<Act> {
     let order = |write: &Write| match write {
         Write::Delete(_) => 0,
         Write::Update(..) => 1,
@@ -211,7 +185,7 @@ fn batch(mut chunk: Vec<Ready<'_>>) -> Vec<Act> {
     chunk.sort_by_key(|(_, _, _, planned)| order(&planned.write));
     let Some((_, member, cred, _)) = chunk.first() else { return Vec::new() };
     let (member, cred) = (*member, cred.clone());
-    let call = batch_of(member.kind).filter(|_| chunk.len() > 1).and_then(|batch| {
+    let call = member.kind.routes.batch.filter(|_| chunk.len() > 1).and_then(|batch| {
         let context = reading_context(member).ok()?;
         request(Method::Post, batch.path, &context, "")
     });

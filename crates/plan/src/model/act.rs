@@ -11,12 +11,13 @@ use cf_api::error::{ApiError, TransportFailure};
 use cf_api::request::Request as Call;
 use cf_api::token::Secret;
 use jiff::Timestamp;
-pub use kinds::upload::HIDDEN;
 use kinds::{Key, Resource};
 use serde::Serialize;
 use serde_json::Value;
 
 use crate::model::unit::MemberId;
+
+pub use kinds::upload::HIDDEN;
 
 /// Identifies an API token by the Secret and key that store it. Does not contain the token itself.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -357,6 +358,17 @@ pub enum Outcome {
     NotSent(TransportFailure),
     /// No response arrived. The request may have taken effect, or may still do so.
     Unknown(TransportFailure),
+}
+
+impl Outcome {
+    /// Returns Cloudflare's result for the write at `position` of the request, if it succeeded.
+    pub(crate) fn result(&self, position: usize) -> Option<&Value> {
+        match self {
+            Self::Done(Reply::Cloudflare(result)) => Some(result),
+            Self::Done(Reply::Batch(results)) => results.get(position),
+            _ => None,
+        }
+    }
 }
 
 /// The response to a successful act.

@@ -8,8 +8,8 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use jiff::{SignedDuration, Timestamp};
-use kinds::table::{Parents, Reference};
+use jiff::Timestamp;
+use kinds::table::{Parents, Reference, SpecError};
 use kinds::upload::Upload;
 use kinds::{Key, Kind, Reason, Resource};
 use serde_json::Value;
@@ -63,6 +63,20 @@ pub struct Desired {
     pub upload: Option<Box<Upload>>,
 }
 
+impl Desired {
+    /// Derives everything except an upload's content from a spec.
+    pub fn of(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<Self, SpecError> {
+        let hooks = &kind.hooks;
+        let body = (hooks.body)(spec, parents)?;
+        let canonical = (hooks.canonical)(&body, parents);
+        (hooks.refused)(&canonical, parents).map_or(Ok(()), Err)?;
+        let key_parts = (hooks.key)(&canonical);
+        let (key, loose_key) = (render_key(&key_parts), render_key(&(hooks.loose_key)(&canonical)));
+        let rejects_duplicates = (hooks.rejects_duplicates)(&canonical);
+        Ok(Self { body, canonical, key, key_parts, loose_key, rejects_duplicates, upload: None })
+    }
+}
+
 /// Returns the member's Cloudflare account ID, provided that its namespace is allowed to use the account.
 pub fn account_of(member: &Member) -> Result<&str, Hold> {
     let account = account(member)?;
@@ -111,7 +125,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     }
     allowed(member, account)?;
     access::ensure_secrets_allowed(member, account)?;
-    Ok(Context::new(member, credential(member)?, account, parents))
+    Ok(Context::new(member, usable(&member.credential)?, account, parents))
 }
 
 /// Resolves the context for a deletion. The parent does not have to be Ready, because it may itself be waiting for this
@@ -148,9 +162,9 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
     let account = match &member.account {
         Lookup::Found(account) => account,
         Lookup::Missing => return Teardown::ParentGone,
-        other => return Teardown::Held(unread_account(other)),
+        other => return Teardown::Held(cannot_read("the CloudflareAccount", Some(other))),
     };
-    if member.object.status_str(member.kind.identity.status).is_none() {
+    if member.recorded_id().is_none() {
         match allowed(member, account) {
             // Outside the allowed namespaces, a label or annotation alone does not prove ownership.
             Err(hold) if hold.reason == Reason::NamespaceNotAllowed => return Teardown::ParentGone,
@@ -158,7 +172,7 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
             Ok(()) => {}
         }
     }
-    match access::ensure_secrets_allowed(member, account).and_then(|()| credential(member)) {
+    match access::ensure_secrets_allowed(member, account).and_then(|()| usable(&member.credential)) {
         Ok(cred) => Teardown::Able(Context::new(member, cred, account, parents)),
         Err(hold) => Teardown::Held(hold),
     }
@@ -166,7 +180,7 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
 
 /// Flags the members whose object, parent or token is so new that it may not have propagated within Cloudflare yet.
 pub fn flag_recent_members(snapshot: &mut Snapshot, now: Timestamp) {
-    let spread = SignedDuration::try_from(limits::PROPAGATION_DELAY).unwrap_or(SignedDuration::ZERO);
+    let spread = limits::PROPAGATION_DELAY;
     for member in snapshot.members.values_mut() {
         member.is_young = member.newest.is_some_and(|newest| newest <= now && now < newest + spread);
     }
@@ -174,35 +188,17 @@ pub fn flag_recent_members(snapshot: &mut Snapshot, now: Timestamp) {
 
 /// Returns the member's desired state, or a hold if no valid request can be built from the spec.
 pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desired, Hold> {
-    member
-        .desired
-        .get_or_init(|| {
-            let hooks = &member.kind.hooks;
-            let invalid =
-                |invalid: kinds::table::SpecError| Hold::new(Reason::InvalidSpec, invalid.to_string());
-            let body = (hooks.body)(&member.object.spec, &context.parents).map_err(invalid)?;
-            let canonical = (hooks.canonical)(&body, &context.parents);
-            if let Some(refused) = (hooks.refused)(&canonical, &context.parents) {
-                return Err(invalid(refused));
-            }
-            let key_parts = (hooks.key)(&canonical);
-            let mut upload = None;
-            if member.kind.traits().has_opaque_content && !member.object.is_deleting() {
-                let built = (hooks.upload)(&member.object.spec, &context.parents, &inputs::resolve(member)?);
-                upload = Some(Box::new(built.map_err(invalid)?));
-            }
-            Ok(Desired {
-                upload,
-                key: render_key(&key_parts),
-                loose_key: render_key(&(hooks.loose_key)(&canonical)),
-                rejects_duplicates: (hooks.rejects_duplicates)(&canonical),
-                key_parts,
-                canonical,
-                body,
-            })
-        })
-        .as_ref()
-        .map_err(Hold::clone)
+    let derive = || {
+        let invalid = |invalid: SpecError| Hold::new(Reason::InvalidSpec, invalid.to_string());
+        let (kind, spec) = (member.kind, &member.object.spec);
+        let mut desired = Desired::of(kind, spec, &context.parents).map_err(invalid)?;
+        if kind.traits().has_opaque_content && !member.object.is_deleting() {
+            let built = (kind.hooks.upload)(spec, &context.parents, &inputs::resolve(member)?);
+            desired.upload = Some(Box::new(built.map_err(invalid)?));
+        }
+        Ok(desired)
+    };
+    member.desired.get_or_init(derive).as_ref().map_err(Hold::clone)
 }
 
 /// Returns each reference that the spec sets, with its path and its target. A required one is included even if unset.
@@ -258,14 +254,15 @@ fn named<'m>(
 }
 
 fn unread(reference: &Reference, lookup: Option<&Lookup<Arc<Resource>>>) -> Hold {
+    cannot_read(&format!("the {} referenced by spec.{}", reference.kind, reference.field), lookup)
+}
+
+fn cannot_read(what: &str, lookup: Option<&Lookup<Arc<Resource>>>) -> Hold {
     let why = match lookup {
         Some(Lookup::Unknown(why)) => why.as_str(),
         _ => "it has not been loaded yet",
     };
-    Hold::new(
-        Reason::APIError,
-        format!("cannot read the {} referenced by spec.{}: {why}", reference.kind, reference.field),
-    )
+    Hold::new(Reason::APIError, format!("cannot read {what}: {why}"))
 }
 
 fn account(member: &Member) -> Result<&Resource, Hold> {
@@ -275,16 +272,8 @@ fn account(member: &Member) -> Result<&Resource, Hold> {
             Reason::AccountNotFound,
             "the CloudflareAccount does not exist: create it, or correct the reference to it",
         )),
-        other => Err(unread_account(other)),
+        other => Err(cannot_read("the CloudflareAccount", Some(other))),
     }
-}
-
-fn unread_account(lookup: &Lookup<Arc<Resource>>) -> Hold {
-    let why = match lookup {
-        Lookup::Unknown(why) => why.as_str(),
-        _ => "it has not been loaded yet",
-    };
-    Hold::new(Reason::APIError, format!("cannot read the CloudflareAccount: {why}"))
 }
 
 fn external_id<'r>(reference: &Reference, resource: &'r Resource) -> Option<&'r str> {
@@ -310,10 +299,6 @@ pub(crate) fn is_barred(member: &Member) -> Result<bool, Hold> {
         Err(hold) if hold.reason == Reason::NamespaceNotAllowed => Ok(true),
         Err(hold) => Err(hold),
     }
-}
-
-fn credential(member: &Member) -> Result<&CredId, Hold> {
-    usable(&member.credential)
 }
 
 /// Returns the token's ID, or a hold that explains how to provide a usable token.

@@ -76,8 +76,8 @@ impl CreateIntent {
     /// Returns the key in the annotation if the spec has been given another key since, which kinds that rename in place
     /// allow. The object of an unanswered create still has this key.
     pub(crate) fn former_key(member: &Member, desired: &Desired) -> Option<String> {
-        let mark = Self::of(&member.object).filter(|_| member.kind.identity.renames)?;
-        (mark.names(desired) != desired.key).then_some(mark.key)
+        let intent = Self::of(&member.object).filter(|_| member.kind.identity.renames)?;
+        (intent.names(desired) != desired.key).then_some(intent.key)
     }
 
     /// Returns true if the annotation expired before a read that started at `began`. Such a read shows every effect of
@@ -90,9 +90,7 @@ impl CreateIntent {
     /// The deadline for sending the create, chosen so that it cannot take effect after the annotation expires.
     #[must_use]
     pub fn send_by(&self) -> Option<Timestamp> {
-        let landing =
-            SignedDuration::try_from(limits::CREATE_COMPLETES_WITHIN).unwrap_or(SignedDuration::ZERO);
-        self.until.map(|until| until - landing)
+        self.until.map(|until| until - limits::CREATE_COMPLETES_WITHIN)
     }
 
     /// Returns true if the create cannot produce a duplicate of the desired object, even if it takes effect late. This
@@ -143,8 +141,7 @@ impl CreateIntent {
         let created =
             object.pointer(created).and_then(Value::as_str).and_then(|time| time.parse::<Timestamp>().ok());
         created.is_none_or(|created| {
-            let begun = until
-                - SignedDuration::try_from(limits::CREATE_INTENT_LIFETIME).unwrap_or(SignedDuration::ZERO);
+            let begun = until - limits::CREATE_INTENT_LIFETIME;
             created >= begun - CLOCKS_MAY_DIFFER && created <= until + CLOCKS_MAY_DIFFER
         })
     }

@@ -4,7 +4,11 @@
 use std::time::Duration;
 
 use cf_api::error::TransportFailure;
+use jiff::Timestamp;
 use kinds::Reason;
+
+use crate::limits;
+use crate::model::snapshot::Member;
 
 /// The reason why a member cannot proceed in this reconcile.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,4 +43,12 @@ impl Hold {
             format!("cannot {doing}: {cause}"),
         )
     }
+}
+
+/// Returns the delay before Cloudflare is polled again, which grows with the time that the member has waited.
+pub(crate) fn next_poll_delay(member: &Member, now: Timestamp) -> Duration {
+    let condition = member.object.condition().filter(|_| member.object.ready() == Some("False"));
+    let since = condition.and_then(|condition| condition.get("lastTransitionTime")?.as_str()?.parse().ok());
+    let waited = since.map(|since: Timestamp| now.duration_since(since)).unwrap_or_default();
+    Duration::try_from(waited).unwrap_or_default().clamp(limits::POLL_INTERVAL_MIN, limits::POLL_INTERVAL_MAX)
 }

@@ -3,12 +3,18 @@
 
 pub mod access;
 pub mod act;
+pub(crate) mod api_error;
+pub(crate) mod batch;
 pub mod context;
 pub mod create_intent;
+pub mod difference;
 pub mod hold;
 pub mod host_proof;
 pub(crate) mod inputs;
+pub(crate) mod lag;
+pub mod message;
 pub mod owner;
+pub mod phase;
 pub mod policy;
 pub mod progress;
 pub mod read;

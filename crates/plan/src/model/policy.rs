@@ -4,8 +4,9 @@
 use kinds::table::Lifecycle;
 use kinds::{Kind, Reason, Resource, names};
 
+use crate::limits;
 use crate::model::hold::Hold;
-use crate::model::snapshot::Member;
+use crate::model::snapshot::{Member, Snapshot};
 use crate::protective::{self, Attempt, Protection};
 
 /// JSON pointer to the status field that records the ID of an adopted object.
@@ -177,6 +178,19 @@ pub(crate) fn adopted_object(resource: &Resource, external: &str) -> bool {
 pub(crate) fn is_still_adopted(member: &Member, external: &str) -> bool {
     match member.kind.traits().has_ref {
         true => adopted_rules(&member.object).any(|adopted| adopted == external),
-        false => !member.progress.created && adopted_object(&member.object, external),
+        false => !member.progress.create.done && adopted_object(&member.object, external),
     }
+}
+
+/// Whether the deletion waits for losses: neither the flag nor the resource has accepted them.
+pub(crate) fn is_guarded(member: &Member) -> bool {
+    !member.settings.skips_deletion_guards
+        && member.object.annotation(names::DELETION_POLICY) != Some("delete")
+}
+
+/// Whether Kubernetes deletes the member only because its CRD is being deleted, which says nothing about its object.
+pub(crate) fn is_deleted_with_crd(snapshot: &Snapshot, member: &Member) -> bool {
+    let crd = snapshot.deletions.crd_deleted.found();
+    crd.zip(member.object.metadata.deletion_timestamp)
+        .is_some_and(|(crd, own)| own >= *crd - limits::CRD_CLOCK_SKEW)
 }

@@ -4,87 +4,135 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
+use kinds::table::Call;
 
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::unit::MemberId;
-
-/// Indicates whether the creating annotation written in this reconcile replaced an earlier one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum IntentOrigin {
-    /// There was no earlier annotation, so only this reconcile's request can have created the object.
-    First,
-    /// It replaced an earlier annotation, whose request may have taken effect.
-    Again,
-}
 
 /// Tracks a member's progress within one reconcile.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Progress {
     /// Set when the member cannot proceed.
     pub hold: Option<Hold>,
-    /// The cached resource was outdated, so the member must wait for a watch event.
-    pub stale: bool,
-    /// The resource no longer exists.
-    pub gone: bool,
-    /// kflare's finalizer was removed. There is nothing left to do or report.
-    pub released: bool,
-    /// The Cloudflare object was deleted, or confirmed absent, in this reconcile.
-    pub deleted: bool,
+    pub(crate) end: Option<End>,
+    /// The member's write is postponed to the unit's next reconcile.
+    pub deferred: bool,
     /// The shared list was applied to this member.
     pub listed: bool,
     /// Cloudflare responded to a call made with this member's own token, not only to calls with another member's token.
     pub answered: bool,
-    /// Set when the creating annotation was written in this reconcile, which allows a create to follow.
-    pub marked: Option<IntentOrigin>,
-    /// The creating annotation that this reconcile replaced, if its create may still take effect.
-    pub earlier_intent: Option<CreateIntent>,
-    /// This reconcile's create definitely had no effect: Cloudflare rejected it, or it was not sent.
-    pub create_rejected: bool,
-    /// This reconcile's delete definitely had no effect: Cloudflare rejected it, or it was not sent.
-    pub delete_rejected: bool,
-    /// Cloudflare's error message and code, if it rejected the create because a conflicting object exists.
-    pub exists: Option<String>,
-    /// Set when Cloudflare rejected the delete with an error that can mean either that the object does not exist or
-    /// that the token cannot access it. This hold is reported unless kflare can confirm that the object is gone.
-    pub hidden: Option<Hold>,
-    /// The call that must precede the delete has been made.
-    pub cleared: bool,
-    /// The deleting annotation was written in this reconcile, so no earlier reconcile sent a delete.
-    pub annotated_deleting: bool,
+    /// The ID of the object that an observed member has found. It gets no label, so only its status will record this.
+    pub observed: Option<String>,
     /// The size of the rejected batch that contained this member. Its next batch is at most half as large.
     pub rejected_batch_size: Option<usize>,
+    /// The type of the last failed write, if it definitely had no effect: Cloudflare rejected it, or it was not sent.
+    pub(crate) rejected: Option<Call>,
+    /// The progress towards a new object.
+    pub create: CreateProgress,
+    pub(crate) update: UpdateProgress,
+    pub(crate) delete: DeleteProgress,
+    pub(crate) rule: RuleProgress,
+    pub(crate) upload: UploadProgress,
+}
+
+impl Progress {
+    /// Whether the member makes no more calls in this reconcile.
+    pub(crate) const fn is_settled(&self) -> bool {
+        self.hold.is_some() || self.end.is_some() || self.deferred
+    }
+}
+
+/// The reason why nothing is left to do or report for a member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum End {
+    /// The cached resource was outdated, so the member must wait for a watch event.
+    Stale,
+    /// The resource no longer exists, or kflare's finalizer was removed.
+    Gone,
+}
+
+/// The progress towards a new object.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct CreateProgress {
+    /// Whether this reconcile wrote the creating annotation, which allows a create to follow.
+    pub intent: Intent,
+    /// This reconcile created the member's object.
+    pub done: bool,
+    /// Cloudflare's error message and code, if it rejected the create because a conflicting object exists.
+    pub exists: Option<String>,
     /// The parent's object limit, if the limit is reached before this member's object can be created.
     pub quota_limit: Option<u64>,
     /// The time at which this reconcile created the object, if other kinds can depend on it. The new object may not
     /// have propagated within Cloudflare yet.
-    pub founded: Option<Timestamp>,
+    pub new_parent_at: Option<Timestamp>,
+}
+
+impl CreateProgress {
+    pub(crate) fn has_begun(&self) -> bool {
+        self.intent != Intent::Unwritten
+    }
+}
+
+/// The progress of the updates to the member's object.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct UpdateProgress {
     /// The fields that this reconcile has updated. If one of them still differs, Cloudflare did not apply the update.
-    pub updated: BTreeSet<&'static str>,
-    /// This reconcile created the member's object.
-    pub created: bool,
-    /// This reconcile uploaded the member's object.
-    pub uploaded: bool,
-    /// The secrets that this reconcile removed from the uploaded object.
-    pub removed_secrets: BTreeSet<String>,
+    pub(crate) fields: BTreeSet<&'static str>,
     /// The ID of the asynchronous write that this reconcile started.
-    pub operation: Option<String>,
-    /// This reconcile has moved the member's rule, or tried to.
-    pub moved: bool,
-    /// Cloudflare rejected a write in a way that suggests an outdated read, so the object was read again.
-    pub update_missed: bool,
+    pub(crate) operation: Option<String>,
     /// The hold for an update that Cloudflare answered with 404. It applies if the object can still be read.
-    pub missed_update: Option<Hold>,
+    pub(crate) missed: Option<Hold>,
     /// The hold for a write that may have needed the other of POST and PUT, which is tried next.
-    pub wrong_method: Option<Hold>,
-    /// The ID of the object that an observed member has found. It gets no label, so only its status will record this.
-    pub observed: Option<String>,
-    /// The member's object now belongs to its successor.
-    pub handed_over: bool,
+    pub(crate) wrong_method: Option<Hold>,
     /// Cloudflare's error message and code, if it rejected an update because another object has the new key.
-    pub rename_rejected: Option<String>,
-    /// The member's write is postponed to the unit's next reconcile.
-    pub deferred: bool,
+    pub(crate) rename_rejected: Option<String>,
+}
+
+/// The progress of a deletion.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct DeleteProgress {
+    /// The deleting annotation was written in this reconcile, so no earlier reconcile sent a delete.
+    pub(crate) annotated: bool,
+    /// The call that must precede the delete has been made.
+    pub(crate) cleared: bool,
+    /// The Cloudflare object was deleted, or confirmed absent, in this reconcile.
+    pub(crate) done: bool,
+    /// Set when Cloudflare rejected the delete with an error that can mean either that the object does not exist or
+    /// that the token cannot access it. This hold is reported unless kflare can confirm that the object is gone.
+    pub(crate) hidden: Option<Hold>,
+    /// The member's object now belongs to its successor.
+    pub(crate) handed_over: bool,
+}
+
+/// State that only `shape::ruleset` uses.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct RuleProgress {
+    /// This reconcile has moved the member's rule, or tried to.
+    pub(crate) moved: bool,
+    /// Cloudflare rejected a write in a way that suggests an outdated read, so the object was read again.
+    pub(crate) read_again: bool,
+}
+
+/// State that only `shape::upload` uses.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct UploadProgress {
+    /// This reconcile uploaded the member's object.
+    pub(crate) done: bool,
+    /// The secrets that this reconcile removed from the uploaded object.
+    pub(crate) removed_secrets: BTreeSet<String>,
+}
+
+/// The creating annotation that this reconcile wrote.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Intent {
+    /// It has written none.
+    #[default]
+    Unwritten,
+    /// There was no earlier annotation, so only this reconcile's request can have created the object.
+    First,
+    /// It replaced an earlier annotation, whose request may have taken effect. That one is kept if it still may.
+    Again(Option<CreateIntent>),
 }
 
 /// In-memory state that a unit keeps between reconciles. No proof of ownership depends on it.

@@ -1,6 +1,7 @@
 //! Defines a planned read from the Cloudflare API ([`Read`]) and its result ([`ReadResponse`]).
 
 use cf_api::budget::Class;
+use cf_api::error::ApiError;
 use cf_api::items::Items;
 use cf_api::request::Request;
 use kinds::table::Paging;
@@ -69,4 +70,10 @@ pub enum ReadResponse {
     },
     /// The read failed.
     Failed(ReadFault),
+}
+
+/// The error for a response that has an unexpected shape.
+#[must_use]
+pub fn unexpected_response() -> ReadFault {
+    ReadFault::Api(ApiError::new(200, Vec::new()))
 }

@@ -2,14 +2,14 @@
 //! Cloudflare object.
 
 use cf_api::request::{Method, Request};
-use kinds::Kind;
 use kinds::table::{IdFormat, Parents};
+use kinds::{Kind, Reason};
 use serde_json::Value;
 
 use super::context::{self, Context, Teardown};
+use super::create_intent::render_key;
 use super::hold::Hold;
 use super::snapshot::Member;
-use crate::model::create_intent::render_key;
 
 /// The prefix of every placeholder ID in a dry run. Placeholder IDs contain only RFC 3986 unreserved characters, so URL
 /// encoding leaves them unchanged and they can be found in any text.
@@ -46,27 +46,35 @@ const fn is_id_byte(byte: u8) -> bool {
 }
 
 /// Builds a request from a route template by filling in `{account}`, `{parent}` and `{id}`.
+pub(crate) fn fill(
+    method: Method,
+    template: &'static str,
+    [account, parent, id]: [&str; 3],
+) -> Option<Request> {
+    let names = template.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'));
+    let value = |name| match name {
+        "account" => account,
+        "parent" => parent,
+        _ => id,
+    };
+    Request::new(method, template, &Vec::from_iter(names.map(value))).ok()
+}
+
+/// Builds a member's request from a route template.
 pub(crate) fn request(
     method: Method,
     template: &'static str,
     context: &Context<'_>,
     id: &str,
 ) -> Option<Request> {
-    let names = template.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'));
-    let named = |name| match name {
-        "account" => context.account,
-        "parent" => context.parent,
-        _ => id,
-    };
-    let args: Vec<&str> = names.map(named).collect();
-    let request = Request::new(method, template, &args).ok()?;
+    let request = fill(method, template, [context.account, context.parent, id])?;
     Some(context.headers.iter().fold(request, |request, (name, value)| request.header(name, *value)))
 }
 
 /// Returns true unless a list item names a different parent. For example, a list of zones can include a zone with the
 /// same name from another account.
-pub(crate) fn is_below(member: &Member, item: &Value, parent: &str) -> bool {
-    let named = member.kind.routes.parent_in_body.and_then(|pointer| item.pointer(pointer));
+pub(crate) fn is_below(kind: &Kind, item: &Value, parent: &str) -> bool {
+    let named = kind.routes.parent_in_body.and_then(|pointer| item.pointer(pointer));
     named.is_none_or(|named| named.as_str() == Some(parent))
 }
 
@@ -88,8 +96,12 @@ pub(crate) fn reading_context(member: &Member) -> Result<Context<'_>, Hold> {
         return match context::for_deletion(member) {
             Teardown::Able(context) => Ok(context),
             Teardown::Held(hold) => Err(hold),
-            Teardown::ParentGone => Err(Hold::new(kinds::Reason::NotFound, "the parent no longer exists")),
+            Teardown::ParentGone => Err(Hold::new(Reason::NotFound, "the parent no longer exists")),
         };
     }
     context::for_apply(member)
+}
+
+pub(crate) fn unusable_id(external: &str) -> Hold {
+    Hold::new(Reason::TerminalError, format!("{external:?} is not a valid Cloudflare ID"))
 }

@@ -21,12 +21,12 @@ use crate::model::act::CredId;
 use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
-pub use crate::model::progress::{IntentOrigin, Memory, Progress};
+use crate::model::phase::Phase;
+use crate::model::read::ReadResponse;
 use crate::model::settings::Settings;
 use crate::model::unit::{MemberId, UnitKey};
-use crate::ownership::losses::DeletionState;
-use crate::ownership::successor::Successor;
-use crate::shape::ruleset::Phase;
+
+pub use crate::model::progress::{Memory, Progress};
 
 /// The result of looking up a Kubernetes object. An object that could not be read is never treated as missing.
 #[derive(Clone, Debug, PartialEq, Default)]
@@ -93,16 +93,6 @@ pub enum ReadFault {
     Api(ApiError),
     /// No response arrived.
     Cause(TransportFailure),
-}
-
-/// A summary of the list that a unit's members share. The items themselves are stored on the members they match.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub struct Listing {
-    /// The number of objects in the list.
-    pub count: usize,
-    /// Whether the list fit on one page. Only then does a missing item prove that the object does not exist, because
-    /// items can move between pages while a list is being read.
-    pub one_page: bool,
 }
 
 /// A resource's claim to a Cloudflare ID, made through its label or its status.
@@ -307,9 +297,18 @@ impl Member {
         }
     }
 
+    pub(crate) fn id(&self) -> MemberId {
+        MemberId::new(self.kind, self.object.key())
+    }
+
     /// Returns the ID of the member's Cloudflare object, including one that it has only just observed.
     pub(crate) fn external_id(&self) -> Option<&str> {
         self.progress.observed.as_deref().or_else(|| self.kind.external_id(&self.object))
+    }
+
+    /// Returns the Cloudflare ID in the status.
+    pub(crate) fn recorded_id(&self) -> Option<&str> {
+        self.object.status_str(self.kind.identity.status)
     }
 
     /// Returns the value of the ID label.
@@ -342,8 +341,8 @@ pub struct Snapshot {
     pub members: BTreeMap<MemberId, Member>,
     /// The claims on each Cloudflare ID, from all resources of the unit's kind whose parents exist.
     pub claims: BTreeMap<String, Vec<Claim>>,
-    /// The list that the members share, for a [`UnitKey::Children`] unit.
-    pub listing: Observed<Listing>,
+    /// The read of the list that a [`UnitKey::Children`] unit shares. Its items are stored on the members they match.
+    pub listing: Observed<()>,
     /// The entry point that the members share, for a [`UnitKey::Phase`] unit.
     pub phase: Phase,
     /// Whether no member of the unit is missing. An unclaimed singleton is written only if this is true.
@@ -364,4 +363,46 @@ pub struct Snapshot {
     pub memory: Memory,
     /// The deletion policy for resources that do not set one.
     pub deletion_default: crate::model::policy::Deletion,
+}
+
+impl Snapshot {
+    /// Returns the resource that holds the claim on a Cloudflare ID, unless that is `id`.
+    pub(crate) fn other_holder(&self, id: &MemberId, external: &str) -> Option<&MemberId> {
+        holder(self.claims.get(external)?).filter(|other| *other != id)
+    }
+}
+
+/// What a reconcile knows only because members are being deleted.
+#[derive(Clone, Debug, Default)]
+pub struct DeletionState {
+    /// The time at which the reconcile began.
+    pub began: Timestamp,
+    /// The deletion timestamp of the members' CRD.
+    pub crd_deleted: Lookup<Timestamp>,
+    /// Set in a dry run: the IDs of the objects that it has deleted or updated, which Cloudflare still shows unchanged.
+    pub simulated: Option<BTreeSet<String>>,
+    /// The responses by token and URI. Members share them, so ten databases cost no more reads than one.
+    pub responses: BTreeMap<(CredId, String), ReadResponse>,
+}
+
+/// A resource that can take over an object.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Successor {
+    pub(crate) key: Key,
+    pub(crate) uid: String,
+    pub(crate) version: String,
+    pub(crate) finalizers: Vec<String>,
+    pub(crate) created: Option<Timestamp>,
+    /// The ID of the object that it has already.
+    pub(crate) external: Option<String>,
+    pub(crate) has_label: bool,
+    pub(crate) is_observed: bool,
+    /// Whether it may have created an object of its own.
+    pub(crate) is_creating: bool,
+    /// Whether its namespace may not use the account.
+    pub(crate) is_barred: bool,
+    /// Whether its parent has no object, as when a Zone in another namespace has not adopted the zone yet.
+    pub(crate) lacks_parent: bool,
+    /// Whether it is a rule that can be created only once its predecessor is gone, and is ready for that.
+    pub(crate) needs_the_place: bool,
 }

@@ -2,10 +2,12 @@
 //! requests.
 
 use cf_api::request::Request as Call;
+use jiff::Timestamp;
 
 use super::act::{CredId, FieldDiff, Patch, Proof, Write};
+use super::context::{Context, Desired};
 use super::hold::Hold;
-use super::snapshot::Member;
+use super::snapshot::{Member, Snapshot};
 use super::unit::MemberId;
 
 /// The next action for one member.
@@ -25,6 +27,19 @@ pub enum Step {
     Cloudflare(CredId, Vec<Planned>),
 }
 
+impl Step {
+    /// Plans one call that cannot be part of a batch.
+    pub(crate) fn call(
+        context: &Context<'_>,
+        write: Write,
+        call: Call,
+        why: Vec<FieldDiff>,
+        proof: Proof,
+    ) -> Self {
+        Self::Cloudflare(context.cred.clone(), vec![Planned { write, call, batchable: false, why, proof }])
+    }
+}
+
 /// A member and its next action.
 pub type MemberStep<'s> = (&'s MemberId, &'s Member, Step);
 
@@ -41,4 +56,25 @@ pub struct Planned {
     pub why: Vec<FieldDiff>,
     /// The proof of ownership that allows the call.
     pub proof: Proof,
+}
+
+/// One call of a member, with the token to use.
+pub(crate) type MemberCall<'s> = (&'s MemberId, &'s Member, CredId, Planned);
+
+/// The inputs for the next step of a member whose object should match its spec.
+pub(crate) struct ApplyTask<'t> {
+    pub(crate) snapshot: &'t Snapshot,
+    pub(crate) id: &'t MemberId,
+    pub(crate) member: &'t Member,
+    pub(crate) context: &'t Context<'t>,
+    pub(crate) desired: &'t Desired,
+    pub(crate) now: Timestamp,
+}
+
+/// The inputs for the next step of a member that is being deleted.
+pub(crate) struct DeleteTask<'t> {
+    pub(crate) snapshot: &'t Snapshot,
+    pub(crate) id: &'t MemberId,
+    pub(crate) member: &'t Member,
+    pub(crate) now: Timestamp,
 }

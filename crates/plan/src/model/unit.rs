@@ -9,6 +9,8 @@ use kinds::names::routing;
 use kinds::{Key, Kind};
 use serde::Serialize;
 
+use crate::limits;
+
 /// Identifies a member: one Kubernetes resource within a unit.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct MemberId {
@@ -122,6 +124,12 @@ pub enum UnitKey {
 }
 
 impl UnitKey {
+    /// Returns the maximum number of rounds in one reconcile.
+    #[must_use]
+    pub const fn rounds_max(&self) -> usize {
+        if matches!(self, Self::Phase { .. }) { limits::PHASE_ROUNDS_MAX } else { limits::ROUNDS_MAX }
+    }
+
     /// Returns the kind and parent ID of the Cloudflare state that this unit may share with a unit of another type.
     /// Units that return the same value run one at a time, so that each sees the other's writes.
     #[must_use]

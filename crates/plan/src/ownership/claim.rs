@@ -1,18 +1,19 @@
 //! Verifies that the Cloudflare ID in a resource's label or status refers to the object that its spec describes.
 //!
 //! Users can edit labels and statuses, and labels get copied along with manifests, so an ID alone does not always prove
-//! ownership. `lifecycle` and `deletion` act on the result of these checks.
+//! ownership. The shapes act on the result of these checks.
 
-use kinds::{Reason, names};
+use jiff::Timestamp;
+use kinds::table::Traits;
+use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
-use crate::model::act::Proof;
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
-use crate::model::hold::Hold;
+use crate::model::policy;
 use crate::model::request::{is_below, is_id_of, loose_key, reading_context};
-use crate::model::snapshot::Member;
-use crate::shape::upload;
+use crate::model::snapshot::{Claim, Labelled, holder};
+use crate::{Hold, Member, MemberId, Proof, Snapshot};
 
 /// Checks that the object `external` belongs to the member.
 ///
@@ -28,7 +29,7 @@ pub(crate) fn ensure_owned(
     if !needs_verification(member, external) {
         return Ok(());
     }
-    if has_key(member, context, desired, live) && is_below(member, live, context.parent) {
+    if has_key(member, context, desired, live) && is_below(member.kind, live, context.parent) {
         return Ok(());
     }
     let is = loose_key(member, live, &context.parents);
@@ -55,7 +56,7 @@ fn has_key(member: &Member, context: &Context<'_>, desired: &Desired, live: &Val
 pub(crate) fn awaits_status(member: &Member, external: &str) -> bool {
     let identity = &member.kind.identity;
     (identity.label.is_none() || identity.renames) && !is_recorded(member, external)
-        || member.live.seen().is_some_and(|live| upload::is_newer_than_status(member, live))
+        || member.live.seen().is_some_and(|live| is_newer_than_status(member, live))
 }
 
 /// Builds the hold for an ID in the status that refers to an object whose key does not match the spec.
@@ -75,7 +76,7 @@ pub(crate) fn status_mismatch(member: &Member, live: &Value, external: &str) -> 
 /// object. An ID that this reconcile got from a create is as good as one in the status.
 fn needs_verification(member: &Member, external: &str) -> bool {
     member.kind.is_seen_first()
-        || member.kind.only_labelled(&member.object, external) && !member.progress.created
+        || member.kind.only_labelled(&member.object, external) && !member.progress.create.done
 }
 
 /// Rejects a label value that is not a valid Cloudflare ID. In a request path, such a value could address a different
@@ -95,13 +96,14 @@ pub(crate) fn ensure_valid_id(member: &Member, external: &str) -> Result<(), Hol
 pub(crate) fn matches_spec(member: &Member, live: &Value) -> Result<bool, Hold> {
     let context = reading_context(member)?;
     let is_same = |desired: &Desired| has_key(member, &context, desired, live);
-    Ok(is_below(member, live, context.parent) && context::desired(member, &context).map_or(true, is_same))
+    Ok(is_below(member.kind, live, context.parent)
+        && context::desired(member, &context).map_or(true, is_same))
 }
 
 /// Returns the object ID of a member that is being deleted, if the object must be read and checked first.
 pub(crate) fn id_to_verify(member: &Member) -> Option<&str> {
     let external = member.kind.external_id(&member.object)?;
-    let counts = context::is_barred(member) == Ok(false) && !member.progress.deleted;
+    let counts = context::is_barred(member) == Ok(false) && !member.progress.delete.done;
     (counts && needs_verification(member, external)).then_some(external)
 }
 
@@ -117,7 +119,7 @@ pub(crate) fn named(member: &Member, external: &str) -> String {
 }
 
 pub(crate) fn is_recorded(member: &Member, external: &str) -> bool {
-    member.object.status_str(member.kind.identity.status) == Some(external)
+    member.recorded_id() == Some(external)
 }
 
 /// Returns the proof that the member owns `external`: the ID in its status, or else its ID label.
@@ -127,4 +129,50 @@ pub(crate) fn proof_of(member: &Member, external: &str) -> Proof {
     } else {
         Proof::ClaimLabel(external.to_owned())
     }
+}
+
+/// Fails if another resource of the same kind holds the claim on `external`. Callers check this first, so that a
+/// conflict is reported ahead of other problems with the object.
+pub(crate) fn ensure_no_conflict(snapshot: &Snapshot, id: &MemberId, external: &str) -> Result<(), Hold> {
+    let member = snapshot.members.get(id).filter(|member| member.kind.identity.claims);
+    let Some((member, claims)) = member.zip(snapshot.claims.get(external)) else { return Ok(()) };
+    // Resources that exchange their objects have new labels, while their statuses still record the old IDs.
+    let has_left = |claim: &Claim| {
+        claim.label == Labelled::Other
+            && claim.member.key.namespace == id.key.namespace
+            && member.label() == Some(external)
+            && member.recorded_id().is_some()
+    };
+    match holder(claims).filter(|other| *other != id) {
+        Some(other) if !claims.iter().any(|claim| claim.member == *other && has_left(claim)) => {
+            Err(conflict(snapshot, id, other))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Builds the hold for an object that the resource `other` already manages.
+pub(crate) fn conflict(snapshot: &Snapshot, id: &MemberId, other: &MemberId) -> Hold {
+    let kind = snapshot.members.get(id).map(|member| member.kind);
+    let what = kind.map_or(Traits::PLAIN, Kind::traits).this;
+    let advice = if id.key.namespace == other.key.namespace {
+        "change or delete one of the two resources".to_owned()
+    } else {
+        format!("change or delete this resource; {}", policy::how_to_move())
+    };
+    Hold::new(
+        kind.map_or(Reason::AlreadyExists, |kind| kind.identity.conflict),
+        format!("{other} already manages {what}; {advice}"),
+    )
+}
+
+pub(crate) fn time(text: Option<&str>) -> Option<Timestamp> {
+    text?.parse().ok()
+}
+
+/// Whether the object was created after the upload that the status records, so that it only has the same name.
+pub(crate) fn is_newer_than_status(member: &Member, live: &Value) -> bool {
+    let created = || time(live.pointer(member.kind.identity.created)?.as_str());
+    time(member.kind.uploaded_at(&member.object))
+        .is_some_and(|recorded| created().is_some_and(|created| created > recorded))
 }

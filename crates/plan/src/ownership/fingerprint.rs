@@ -7,10 +7,10 @@ use kinds::Kind;
 use kinds::table::Parents;
 use serde_json::Value;
 
-use crate::decide::difference::{create_body, is_set_later, without};
+use crate::Member;
 use crate::model::context::{Context, Desired};
 use crate::model::create_intent::FINGERPRINT_DIGITS;
-use crate::model::snapshot::Member;
+use crate::model::difference::{create_body, is_set_later, without};
 
 /// Parameters of 64-bit FNV-1a. The hash must stay the same across versions, because it is stored in the creating
 /// annotation. It only has to prevent accidental matches: an attacker with write access to the zone needs no collision

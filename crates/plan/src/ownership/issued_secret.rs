@@ -10,16 +10,14 @@ use kinds::table::IssuedSecret;
 use kinds::{Key, Reason, names};
 use serde_json::{Value, json};
 
-use crate::decide::api_error::hold_from_token_read;
-use crate::decide::lifecycle::ensure_no_conflict;
-use crate::model::act::{HIDDEN, Patch, Target, Verb, Write};
-use crate::model::hold::Hold;
+use crate::model::act::{HIDDEN, Target, Verb};
+use crate::model::api_error::hold_from_token_read;
 use crate::model::policy;
-use crate::model::read::ReadResponse;
-use crate::model::snapshot::{ExistingSecret, Lookup, Member, Observed, ReadFault, Snapshot};
+use crate::model::read::unexpected_response;
+use crate::model::snapshot::{ExistingSecret, ReadFault};
 use crate::model::step::Step;
-use crate::model::unit::MemberId;
-use crate::observe::fold::unexpected_response;
+use crate::ownership::claim::ensure_no_conflict;
+use crate::{Hold, Lookup, Member, Observed, Patch, ReadResponse, Snapshot, Write};
 
 /// Returns the Secret named in the spec, which defaults to the resource's own name.
 #[must_use]
@@ -52,10 +50,9 @@ pub(crate) fn is_free(member: &Member) -> Result<(), Hold> {
 /// Returns whether to fetch the object's token. It is fetched once per reconcile, when the object is usable and the
 /// member may write the Secret.
 pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str) -> bool {
-    let id = MemberId::new(member.kind, member.object.key());
+    let id = member.id();
     // The status may still record the ID of a previous object.
-    let is_it =
-        |live: &&Value| live.pointer(member.kind.identity.wire).and_then(Value::as_str) == Some(external);
+    let is_it = |live: &&Value| member.kind.id_of(live) == Some(external);
     let live = member.live.seen().filter(is_it);
     let serves = live.is_some_and(|live| (member.kind.hooks.unusable)(live).is_none());
     member.kind.issued.is_some()

@@ -6,13 +6,10 @@
 
 use kinds::{Reason, names};
 
-use crate::decide::deletion::listed;
-use crate::model::act::FieldDiff;
-use crate::model::hold::Hold;
+use crate::model::message::listed;
 use crate::model::policy::{self, Deletion};
-use crate::model::snapshot::{Lookup, Member};
-use crate::model::unit::MemberId;
 use crate::model::{access, context};
+use crate::{FieldDiff, Hold, Lookup, Member, MemberId};
 
 /// The resource that is responsible for deleting a shared object.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,7 +105,7 @@ fn shares_object(member: &Member, sharer: &Member) -> bool {
     let ours = member.account.found().and_then(|account| context::account_id(account));
     let is_ours = context::account_id(account).is_none_or(|theirs| ours.is_none_or(|ours| ours == theirs));
     let shared = member.kind.external_id(&member.object);
-    let is_recorded = shared.is_some() && sharer.object.status_str(sharer.kind.identity.status) == shared;
+    let is_recorded = shared.is_some() && sharer.recorded_id() == shared;
     let is_barred = || matches!(access::allowed(sharer, account), Err(hold) if hold.reason == Reason::NamespaceNotAllowed);
     is_ours && (is_recorded || !is_barred())
 }

@@ -4,47 +4,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use jiff::Timestamp;
 use kinds::hooks::put;
 use kinds::table::Parents;
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::{Value, json};
 
-use crate::decide::deletion::release;
-use crate::decide::guards::is_guarded;
-use crate::decide::lifecycle::ensure_no_conflict;
-use crate::model::act::{Patch, Target, Write};
+use crate::model::act::Target;
 use crate::model::context::{account_id, is_barred};
 use crate::model::create_intent::CreateIntent;
-use crate::model::hold::Hold;
-use crate::model::policy::{self, Deletion};
-use crate::model::snapshot::{Member, Snapshot};
-use crate::model::step::Step;
-use crate::model::unit::MemberId;
+use crate::model::policy::{self, Deletion, is_guarded};
+use crate::model::snapshot::Successor;
+use crate::model::step::{DeleteTask, Step};
+use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::fingerprint::digest;
-use crate::report::Event;
-
-/// A resource that can take over an object.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Successor {
-    key: Key,
-    uid: String,
-    version: String,
-    finalizers: Vec<String>,
-    created: Option<Timestamp>,
-    /// The ID of the object that it has already.
-    external: Option<String>,
-    has_label: bool,
-    is_observed: bool,
-    /// Whether it may have created an object of its own.
-    is_creating: bool,
-    /// Whether its namespace may not use the account.
-    is_barred: bool,
-    /// Whether its parent has no object, as when a Zone in another namespace has not adopted the zone yet.
-    lacks_parent: bool,
-    /// Whether it is a rule that can be created only once its predecessor is gone, and is ready for that.
-    needs_the_place: bool,
-}
+use crate::ownership::patches::release;
+use crate::{Event, Hold, Member, MemberId, Patch, Snapshot, Write};
 
 /// The resources that could take over an object, by the object that they describe or name in `adopt-id`.
 #[derive(Debug, Default)]
@@ -183,8 +157,10 @@ fn described(member: &Member) -> Option<String> {
 pub(crate) fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) -> Option<&'m str> {
     let is_foreign =
         member.object.has_reason(Reason::AlreadyExists) && member.kind.traits().detects_replacement;
-    let may_pass =
-        member.kind.hands_over() && !policy::is_observed(member) && !member.progress.deleted && !is_foreign;
+    let may_pass = member.kind.hands_over()
+        && !policy::is_observed(member)
+        && !member.progress.delete.done
+        && !is_foreign;
     member.external_id().filter(|external| may_pass && ensure_no_conflict(snapshot, id, external).is_ok())
 }
 
@@ -195,7 +171,7 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
     let external = owned(snapshot, id, member)?;
     // A dependent whose spec has moved on to the successor cannot let go until the successor has the object.
     let is_unused = member.dependents.len() == member.former_dependents;
-    if member.progress.handed_over || successor.has_label {
+    if member.progress.delete.handed_over || successor.has_label {
         return is_unused.then(|| release(member));
     }
     // A shared object is passed on at once, so that the successor's rules exist before the member's are deleted.
@@ -226,12 +202,8 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
 
 /// Keeps a rule in force until its successor has a rule too. Its ref contains the resource's name, so it cannot be handed
 /// over.
-pub(crate) fn ensure_rule_is_replaced(
-    _: &Snapshot,
-    _: &MemberId,
-    member: &Member,
-    _: Timestamp,
-) -> Result<(), Hold> {
+pub(crate) fn ensure_rule_is_replaced(task: &DeleteTask<'_>) -> Result<(), Hold> {
+    let DeleteTask { member, .. } = *task;
     let successor = member.successor.as_ref().filter(|_| !member.kind.hands_over() && is_guarded(member));
     let awaited = successor.filter(|it| it.external.is_none() && !it.is_observed && !it.needs_the_place);
     let Some(successor) = awaited else { return Ok(()) };
@@ -247,12 +219,8 @@ pub(crate) fn ensure_rule_is_replaced(
 
 /// Holds a deletion for the grace period, because tools such as Helm and Argo CD may create the successor only after
 /// they have deleted the old resource.
-pub(crate) fn ensure_grace_is_over(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &Member,
-    now: Timestamp,
-) -> Result<(), Hold> {
+pub(crate) fn ensure_grace_is_over(task: &DeleteTask<'_>) -> Result<(), Hold> {
+    let DeleteTask { snapshot, id, member, now } = *task;
     let grace = member.settings.rename_grace;
     let deleted = member.object.metadata.deletion_timestamp.unwrap_or(now);
     let left = grace.saturating_sub(Duration::try_from(now.duration_since(deleted)).unwrap_or_default());
@@ -270,7 +238,7 @@ pub(crate) fn ensure_grace_is_over(
 
 /// Returns the Event for a member that gave its object away in this reconcile.
 pub(crate) fn event(member: &Member) -> Option<Event> {
-    let successor = member.successor.as_ref().filter(|_| member.progress.handed_over)?;
+    let successor = member.successor.as_ref().filter(|_| member.progress.delete.handed_over)?;
     let note = format!("{} {} now manages the object in Cloudflare", member.kind.name, successor.key);
     Some(Event { normal: true, reason: Reason::HandedOff, note })
 }

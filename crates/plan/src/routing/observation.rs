@@ -14,8 +14,8 @@ use super::preview::{LiveState, Routes, TunnelRoutes};
 use super::source::{Objects, RouteSource, Watched};
 use super::tunnel::rules::Source;
 use super::{Change, Exposed, Notice, Rule, change};
-use crate::decide::deletion::listed;
 use crate::limits::NOTE_BYTES_MAX;
+use crate::model::message::listed;
 use crate::model::policy;
 use crate::{Event, Lookup, OwnerKey};
 

@@ -1,8 +1,8 @@
 //! Plans writes to a singleton document: an object that exists once per parent and is managed by one resource, such as
 //! a tunnel's configuration.
 //!
-//! The resource manages one list in the document, or some of its `switches`, and the rest is preserved. `lifecycle` and
-//! `deletion` treat the document like any other object: the first write is its create, and a reset is its delete.
+//! The resource manages one list in the document, or some of its `switches`, and the rest is preserved. `object`
+//! treats the document like any other object: the first write is its create, and a reset is its delete.
 
 use std::borrow::Cow;
 
@@ -12,16 +12,24 @@ use kinds::hooks::put;
 use kinds::table::{Shape, Singleton};
 use serde_json::{Map, Value};
 
-use crate::decide::lifecycle::ensure_no_conflict;
-use crate::model::act::{Proof, Write};
 use crate::model::context::{self, Context, Desired};
-use crate::model::hold::Hold;
 use crate::model::policy;
 use crate::model::request::request;
-use crate::model::snapshot::{Lookup, Member, Observed, Snapshot};
-use crate::model::step::{Planned, Step};
-use crate::model::unit::MemberId;
-use crate::shape::switches;
+use crate::model::step::{ApplyTask, Step};
+use crate::ownership::claim::ensure_no_conflict;
+use crate::shape::{Driver, object, switches};
+use crate::{Hold, Lookup, Member, Proof, Snapshot, Write};
+
+pub(super) const DRIVER: Driver = Driver {
+    ensure_may_manage,
+    lists: |all| vec![all.in_document(all.kind.routes.item, &all.parent)],
+    objects_in: |list, mut document| {
+        document.as_object()?;
+        put(&mut document, list.kind.identity.wire, list.parent.as_str().into());
+        Some(vec![document])
+    },
+    ..object::DRIVER
+};
 
 /// Returns the object ID that the resource records, unless it identifies the document of a previous parent.
 pub(crate) fn named_id<'m>(member: &'m Member, context: &Context<'_>) -> Option<&'m str> {
@@ -36,15 +44,8 @@ pub(crate) fn is_of(member: &Member, context: &Context<'_>, external: &str) -> b
 
 /// Checks that this member may manage the document: either it holds the claim, or the document is unclaimed and this is
 /// the oldest eligible member.
-pub(crate) fn ensure_may_manage(
-    snapshot: &Snapshot,
-    member: &Member,
-    context: &Context<'_>,
-) -> Result<(), Hold> {
-    if !member.kind.traits().is_part_of_parent {
-        return Ok(());
-    }
-    let id = &MemberId::new(member.kind, member.object.key());
+fn ensure_may_manage(snapshot: &Snapshot, member: &Member, context: &Context<'_>) -> Result<(), Hold> {
+    let id = &member.id();
     ensure_no_conflict(snapshot, id, context.parent)?;
     if policy::is_observed(member)
         || snapshot.claims.get(context.parent).is_some_and(|claims| !claims.is_empty())
@@ -113,47 +114,30 @@ fn parsed(json: &str) -> Value {
 }
 
 /// Returns true if the switches of an unconfigured parent already match the spec, so that claiming them is enough.
-pub(crate) fn needs_no_write(
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-) -> Result<bool, Hold> {
+pub(crate) fn needs_no_write(task: &ApplyTask<'_>) -> Result<bool, Hold> {
+    let ApplyTask { member, context, desired, .. } = *task;
     let Some(live) = seen(member).filter(|_| switches::is_switches(member.kind)) else { return Ok(false) };
     let compared = switches::compared(member.kind, desired, live)?;
     Ok((member.kind.hooks.canonical)(&compared, &context.parents) == desired.canonical)
 }
 
-/// Returns the method of a write.
-pub(crate) const fn method(shape: &Singleton) -> Method {
-    match shape {
-        Singleton::List { .. } => Method::Put,
-        Singleton::Switches => Method::Patch,
-    }
-}
-
-/// Builds the document to write: the desired state plus what must be preserved.
-pub(crate) fn body(member: &Member, shape: &Singleton, desired: &Desired) -> Value {
-    match shape {
+/// Returns the method and the body of a write: the desired state plus what must be preserved. `None` for other shapes.
+pub(crate) fn write(member: &Member, desired: &Desired) -> Option<(Method, Value)> {
+    let Shape::Singleton(singleton) = member.kind.shape else { return None };
+    Some(match singleton {
         Singleton::List { entries, .. } => {
-            let mut body = with_entries(
-                entries,
-                seen(member),
-                desired.body.pointer(entries).cloned().unwrap_or_default(),
-            );
+            let wanted = desired.body.pointer(entries).cloned().unwrap_or_default();
+            let mut body = with_entries(entries, seen(member), wanted);
             (member.kind.hooks.preserve)(&mut body, seen(member).unwrap_or(&Value::Null));
-            body
+            (Method::Put, body)
         }
-        Singleton::Switches => switches::body(member.kind, desired, seen(member)),
-    }
+        Singleton::Switches => (Method::Patch, switches::body(member.kind, desired, seen(member))),
+    })
 }
 
 /// Returns the document as it was read in this reconcile.
 fn seen(member: &Member) -> Option<&Value> {
-    let found = match &member.found {
-        Observed::Seen(found, _) => found.first(),
-        _ => None,
-    };
-    member.live.seen().or_else(|| member.recorded.seen()).or(found)
+    member.live.seen().or_else(|| member.recorded.seen()).or_else(|| member.found.seen()?.first())
 }
 
 fn with_entries(pointer: &str, live: Option<&Value>, entries: Value) -> Value {
@@ -187,7 +171,5 @@ pub(crate) fn reset(
             (call, Proof::SettingsHolder(external.to_owned()))
         }
     };
-    let write = Write::Delete(external.to_owned());
-    let planned = Planned { write, call, batchable: false, why: Vec::new(), proof };
-    Some(Step::Cloudflare(context.cred.clone(), vec![planned]))
+    Some(Step::call(context, Write::Delete(external.to_owned()), call, Vec::new(), proof))
 }

@@ -6,23 +6,25 @@
 use std::collections::BTreeSet;
 
 use cf_api::request::{File, Form, Method, Request as Call};
-use jiff::Timestamp;
 use kinds::table::UploadRoute;
 use kinds::upload::{APPLIED_REFERENCES, Upload};
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
-use crate::decide::api_error::hold_from_fault;
-use crate::decide::lifecycle::unusable_id;
-use crate::model::act::{FieldDiff, Part, Proof, Write};
-use crate::model::context::{Context, Desired};
+use crate::model::act::Part;
+use crate::model::api_error::hold_from_fault;
+use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
-use crate::model::hold::Hold;
 use crate::model::policy::{self, Adoption};
-use crate::model::request::request;
-use crate::model::snapshot::{Member, Observed};
-use crate::model::step::{Planned, Step};
-use crate::observe::read::Need;
+use crate::model::request::{request, unusable_id};
+use crate::model::step::{ApplyTask, Step};
+use crate::ownership::claim::{is_newer_than_status, proof_of, time};
+use crate::shape::Driver;
+use crate::shape::object::read::Need;
+use crate::shape::object::{self, update};
+use crate::{FieldDiff, Hold, Member, Observed, Proof, Write};
+
+pub(super) const DRIVER: Driver = Driver { update, record: record_receipt, ..object::DRIVER };
 
 /// The field name under which the removal of a secret appears in plans and logs.
 const LEFTOVER: &str = "secret";
@@ -33,7 +35,7 @@ fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(
     let status = &member.object.status;
     let is_same = upload.receipt.iter().all(|(field, value)| status[field] == *value)
         || upload.go_receipt.as_ref().is_some_and(|(field, value)| status[field] == *value);
-    let is_current = member.progress.uploaded
+    let is_current = member.progress.upload.done
         || is_same && !is_modified(member, &route, live)
         || is_as_exported(member, live);
     (!is_current).then_some((route, upload))
@@ -50,10 +52,6 @@ pub(crate) fn is_as_exported(member: &Member, live: &Value) -> bool {
         && member.object.annotation(names::EXPORTED_HASH).is_some_and(|it| hash().as_deref() == Some(it))
 }
 
-fn time(text: Option<&str>) -> Option<Timestamp> {
-    text?.parse().ok()
-}
-
 /// Whether the object was modified after kflare's last upload. An earlier time comes from a read that lags behind.
 fn is_modified(member: &Member, route: &UploadRoute, live: &Value) -> bool {
     let (observed, recorded) =
@@ -63,23 +61,16 @@ fn is_modified(member: &Member, route: &UploadRoute, live: &Value) -> bool {
         .map_or(observed != recorded, |(observed, recorded)| observed > recorded)
 }
 
-/// Whether the object was created after the upload that the status records, so that it only has the same name.
-pub(crate) fn is_newer_than_status(member: &Member, live: &Value) -> bool {
-    let created = || time(live.pointer(member.kind.identity.created)?.as_str());
-    time(member.kind.uploaded_at(&member.object))
-        .is_some_and(|recorded| created().is_some_and(|created| created > recorded))
-}
-
 /// Whether someone else deleted the member's object and created another with the same name, which the member has not
 /// adopted.
 pub(crate) fn is_replaced(member: &Member, live: &Value) -> bool {
-    let is_own = |mark: CreateIntent| mark.may_have_created(live, member.kind.identity.created);
+    let is_own = |intent: CreateIntent| intent.may_have_created(live, member.kind.identity.created);
     let is_adopted = || {
         member.object.annotation(names::ADOPTED) == Some("true")
             && policy::adoption(&member.object).is_ok_and(|policy| policy != Adoption::Never)
     };
     is_newer_than_status(member, live)
-        && !member.progress.created
+        && !member.progress.create.done
         && !CreateIntent::of(&member.object).is_some_and(is_own)
         && !is_adopted()
 }
@@ -111,9 +102,9 @@ fn settings<'m>(member: &'m Member, route: &UploadRoute) -> Result<Option<&'m Va
 /// Applies a successful upload to an existing object, or the removal of one of its secrets.
 pub(crate) fn written(member: &mut Member, part: &Part) {
     match part.why.first().filter(|diff| diff.field == LEFTOVER).and_then(|diff| diff.from.as_str()) {
-        Some(name) => drop(member.progress.removed_secrets.insert(name.to_owned())),
+        Some(name) => drop(member.progress.upload.removed_secrets.insert(name.to_owned())),
         None => {
-            member.progress.uploaded = true;
+            member.progress.upload.done = true;
             member
                 .details
                 .retain(|path, _| member.kind.content_routes().is_none_or(|route| route.settings != *path));
@@ -123,108 +114,73 @@ pub(crate) fn written(member: &mut Member, part: &Part) {
 
 /// Returns the secrets that this reconcile's upload omitted and that the object may still have.
 fn leftovers(member: &Member) -> Vec<String> {
-    let is_update = member.progress.uploaded && !member.progress.created;
+    let is_update = member.progress.upload.done && !member.progress.create.done;
     let Some((route, upload)) = member.kind.content_routes().zip(member.upload()).filter(|_| is_update)
     else {
         return Vec::new();
     };
     let mut names =
         (member.kind.hooks.leftovers)(upload, &member.object, member.detail(route.settings).seen());
-    names.retain(|name| !member.progress.removed_secrets.contains(name));
+    names.retain(|name| !member.progress.upload.removed_secrets.contains(name));
     names
 }
 
 /// Whether this reconcile has made an upload and everything that must follow it.
 pub(crate) fn is_complete(member: &Member) -> bool {
-    member.progress.uploaded && leftovers(member).is_empty()
+    member.progress.upload.done && leftovers(member).is_empty()
 }
 
-/// Plans the delete of a secret that outlived an upload without it. This follows the upload, because the previous
-/// version may need the secret and keeps running if the upload is rejected.
-pub(crate) fn remove_leftovers(
-    member: &Member,
-    context: &Context<'_>,
-    external: &str,
-    proof: &Proof,
-) -> Result<Option<Step>, Hold> {
+/// Uploads an object that is outdated, removes the secrets that outlived the upload, then updates it like any other.
+fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
+    let ApplyTask { member, context, desired, .. } = *task;
+    let proof = proof_of(member, external);
+    if let Some((route, upload)) = outdated(member, desired, live) {
+        let Some(settings) = settings(member, &route)? else { return Ok(Step::Reading) };
+        let (call, why) = prepare(task, external, upload, &member.object, [live, settings])?;
+        let write = Write::Update(external.to_owned(), call.body.clone().unwrap_or_default());
+        return Ok(Step::call(context, write, call, why, proof));
+    }
+    // A secret is deleted after the upload, because the previous version may need it and keeps running if the upload is
+    // rejected.
     let Some((route, name)) = member.kind.content_routes().zip(leftovers(member).pop()) else {
-        return Ok(None);
+        return update::step(task, live, external);
     };
     if settings(member, &route)?.is_none() {
-        return Ok(Some(Step::Reading));
+        return Ok(Step::Reading);
     }
-    let call = Call::new(Method::Delete, route.secret, &[context.parent, external, &name]);
-    let planned = Planned {
-        write: Write::Update(external.to_owned(), Value::Null),
-        call: call.map_err(|_| unusable_id(&name))?,
-        batchable: false,
-        why: vec![FieldDiff { field: LEFTOVER, from: json!(name), to: Value::Null }],
-        proof: proof.clone(),
-    };
-    Ok(Some(Step::Cloudflare(context.cred.clone(), vec![planned])))
-}
-
-/// Plans the upload that replaces an object that the member owns. Returns `None` if the object is in sync.
-pub(crate) fn replace(
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-    live: &Value,
-    external: &str,
-    proof: &Proof,
-) -> Result<Option<Step>, Hold> {
-    let Some((route, upload)) = outdated(member, desired, live) else { return Ok(None) };
-    let Some(settings) = settings(member, &route)? else { return Ok(Some(Step::Reading)) };
-    let mut upload = upload.clone();
-    let why = changes(member, &mut upload, &member.object, live, settings);
-    let write = Write::Update(external.to_owned(), upload.metadata.clone());
-    step(member, context, external, upload, write, why, proof.clone()).map(Some)
+    let call = Call::new(Method::Delete, route.secret, &[context.parent, external, &name])
+        .map_err(|_| unusable_id(&name))?;
+    let why = vec![FieldDiff { field: LEFTOVER, from: json!(name), to: Value::Null }];
+    Ok(Step::call(context, Write::Update(external.to_owned(), Value::Null), call, why, proof))
 }
 
 /// Plans the upload that creates the object described by `body`.
-pub(crate) fn create(
-    member: &Member,
-    context: &Context<'_>,
-    upload: &Upload,
-    body: Value,
-) -> Result<Step, Hold> {
-    let name = body.pointer(member.kind.identity.wire).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let mut upload = upload.clone();
-    let why = changes(member, &mut upload, &Resource::default(), &Value::Null, &Value::Null);
-    step(member, context, &name, upload, Write::Create(body), why, Proof::NotNeeded)
+pub(crate) fn create(task: &ApplyTask<'_>, upload: &Upload, body: Value) -> Result<Step, Hold> {
+    let name = task.member.kind.id_of(&body).unwrap_or_default();
+    let (call, why) = prepare(task, name, upload, &Resource::default(), [&Value::Null; 2])?;
+    Ok(Step::call(task.context, Write::Create(body), call, why, Proof::NotNeeded))
 }
 
-fn changes(
-    member: &Member,
-    upload: &mut Upload,
-    resource: &Resource,
-    live: &Value,
-    settings: &Value,
-) -> Vec<FieldDiff> {
-    let changes = (member.kind.hooks.replace)(upload, resource, live, settings);
-    changes.into_iter().map(|(field, from, to)| FieldDiff { field, from, to }).collect()
-}
-
-fn step(
-    member: &Member,
-    context: &Context<'_>,
+/// Returns the request that uploads the object `name`, and what that changes.
+fn prepare(
+    task: &ApplyTask<'_>,
     name: &str,
-    upload: Upload,
-    write: Write,
-    why: Vec<FieldDiff>,
-    proof: Proof,
-) -> Result<Step, Hold> {
+    upload: &Upload,
+    resource: &Resource,
+    [live, settings]: [&Value; 2],
+) -> Result<(Call, Vec<FieldDiff>), Hold> {
+    let (kind, mut upload) = (task.member.kind, upload.clone());
+    let changes = (kind.hooks.replace)(&mut upload, resource, live, settings);
+    let why = changes.into_iter().map(|(field, from, to)| FieldDiff { field, from, to }).collect();
     let files = upload.files.into_iter();
     let files =
         files.map(|file| File { name: file.name, content_type: file.content_type, bytes: file.bytes });
-    let call =
-        request(Method::Put, member.kind.routes.item, context, name).ok_or_else(|| unusable_id(name))?;
-    let call = call.body(upload.metadata).form(Form::new(files.collect(), upload.secrets));
-    Ok(Step::Cloudflare(context.cred.clone(), vec![Planned { write, call, batchable: false, why, proof }]))
+    let call = request(Method::Put, kind.routes.item, task.context, name).ok_or_else(|| unusable_id(name))?;
+    Ok((call.body(upload.metadata).form(Form::new(files.collect(), upload.secrets)), why))
 }
 
 /// Stores the receipt and the references of an upload in the status. Call it only if the object matches the upload.
-pub(crate) fn record_receipt(member: &Member, status: &mut Value) {
+fn record_receipt(member: &Member, status: &mut Value) {
     let (Some(upload), Some(status)) = (member.upload(), status.as_object_mut()) else { return };
     let mut references = BTreeSet::new();
     for reference in member.kind.references.iter().filter(|reference| !reference.parent) {
@@ -235,7 +191,7 @@ pub(crate) fn record_receipt(member: &Member, status: &mut Value) {
     let mut receipt = upload.receipt.clone();
     // The Go kflare's hash stays until the next upload, so that it uploads nothing after a rollback.
     if let Some((field, hash)) = &upload.go_receipt
-        && !member.progress.uploaded
+        && !member.progress.upload.done
         && member.object.status[field] == *hash
     {
         receipt.remove(*field);

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::harness::{World, ZONE};
 use crate::{Act, Decision, Outcome, ReadResponse, Reply, Request, UnitKey};
-use crate::{absorb, decide, fold, limits, reads, report};
+use crate::{absorb, decide, fold, reads, report};
 
 const KIND: &str = "WAFCustomRule";
 const REJECTED: &str = "(unbalanced";
@@ -110,7 +110,7 @@ impl Zone {
         let phase = "http_request_firewall_custom";
         snapshot.unit = UnitKey::Phase { kind: KIND, zone: ZONE.to_owned(), phase };
         snapshot.members.values_mut().for_each(|member| member.is_due = is_due);
-        for _ in 0..limits::rounds_max(&snapshot.unit) {
+        for _ in 0..snapshot.unit.rounds_max() {
             for read in reads(&snapshot) {
                 fold(&mut snapshot, &read, ReadResponse::One(self.entry_point()), now);
             }

@@ -11,8 +11,8 @@ use domain::base::name::ToLabelIter;
 use domain::rdata::ZoneRecordData;
 use domain::zonefile::inplace::{self, ScannedDname, ScannedRecord, Zonefile};
 use kinds::hooks::domain_name;
-use plan::decide::deletion::listed;
-use plan::inventory::ObjectList;
+use plan::model::message::listed;
+use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use self::entries::Entry;

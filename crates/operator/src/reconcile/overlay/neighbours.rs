@@ -7,9 +7,8 @@ use std::sync::Arc;
 use cf_api::items::Items;
 use kinds::table::Parents;
 use kinds::{Kind, Resource};
-use plan::decide::guards;
-use plan::ownership::losses::Losses;
-use plan::{Act, MemberId, Read, ReadResponse, Request, Snapshot, Write, inventory};
+use plan::shape::Losses;
+use plan::{Act, MemberId, Read, ReadResponse, Request, Snapshot, Write};
 use serde_json::Value;
 
 use super::{Collection, Inner, Overlay, absent, place};
@@ -76,7 +75,7 @@ impl Inner {
     pub(super) fn note_losses(&mut self, snapshot: &Snapshot, act: &Act) {
         let deletes = act.parts.iter().filter(|part| matches!(part.write, Write::Delete(_)));
         let members = deletes.filter_map(|part| snapshot.members.get_key_value(&part.member));
-        let lost = members.map(|(id, member)| (id.clone(), guards::losses(snapshot, member)));
+        let lost = members.map(|(id, member)| (id.clone(), plan::shape::losses(snapshot, member)));
         self.neighbours.lost.extend(lost.filter(|(_, losses)| *losses != Losses::default()));
     }
 
@@ -110,7 +109,7 @@ impl Inner {
         let hosted = |it: &Value| Some(((hooks.host)(it, parent)?, (hooks.canonical)(it, &Parents::new())));
         let is_new: BTreeSet<&str> = creates.iter().map(|create| create.id.as_str()).collect();
         let listed = self.neighbours.lists.get(place).into_iter().flat_map(Items::iter);
-        let listed = listed.filter(|object| !written.contains_key(inventory::id_of(kind, object)));
+        let listed = listed.filter(|object| !written.contains_key(kind.id_of(object).unwrap_or_default()));
         let others =
             written.iter().filter(|(id, _)| !is_new.contains(id.as_str())).filter_map(|(_, it)| it.clone());
         let mut by_host: BTreeMap<String, Vec<Value>> = BTreeMap::new();

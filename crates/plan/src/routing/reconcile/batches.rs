@@ -10,7 +10,7 @@ use cf_api::error::Class as ErrorClass;
 
 use super::ReconcileError;
 use crate::Outcome;
-use crate::decide::batch;
+use crate::model::batch;
 use crate::routing::dns::record::RecordWrite;
 use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::index::last_sync::HostRejection;

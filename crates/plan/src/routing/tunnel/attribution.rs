@@ -140,7 +140,7 @@ pub(crate) fn unwatched(
 pub(crate) fn warning(placeholder: &Exposed) -> String {
     let hosts: Vec<String> = placeholder.named_hosts().map(str::to_owned).collect();
     let hosts =
-        if hosts.is_empty() { "unknown hosts".to_owned() } else { crate::decide::deletion::listed(&hosts) };
+        if hosts.is_empty() { "unknown hosts".to_owned() } else { crate::model::message::listed(&hosts) };
     let namespace = match placeholder.owner.key.namespace.as_str() {
         "" => "their namespace may be".to_owned(),
         name => format!("namespace {name} is"),

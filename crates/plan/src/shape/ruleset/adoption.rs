@@ -8,15 +8,13 @@ use kinds::hooks::rule::REF_PREFIX;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use super::entry_point::{Phase, text};
-use crate::decide::lifecycle::conflict;
-use crate::decide::patches::adopt;
 use crate::model::context;
-use crate::model::hold::Hold;
+use crate::model::phase::{Phase, text};
 use crate::model::policy::{self, Adoption};
-use crate::model::snapshot::{Member, Snapshot};
 use crate::model::step::Step;
-use crate::model::unit::MemberId;
+use crate::ownership::claim::conflict;
+use crate::ownership::patches::adopt;
+use crate::{Hold, Member, MemberId, Snapshot};
 
 /// Returns the rule that the member has adopted, or else the one that it asks to adopt.
 fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {

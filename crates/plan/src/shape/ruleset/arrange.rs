@@ -1,29 +1,27 @@
 //! Applies the desired order to the steps of a phase's resources, and chooses the one write to send next.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use cf_api::request::Method;
 use kinds::Reason;
 use kinds::hooks::rule::REF_PREFIX;
 use serde_json::{Value, json};
 
-use super::entry_point::text;
-use super::lifecycle::{ensure_due, proof, write};
+use super::lifecycle::{ensure_due, proof};
 use super::order::{self, Position, Rule, State};
 use super::request::{POSITION, Target};
-use crate::model::act::{FieldDiff, Write};
-use crate::model::hold::Hold;
-use crate::model::snapshot::{Member, Snapshot};
-use crate::model::step::{MemberStep, Step};
-use crate::model::unit::MemberId;
+use crate::model::phase::text;
+use crate::model::step::{MemberCall, MemberStep, Step};
 use crate::model::{context, policy};
+use crate::{FieldDiff, Hold, Member, MemberId, Snapshot, Write, limits};
 
 /// The status field that stores the priority at which the rule was last in sync.
 const APPLIED_PRIORITY: &str = "appliedPriority";
 
 /// Sorts the steps into the desired order of their rules. Adds a position to the creates and updates that need one, and
 /// plans a move for each other rule that is out of order.
-pub(crate) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
+pub(super) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
     let Some(target) = Target::of(snapshot) else { return };
     steps.sort_by_cached_key(|(id, member, step)| {
         (kept_priority(member, step).unwrap_or(spec_priority(member)), *id)
@@ -74,7 +72,7 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
                 }
             }
         }
-        Step::Done if member.progress.moved => {
+        Step::Done if member.progress.rule.moved => {
             let message =
                 "the rule is out of order again after it was moved; check whether another tool reorders it";
             *step = Step::Held(Hold::new(Reason::APIError, message));
@@ -87,8 +85,13 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
             let (Some(live), Ok(context)) = (member.live.seen(), context::for_apply(member)) else { return };
             if let Ok(call) = target.rule(Method::Patch, member, live) {
                 let (moving, body) = (Write::Move(text(live, "id").to_owned()), json!({POSITION: position}));
-                *step =
-                    write(&context, moving, call.body(body), diff.into_iter().collect(), proof(member, live));
+                *step = Step::call(
+                    &context,
+                    moving,
+                    call.body(body),
+                    diff.into_iter().collect(),
+                    proof(member, live),
+                );
             }
         }
         Step::Kubernetes(..) | Step::Ended | Step::Reading => {}
@@ -99,14 +102,14 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
 ///
 /// Deletes come first, because they free quota. Moves follow the writes that Cloudflare may reject, so that nothing is
 /// moved for a rejected one. An emptied entry point is deleted only if no other rule can be written to it.
-pub(crate) fn first_write<T>(writes: Vec<T>, write: impl Fn(&T) -> &Write) -> Option<T> {
-    writes.into_iter().min_by_key(|planned| match write(planned) {
+pub(super) fn first_write(calls: Vec<MemberCall<'_>>) -> Vec<MemberCall<'_>> {
+    Vec::from_iter(calls.into_iter().min_by_key(|(.., planned)| match planned.write {
         Write::Delete(_) => 0,
         Write::Update(..) => 1,
         Write::Create(_) => 2,
         Write::Move(_) => 3,
         _ => 4,
-    })
+    }))
 }
 
 fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> State {
@@ -125,7 +128,7 @@ fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> St
             if hold.reason == Reason::TerminalError
                 && snapshot.memory.quarantine.get(id) == Some(&object.metadata.generation)
                 && object.status[APPLIED_PRIORITY].is_i64()
-                && !member.progress.moved =>
+                && !member.progress.rule.moved =>
         {
             State::Rejected
         }
@@ -143,20 +146,13 @@ pub(super) fn spec_priority(member: &Member) -> i64 {
 }
 
 /// Records the priority of a rule that is in sync. One with a position is not ordered among the others, and has none.
-pub(crate) fn record_priority(member: &Member, status: &mut Value) {
-    let Some(status) = status.as_object_mut().filter(|_| member.kind.shape.ruleset().is_some()) else {
-        return;
-    };
+pub(super) fn record_priority(member: &Member, status: &mut Value) {
+    let Some(status) = status.as_object_mut() else { return };
     if member.object.spec[POSITION].is_null() {
         status.insert(APPLIED_PRIORITY.to_owned(), json!(spec_priority(member)));
     } else {
         status.remove(APPLIED_PRIORITY);
     }
-}
-
-/// Returns true if these differences move the rule.
-pub(super) fn has_moved(why: &[FieldDiff]) -> bool {
-    why.iter().any(|diff| diff.field == POSITION)
 }
 
 /// Resolves `spec.position`, which must name a rule that no resource manages.
@@ -183,4 +179,9 @@ pub(super) fn anchor(snapshot: &Snapshot, member: &Member) -> Result<Option<Posi
             Err(Hold::new(Reason::PositionNotFound, message))
         }
     }
+}
+
+/// Returns the delay before the order is checked again, if this reconcile has moved a rule.
+pub(super) fn recheck(snapshot: &Snapshot) -> Option<Duration> {
+    snapshot.members.values().any(|member| member.progress.rule.moved).then_some(limits::ORDER_RECHECK)
 }

@@ -6,14 +6,13 @@ use kinds::Kind;
 use kinds::hooks::put;
 use serde_json::Value;
 
-use crate::model::act::FieldDiff;
+use crate::FieldDiff;
 
 /// The field name under which settings without a spec field are reported.
 const OTHER_SETTINGS: &str = "otherSettings";
 
 /// Returns the differences between two rules in canonical form. The result is empty exactly if they are equal.
-#[must_use]
-pub fn differences(kind: &Kind, live: &Value, desired: &Value) -> Vec<FieldDiff> {
+pub(super) fn differences(kind: &Kind, live: &Value, desired: &Value) -> Vec<FieldDiff> {
     if live == desired {
         return Vec::new();
     }

@@ -1,7 +1,6 @@
 //! Chooses the next step for one rule resource from the content of its rule. `arrange` adds the order.
 
-use cf_api::request::{Method, Request as Call};
-use jiff::Timestamp;
+use cf_api::request::Method;
 use kinds::hooks::rule::refs;
 use kinds::{Reason, names};
 use serde_json::{Value, json};
@@ -9,40 +8,31 @@ use serde_json::{Value, json};
 use super::adoption;
 use super::arrange::anchor;
 use super::difference::differences;
-use super::entry_point::text;
 use super::lists::ensure_filled;
 use super::request::Target;
-use crate::audit::resources::was_in_sync;
-use crate::decide::api_error::hold_from_fault;
-use crate::decide::deletion::release;
-use crate::decide::lifecycle::{await_create, take_back_create_intent};
-use crate::decide::patches::{clear_create_intent, prepare};
-use crate::decide::read_only;
-use crate::decide::update::ensure_update_applied;
-use crate::model::act::{FieldDiff, Proof, Write};
+use crate::model::api_error::hold_from_fault;
 use crate::model::context::{Context, Desired};
 use crate::model::create_intent::CreateIntent;
-use crate::model::hold::Hold;
+use crate::model::difference::ensure_update_applied;
+use crate::model::lag::recently_written;
+use crate::model::phase::text;
 use crate::model::policy;
-use crate::model::snapshot::{Member, Observed, Snapshot};
-use crate::model::step::{Planned, Step};
-use crate::model::unit::MemberId;
-use crate::observe::lag::recently_written;
+use crate::model::progress::Intent;
+use crate::model::step::{ApplyTask, DeleteTask, Step};
 use crate::ownership::claim::proof_of;
+use crate::ownership::creating::{await_create, take_back_create_intent};
 use crate::ownership::fingerprint::digest;
+use crate::ownership::patches::{clear_create_intent, prepare, release};
+use crate::ownership::read_only;
+use crate::ownership::synced::was_in_sync;
+use crate::{Hold, Member, MemberId, Observed, Proof, Snapshot, Write};
 
 /// The action of a failed read, worded to follow "cannot".
 pub(super) const READING: &str = "read the zone's rules";
 
 /// Returns the step that gives the member's rule the content of its spec.
-pub(crate) fn apply(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-    now: Timestamp,
-) -> Result<Step, Hold> {
+pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
+    let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
     let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
     let live = member.live.seen();
     if policy::is_observed(member) {
@@ -60,8 +50,8 @@ pub(crate) fn apply(
     let anchored = anchor(snapshot, member).map(drop);
     let Some(live) = live else {
         anchored?;
-        ensure_exclusive(snapshot, id, member, desired)?;
-        return create(snapshot, target, member, context, desired, now);
+        ensure_exclusive(task)?;
+        return create(task, target);
     };
     let canonical = (member.kind.hooks.canonical)(live, &context.parents);
     let why = differences(member.kind, &canonical, &desired.canonical);
@@ -72,7 +62,7 @@ pub(crate) fn apply(
     if !was_in_sync(member) {
         anchored?;
     }
-    ensure_exclusive(snapshot, id, member, desired)?;
+    ensure_exclusive(task)?;
     ensure_update_applied(member, &why)?;
     // A rule can always be switched off.
     if desired.canonical["enabled"] == true {
@@ -81,31 +71,22 @@ pub(crate) fn apply(
     ensure_due(member)?;
     let rule = with_ref(desired, text(live, "ref"));
     let call = target.rule(Method::Patch, member, live)?.body(rule.clone());
-    Ok(write(context, Write::Update(text(live, "id").to_owned(), rule), call, why, proof(member, live)))
+    Ok(Step::call(context, Write::Update(text(live, "id").to_owned(), rule), call, why, proof(member, live)))
 }
 
 /// Returns the step that deletes the member's rule, or removes its finalizer once nothing of it is left.
-pub(crate) fn delete(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &Member,
-    context: &Context<'_>,
-    now: Timestamp,
-) -> Result<Step, Hold> {
+pub(super) fn delete(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) -> Result<Step, Hold> {
+    let DeleteTask { snapshot, id, member, now } = *task;
+    let context = &context?;
     let Some(target) = target(snapshot, member, context)? else { return Ok(Step::Reading) };
     match &member.live {
         Observed::Seen(live, _) => {
             ensure_due(member)?;
             let call = target.rule(Method::Delete, member, live)?;
-            return Ok(write(
-                context,
-                Write::Delete(text(live, "id").to_owned()),
-                call,
-                Vec::new(),
-                proof(member, live),
-            ));
+            let write = Write::Delete(text(live, "id").to_owned());
+            return Ok(Step::call(context, write, call, Vec::new(), proof(member, live)));
         }
-        Observed::Absent(began) if !member.progress.deleted => {
+        Observed::Absent(began) if !member.progress.delete.done => {
             if let Some(intent) = CreateIntent::of(&member.object).filter(|intent| !intent.is_over(*began)) {
                 return await_create(member, &intent, now);
             }
@@ -123,14 +104,9 @@ pub(crate) fn delete(
     match snapshot.phase.entry_point.seen() {
         Some(emptied) if deletes_emptied && emptied.rules.is_empty() => {
             ensure_due(member)?;
-            let (id, call) = (emptied.id.clone(), target.delete_entry_point()?);
-            Ok(write(
-                context,
-                Write::DeleteEntryPoint(id.clone()),
-                call,
-                Vec::new(),
-                Proof::EmptyEntryPoint(id),
-            ))
+            let write = Write::DeleteEntryPoint(emptied.id.clone());
+            let proof = Proof::EmptyEntryPoint(emptied.id.clone());
+            Ok(Step::call(context, write, target.delete_entry_point()?, Vec::new(), proof))
         }
         _ => Ok(release(member)),
     }
@@ -151,7 +127,7 @@ fn target<'s>(
     context: &Context<'_>,
 ) -> Result<Option<Target<'s>>, Hold> {
     // The Zone may have got another ID since the member was queued.
-    let Some(target) = Target::of(snapshot).filter(|target| target.zone() == context.parent) else {
+    let Some(target) = Target::of(snapshot).filter(|target| target.zone == context.parent) else {
         return Err(Hold::new(Reason::APIError, "the Zone's ID has just changed, so kflare will retry"));
     };
     match &snapshot.phase.entry_point {
@@ -163,15 +139,9 @@ fn target<'s>(
 
 /// Writes the creating annotation, then plans the create on the next call. The ref identifies the rule in any case. The
 /// annotation makes a deletion wait for a create that got no response.
-fn create(
-    snapshot: &Snapshot,
-    target: Target<'_>,
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-    now: Timestamp,
-) -> Result<Step, Hold> {
-    if member.progress.created {
+fn create(task: &ApplyTask<'_>, target: Target<'_>) -> Result<Step, Hold> {
+    let ApplyTask { snapshot, member, context, desired, now, .. } = *task;
+    if member.progress.create.done {
         return Err(Hold::new(Reason::APIError, "Cloudflare accepted the rule but does not show it"));
     }
     if let Err(hold) = ensure_filled(snapshot, member) {
@@ -182,7 +152,7 @@ fn create(
         return take_back_create_intent(member).ok_or_else(|| hold.clone());
     }
     let [reference, _] = refs(member.kind.name, &member.object.key());
-    if member.progress.marked.is_none() {
+    if member.progress.create.intent == Intent::Unwritten {
         let intent = CreateIntent::for_create(format!("ref={reference}"), digest(&desired.canonical), now);
         let mut annotations = vec![(names::CREATING, json!(intent.to_string()))];
         // The new rule is created by kflare, even if the missing one that it replaces was adopted.
@@ -191,7 +161,7 @@ fn create(
     }
     let rule = with_ref(desired, &reference);
     let call = target.create(member, rule.clone())?;
-    Ok(write(context, Write::Create(rule), call, Vec::new(), Proof::NotNeeded))
+    Ok(Step::call(context, Write::Create(rule), call, Vec::new(), Proof::NotNeeded))
 }
 
 /// Keeps the failure that a member reports until its own retry is due. Otherwise every reconcile of a neighbour would
@@ -208,12 +178,8 @@ pub(super) fn ensure_due(member: &Member) -> Result<(), Hold> {
 }
 
 /// Fails if another rule has a value that only one rule may have, such as the managed ruleset that it deploys.
-fn ensure_exclusive(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &Member,
-    desired: &Desired,
-) -> Result<(), Hold> {
+fn ensure_exclusive(task: &ApplyTask<'_>) -> Result<(), Hold> {
+    let ApplyTask { snapshot, id, member, desired, .. } = *task;
     let Some(pointer) = member.kind.exclusive_value() else {
         return Ok(());
     };
@@ -249,14 +215,4 @@ pub(super) fn proof(member: &Member, rule: &Value) -> Proof {
         true => proof_of(member, text(rule, "id")),
         false => Proof::RuleRef(text(rule, "ref").to_owned()),
     }
-}
-
-pub(super) fn write(
-    context: &Context<'_>,
-    write: Write,
-    call: Call,
-    why: Vec<FieldDiff>,
-    proof: Proof,
-) -> Step {
-    Step::Cloudflare(context.cred.clone(), vec![Planned { write, call, batchable: false, why, proof }])
 }

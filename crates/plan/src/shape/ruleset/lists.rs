@@ -4,13 +4,11 @@
 use kinds::{Kind, Reason, Resource};
 
 use super::arrange::spec_priority;
-use crate::audit::resources::{SYNCED_HASH, was_in_sync};
 use crate::model::context::account_of;
 use crate::model::create_intent::CreateIntent;
-use crate::model::hold::Hold;
 use crate::model::policy;
-use crate::model::snapshot::{Member, Snapshot};
-use crate::model::unit::MemberId;
+use crate::ownership::synced::{SYNCED_HASH, was_in_sync};
+use crate::{Hold, Member, MemberId, Snapshot};
 
 /// Returns true for a list resource whose status shows neither its current items nor those of an earlier spec.
 #[must_use]

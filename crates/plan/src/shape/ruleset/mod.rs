@@ -15,20 +15,39 @@
 mod adoption;
 mod arrange;
 mod difference;
-mod entry_point;
 mod lifecycle;
 mod lists;
 mod observe;
-pub(crate) mod order;
+mod order;
 mod predict;
 mod request;
 
-pub(crate) use self::arrange::{arrange, first_write, record_priority};
-pub use self::difference::differences;
-pub use self::entry_point::{EntryPoint, ListedRule, Phase};
-pub(crate) use self::lifecycle::{apply, delete};
+use crate::model::phase::EntryPoint;
+use crate::shape::{Driver, object};
+
 pub use self::lists::lacks_first_items;
-pub(crate) use self::observe::{absorb, fold, needs_entry_point, read};
-pub(crate) use self::predict::predict;
-pub(crate) use self::request::ENTRY_POINT;
 pub use self::request::{POSITION, validation_request};
+
+pub(super) const DRIVER: Driver = Driver {
+    reads: |snapshot| observe::read(snapshot).into_iter().collect(),
+    needs_read: |snapshot, member, _| observe::needs_entry_point(snapshot, member),
+    is_readable: |_, _| true,
+    fold: observe::fold,
+    apply: lifecycle::apply,
+    delete: lifecycle::delete,
+    arrange: arrange::arrange,
+    concurrent: arrange::first_write,
+    absorb: observe::absorb,
+    // A rule is assigned to its member when the phase is read.
+    claimed: |_| (),
+    record: arrange::record_priority,
+    recheck: arrange::recheck,
+    predict: predict::predict,
+    created: |entry_point, rule| entry_point["rules"].as_array()?.iter().find(|it| it["ref"] == rule["ref"]),
+    differences: |kind, _, desired, live, parents| {
+        difference::differences(kind, &(kind.hooks.canonical)(live, parents), &desired.canonical)
+    },
+    lists: request::per_phase,
+    objects_in: |_, entry_point| Some(EntryPoint::parse(entry_point)?.rules),
+    ..object::DRIVER
+};

@@ -9,35 +9,33 @@ use kinds::hooks::rule::refs;
 use serde_json::{Value, json};
 
 use super::adoption;
-use super::arrange::has_moved;
-use super::entry_point::{EntryPoint, text};
 use super::lifecycle::READING;
 use super::request::{POSITION, Target};
-use crate::decide::api_error::hold_from_rejected_write;
-use crate::model::act::{Act, Outcome, Part, Reply, Request, Write};
-use crate::model::hold::Hold;
-use crate::model::read::{Read, ReadResponse, ReadTarget};
+use crate::model::act::Part;
+use crate::model::api_error::{call_of, hold_from_rejected_write};
+use crate::model::phase::{EntryPoint, text};
+use crate::model::read::{ReadTarget, unexpected_response};
 use crate::model::request::reading_context;
-use crate::model::snapshot::{Member, Observed, ReadFault, Snapshot};
-use crate::model::unit::MemberId;
-use crate::observe::absorb::unanswered;
-use crate::observe::fold::{shared_read_failed, unexpected_response};
-use crate::observe::read::is_idle;
-use crate::observe::rejection::refused;
+use crate::model::snapshot::ReadFault;
+use crate::shape::object::rejection::{refused, unanswered};
+use crate::shape::reading::{is_idle, shared_read_failed};
+use crate::{
+    Act, Hold, Member, MemberId, Observed, Outcome, Read, ReadResponse, Reply, Request, Snapshot, Write,
+};
 
 /// The errors for a ref that exists and for an entry point that exists. kflare creates only what its read did not show,
 /// so these mean that the read is outdated.
 const ALREADY_EXISTS: [i64; 2] = [20023, 20217];
 
 /// Returns the read of the entry point, if it is unread and a member needs it.
-pub(crate) fn read(snapshot: &Snapshot) -> Option<Read> {
+pub(super) fn read(snapshot: &Snapshot) -> Option<Read> {
     let target = Target::of(snapshot).filter(|_| matches!(snapshot.phase.entry_point, Observed::Unread))?;
     let is_doubted = |id| snapshot.phase.doubted.as_ref().is_some_and(|(doubted, _)| doubted == id);
     let readers =
         snapshot.members.iter().filter(|(id, member)| needs_entry_point(snapshot, member) || is_doubted(*id));
     let context = readers
         .filter_map(|(_, member)| reading_context(member).ok())
-        .find(|context| context.parent == target.zone() && !snapshot.refused.contains(context.cred))?;
+        .find(|context| context.parent == target.zone && !snapshot.refused.contains(context.cred))?;
     Some(Read {
         cred: context.cred.clone(),
         members: snapshot.members.keys().cloned().collect(),
@@ -49,13 +47,13 @@ pub(crate) fn read(snapshot: &Snapshot) -> Option<Read> {
 }
 
 /// Returns true if the member's next step depends on the entry point.
-pub(crate) fn needs_entry_point(snapshot: &Snapshot, member: &Member) -> bool {
+pub(super) fn needs_entry_point(snapshot: &Snapshot, member: &Member) -> bool {
     let is_released = member.object.is_deleting() && !member.object.has_finalizer();
-    member.kind.shape.ruleset().is_some() && !is_idle(snapshot, member) && !is_released
+    !is_idle(snapshot, member) && !is_released
 }
 
 /// Applies the response to the read of the entry point.
-pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: Timestamp) {
+pub(super) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: Timestamp) {
     let entry_point = match answer {
         ReadResponse::One(ruleset) => EntryPoint::parse(ruleset).map(Some).ok_or_else(unexpected_response),
         ReadResponse::Many { .. } => Err(unexpected_response()),
@@ -79,7 +77,7 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, b
     if let Some((id, _)) = doubted.filter(|(_, planned_from)| *planned_from != revision)
         && let Some(member) = snapshot.members.get_mut(&id)
     {
-        (member.progress.hold, member.progress.create_rejected) = (None, false);
+        (member.progress.hold, member.progress.rejected) = (None, None);
         snapshot.memory.quarantine.remove(&id);
     }
     show(snapshot, entry_point, began);
@@ -120,10 +118,10 @@ fn show(snapshot: &mut Snapshot, mut entry_point: Option<EntryPoint>, at: Timest
 }
 
 /// Applies the outcome of a write to a rule or to the entry point.
-pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
+pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
     let (Request::Cloudflare { call, .. }, [part]) = (&act.request, act.parts.as_slice()) else { return };
     if let (Write::Move(_), Some(member)) = (&part.write, snapshot.members.get_mut(&part.member)) {
-        member.progress.moved = true;
+        member.progress.rule.moved = true;
     }
     match outcome {
         Outcome::Done(Reply::Cloudflare(result)) => written(snapshot, part, result, now),
@@ -150,10 +148,10 @@ const fn is_deletion(write: &Write) -> bool {
 fn written(snapshot: &mut Snapshot, part: &Part, result: Value, now: Timestamp) {
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     snapshot.memory.written.insert(part.member.clone(), now);
-    member.progress.moved |= has_moved(&part.why);
-    member.progress.updated.extend(part.why.iter().map(|diff| diff.field));
-    member.progress.created |= matches!(part.write, Write::Create(_));
-    member.progress.deleted |= is_deletion(&part.write);
+    member.progress.rule.moved |= part.why.iter().any(|diff| diff.field == POSITION);
+    member.progress.update.fields.extend(part.why.iter().map(|diff| diff.field));
+    member.progress.create.done |= matches!(part.write, Write::Create(_));
+    member.progress.delete.done |= is_deletion(&part.write);
     match &part.write {
         Write::DeleteEntryPoint(_) => return show(snapshot, None, now),
         Write::Delete(id) => drop(snapshot.phase.deleted.insert(id.clone())),
@@ -178,7 +176,7 @@ fn rejected(snapshot: &mut Snapshot, part: &Part, error: &ApiError, has_position
         || ALREADY_EXISTS.iter().any(|code| error.has_code(*code))
         || is_invalid && matches!(part.write, Write::Move(_));
     let may_be_outdated = is_outdated || is_invalid && has_position && !error.exceeds_quota();
-    if may_be_outdated && !std::mem::replace(&mut member.progress.update_missed, true) {
+    if may_be_outdated && !std::mem::replace(&mut member.progress.rule.read_again, true) {
         let revision = snapshot.phase.entry_point.seen().map(EntryPoint::revision);
         snapshot.phase.doubted = Some((part.member.clone(), revision));
         snapshot.phase.entry_point = Observed::Unread;
@@ -188,7 +186,7 @@ fn rejected(snapshot: &mut Snapshot, part: &Part, error: &ApiError, has_position
     if is_outdated {
         let hold = hold_from_rejected_write(member, part, error, None);
         member.progress.hold = Some(Hold { reason: Reason::APIError, ..hold });
-        member.progress.create_rejected = matches!(part.write, Write::Create(_));
+        member.progress.rejected = call_of(&part.write);
         return;
     }
     refused(snapshot, part, error, 1);

@@ -4,16 +4,15 @@ use cf_api::request::Request as Call;
 use serde_json::{Value, json};
 
 use super::request::POSITION;
-use crate::model::act::{Part, Write};
-use crate::model::snapshot::Snapshot;
-use crate::predict::placeholder_id;
+use crate::model::act::Part;
+use crate::{Snapshot, Write};
 
 /// Returns Cloudflare's response to a write, if it accepts it.
-pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call) -> Value {
+pub(super) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &str) -> Value {
     let mut rules = snapshot.phase.rules().to_vec();
     let find = |rules: &[Value], id: &Value| rules.iter().position(|rule| rule["id"] == *id);
     let (id, rule) = match &part.write {
-        Write::Create(rule) => (json!(placeholder_id(&part.member)), Some(rule.clone())),
+        Write::Create(rule) => (json!(new_id), Some(rule.clone())),
         Write::Update(id, rule) => (json!(id), Some(rule.clone())),
         Write::Move(id) => (json!(id), find(&rules, &json!(id)).map(|index| rules[index].clone())),
         Write::Delete(id) => (json!(id), None),
@@ -29,7 +28,7 @@ pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call) -> Value {
     }
     let (id, version) = match snapshot.phase.entry_point.seen() {
         Some(entry_point) => entry_point.revision(),
-        None => (placeholder_id(&part.member), 0),
+        None => (new_id.to_owned(), 0),
     };
     json!({"id": id, "version": version.saturating_add(1).to_string(), "rules": rules})
 }

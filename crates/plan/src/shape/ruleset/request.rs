@@ -3,17 +3,14 @@
 use cf_api::request::{Method, Request as Call};
 use serde_json::{Value, json};
 
-use super::entry_point::text;
-use crate::decide::lifecycle::unusable_id;
-use crate::model::act::{Act, Request, Write};
-use crate::model::hold::Hold;
-use crate::model::request::is_placeholder_id;
-use crate::model::snapshot::{Member, Snapshot};
-use crate::model::unit::UnitKey;
+use crate::model::phase::text;
+use crate::model::request::{is_placeholder_id, unusable_id};
+use crate::shape::inventory::ObjectList;
+use crate::{Act, Hold, Member, Request, Snapshot, UnitKey, Write};
 
 const RULESETS: &str = "/zones/{parent}/rulesets";
 const RULESET: &str = "/zones/{parent}/rulesets/{ruleset}";
-pub(crate) const ENTRY_POINT: &str = "/zones/{parent}/rulesets/phases/{phase}/entrypoint";
+const ENTRY_POINT: &str = "/zones/{parent}/rulesets/phases/{phase}/entrypoint";
 
 /// The name that the dashboard gives to an entry point.
 const ENTRY_POINT_NAME: &str = "default";
@@ -24,7 +21,7 @@ pub const POSITION: &str = "position";
 /// The zone and phase of a unit, and the ID of their entry point if it exists.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Target<'s> {
-    zone: &'s str,
+    pub(super) zone: &'s str,
     phase: &'s str,
     ruleset: Option<&'s str>,
 }
@@ -35,10 +32,6 @@ impl<'s> Target<'s> {
         let UnitKey::Phase { zone, phase, .. } = &snapshot.unit else { return None };
         let ruleset = snapshot.phase.entry_point.seen().map(|entry_point| entry_point.id.as_str());
         Some(Self { zone, phase, ruleset })
-    }
-
-    pub(super) const fn zone(self) -> &'s str {
-        self.zone
     }
 
     pub(super) fn read(self) -> Result<Call, Hold> {
@@ -94,4 +87,15 @@ pub fn validation_request(snapshot: &Snapshot, act: &Act) -> Option<Act> {
     };
     let request = Request::Cloudflare { cred: cred.clone(), call: call.query("dry_run", "true") };
     Some(Act { request, parts: act.parts.clone(), send_by: None })
+}
+
+/// Returns the list of the rules in each phase of a kind.
+pub(super) fn per_phase(all: ObjectList) -> Vec<ObjectList> {
+    let Some(ruleset) = all.kind.shape.ruleset() else { return Vec::new() };
+    let of_phase = |(value, phase): &(&str, &str)| {
+        let mut list = all.in_document(ENTRY_POINT, phase);
+        list.fields.extend(ruleset.phase_field.map(|field| (field.to_owned(), json!(value))));
+        list
+    };
+    ruleset.phases.iter().map(of_phase).collect()
 }

@@ -7,17 +7,13 @@ use cf_api::error::{ApiError, Class as ErrorClass};
 use jiff::Timestamp;
 use kinds::Reason;
 
-use crate::decide::api_error::{call_of, error_rule, hold_from_rejected_write, suggested_fix};
-use crate::decide::batch;
-use crate::decide::rename::changes_key;
-use crate::decide::update::is_posted;
-use crate::limits;
-use crate::model::act::{Part, Write};
-use crate::model::hold::Hold;
+use super::rename::changes_key;
+use super::update::is_posted;
+use crate::model::act::Part;
+use crate::model::api_error::{call_of, doing, error_rule, hold_from_rejected_write, suggested_fix};
 use crate::model::request::reading_context;
-use crate::model::snapshot::{Member, Observed, Snapshot};
-use crate::observe::absorb::deleted;
-use crate::observe::lag;
+use crate::model::{batch, lag};
+use crate::{Hold, Member, Observed, Outcome, Snapshot, Write, limits};
 
 /// Applies the error to one part of a request that had `parts` parts.
 pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, parts: usize) {
@@ -29,8 +25,7 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
         return;
     }
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
-    member.progress.create_rejected = matches!(part.write, Write::Create(_)) && !error.may_have_happened();
-    member.progress.delete_rejected = matches!(part.write, Write::Delete(_)) && !error.may_have_happened();
+    member.progress.rejected = call_of(&part.write).filter(|_| !error.may_have_happened());
     if error.may_have_happened() {
         lag::record_unknown_create(&mut snapshot.unanswered, member, part);
         lag::record_applied_fields(&mut snapshot.memory, member, part, false);
@@ -39,18 +34,18 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
     let exists = rule.map_or(class == ErrorClass::AlreadyExists, |rule| rule.reason == Reason::AlreadyExists);
     match (&part.write, class) {
         (Write::Update(..), _) if needs_other_method(member, part, class) => {
-            member.progress.wrong_method = Some(hold_from_rejected_write(member, part, error, None));
+            member.progress.update.wrong_method = Some(hold_from_rejected_write(member, part, error, None));
         }
         // The first method was the right one, so its error is the one to report.
-        (Write::Update(..), ErrorClass::NotFound) if member.progress.wrong_method.is_some() => {
-            member.progress.hold = member.progress.wrong_method.clone();
+        (Write::Update(..), ErrorClass::NotFound) if member.progress.update.wrong_method.is_some() => {
+            member.progress.hold = member.progress.update.wrong_method.clone();
         }
-        (Write::Create(_), _) if exists && member.progress.exists.is_none() => {
-            member.progress.exists = Some(error.text());
+        (Write::Create(_), _) if exists && member.progress.create.exists.is_none() => {
+            member.progress.create.exists = Some(error.text());
             member.found = Observed::Unread;
         }
         (Write::Update(..), _) if exists && is_to_another_key(member) => {
-            member.progress.rename_rejected = Some(error.text());
+            member.progress.update.rename_rejected = Some(error.text());
             member.found = Observed::Unread;
         }
         _ if rule.is_some() => {
@@ -62,19 +57,19 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
         (Write::Delete(external), ErrorClass::NotFound) => deleted(member, external, Timestamp::UNIX_EPOCH),
         (Write::Delete(_), _)
             if error.doubts_identifier()
-                && member.progress.hidden.is_none()
+                && member.progress.delete.hidden.is_none()
                 && member.kind.routes.absent_is_forbidden =>
         {
-            member.progress.hidden =
+            member.progress.delete.hidden =
                 Some(hold_from_rejected_write(member, part, error, Some(&suggested_fix())));
             member.found = Observed::Unread;
         }
         // Either the object or its blocker no longer exists. The delete that follows shows which.
-        (Write::BeforeDelete(..), ErrorClass::NotFound) => member.progress.cleared = true,
+        (Write::BeforeDelete(..), ErrorClass::NotFound) => member.progress.delete.cleared = true,
         // If the object can still be read, repeating the update at once would only use up the rate limit.
         (Write::Update(..), ErrorClass::NotFound) => {
             let hold = hold_from_rejected_write(member, part, error, None);
-            member.progress.missed_update = Some(Hold { reason: Reason::APIError, ..hold });
+            member.progress.update.missed = Some(Hold { reason: Reason::APIError, ..hold });
             member.live = Observed::Unread;
         }
         _ => {
@@ -92,7 +87,7 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
 fn needs_other_method(member: &Member, part: &Part, class: ErrorClass) -> bool {
     let own_call = part.why.first().and_then(|diff| Some((member.kind.field(diff.field)?.own_call?, diff)));
     let Some((route, diff)) = own_call.filter(|(route, _)| route.first_by_post) else { return false };
-    member.progress.wrong_method.is_none()
+    member.progress.update.wrong_method.is_none()
         && match is_posted(member, &route, diff) {
             true => matches!(class, ErrorClass::Invalid | ErrorClass::AlreadyExists),
             false => class == ErrorClass::NotFound,
@@ -133,4 +128,38 @@ fn poll_interval_for(part: &Part, error: &ApiError) -> Option<Duration> {
 fn awaited(member: &Member, write: &Write) -> Option<&'static str> {
     let desired = member.desired.get()?.as_ref().ok().filter(|_| matches!(write, Write::Create(_)))?;
     (member.kind.hooks.awaits)(&desired.canonical)
+}
+
+/// Records the deletion of an object, which is either the member's own or a duplicate from a delayed create.
+pub(super) fn deleted(member: &mut Member, external: &str, now: Timestamp) {
+    if let Observed::Seen(found, _) = &mut member.found {
+        found.retain(|object| member.kind.id_of(object) != Some(external));
+    }
+    let own = member.kind.external_id(&member.object) == Some(external);
+    if own {
+        member.live = Observed::Absent(now);
+    }
+    if member.object.is_deleting() {
+        member.progress.delete.done = true;
+    }
+}
+
+/// Applies the outcome of a write that got no response.
+pub(crate) fn unanswered(snapshot: &mut Snapshot, part: &Part, outcome: &Outcome, now: Timestamp) {
+    let Some(member) = snapshot.members.get_mut(&part.member) else { return };
+    let doing = doing(member, &part.write);
+    let hold = match outcome {
+        Outcome::NotSent(cause) => {
+            member.progress.rejected = call_of(&part.write);
+            Hold::from_cause(cause, &doing)
+        }
+        Outcome::Unknown(cause) => {
+            snapshot.memory.written.insert(part.member.clone(), now);
+            lag::record_unknown_create(&mut snapshot.unanswered, member, part);
+            lag::record_applied_fields(&mut snapshot.memory, member, part, false);
+            Hold::from_cause(cause, &doing)
+        }
+        _ => Hold::new(Reason::InternalError, "the response does not match the request"),
+    };
+    member.progress.hold = Some(hold);
 }

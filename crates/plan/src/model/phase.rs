@@ -95,6 +95,6 @@ impl Phase {
 }
 
 /// Returns a string member of an object, or an empty string.
-pub(super) fn text<'v>(object: &'v Value, name: &str) -> &'v str {
+pub(crate) fn text<'v>(object: &'v Value, name: &str) -> &'v str {
     object[name].as_str().unwrap_or_default()
 }

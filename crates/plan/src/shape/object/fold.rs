@@ -1,27 +1,24 @@
 //! Applies the response to a Cloudflare read to the snapshot. After a failed read, the object's state is unknown; it is
 //! never treated as absent.
 
-use cf_api::error::{ApiError, Class as ErrorClass};
+use cf_api::error::Class as ErrorClass;
 use jiff::Timestamp;
 use kinds::names;
 use serde_json::Value;
 
-use crate::decide::api_error::hold_from_fault;
-use crate::decide::quota;
-use crate::model::context;
+use super::listing::{self, exists};
+use super::sub_resource;
 use crate::model::create_intent::CreateIntent;
-use crate::model::read::{Read, ReadResponse, ReadTarget};
+use crate::model::read::{ReadTarget, unexpected_response};
 use crate::model::request::{full_key, is_below, loose_key, reading_context};
-use crate::model::snapshot::{Member, Observed, ReadFault, Snapshot};
-use crate::model::unit::MemberId;
-use crate::observe::lag;
-use crate::observe::listing::{self, exists};
-use crate::observe::read::{Need, need};
+use crate::model::snapshot::ReadFault;
+use crate::model::{context, lag};
 use crate::ownership::issued_secret;
-use crate::shape::{ruleset, sub_resource, switches};
+use crate::shape::switches;
+use crate::{Member, Observed, Read, ReadResponse, Snapshot};
 
 /// Updates the snapshot with the response to a read that started at `began`.
-pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, began: Timestamp) {
+pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, began: Timestamp) {
     if let (ReadResponse::One(response), [id]) = (&mut answer, read.members.as_slice())
         && let Some(member) = snapshot.members.get(id)
     {
@@ -29,11 +26,6 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, bega
     }
     match read.what {
         ReadTarget::List => listing::fold_list(snapshot, read, answer, began),
-        ReadTarget::Usage => quota::fold(snapshot, read, &answer, began),
-        ReadTarget::Losses => {
-            snapshot.deletions.responses.insert((read.cred.clone(), read.request.uri()), answer);
-        }
-        ReadTarget::EntryPoint => ruleset::fold(snapshot, read, answer, began),
         ReadTarget::Item => {
             each(snapshot, read, |member| {
                 let asked = member.external_id().or(member.object.annotation(names::ADOPT_ID));
@@ -43,7 +35,7 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, bega
         }
         ReadTarget::Recorded => {
             each(snapshot, read, |member| {
-                let asked = member.object.status_str(member.kind.identity.status);
+                let asked = member.recorded_id();
                 member.recorded = item_seen(member, asked, &answer, began);
             });
         }
@@ -67,6 +59,7 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, bega
         ReadTarget::Lookup => {
             each(snapshot, read, |member| member.found = lookup_seen(member, &answer, began))
         }
+        _ => {}
     }
 }
 
@@ -76,12 +69,6 @@ fn each(snapshot: &mut Snapshot, read: &Read, change: impl Fn(&mut Member)) {
             change(member);
         }
     }
-}
-
-/// The error for a response that has an unexpected shape.
-#[must_use]
-pub fn unexpected_response() -> ReadFault {
-    ReadFault::Api(ApiError::new(200, Vec::new()))
 }
 
 fn detail_seen(answer: &ReadResponse, began: Timestamp) -> Observed<Value> {
@@ -105,8 +92,7 @@ fn item_seen(
     let is_list = member.kind.routes.read_by_list;
     match answer {
         ReadResponse::Many { items, one_page } if is_list => {
-            let is_it =
-                |item: &Value| item.pointer(member.kind.identity.wire).and_then(Value::as_str) == asked;
+            let is_it = |item: &Value| member.kind.id_of(item) == asked;
             match items.iter().find(is_it) {
                 Some(item) => Observed::Seen(item, began),
                 None if *one_page => Observed::Absent(began),
@@ -114,18 +100,12 @@ fn item_seen(
             }
         }
         ReadResponse::Failed(fault) if is_list => Observed::Failed(fault.clone()),
-        ReadResponse::One(value) if value.pointer(member.kind.identity.wire).is_some() => {
-            if exists(member.kind, value) {
-                Observed::Seen(value.clone(), began)
-            } else {
-                Observed::Absent(began)
-            }
+        ReadResponse::One(value) if value.pointer(member.kind.identity.wire).is_none() => {
+            Observed::Failed(unexpected_response())
         }
-        ReadResponse::One(_) | ReadResponse::Many { .. } => Observed::Failed(unexpected_response()),
-        ReadResponse::Failed(ReadFault::Api(error)) if error.class() == ErrorClass::NotFound => {
-            Observed::Absent(began)
-        }
-        ReadResponse::Failed(fault) => Observed::Failed(fault.clone()),
+        ReadResponse::Many { .. } => Observed::Failed(unexpected_response()),
+        ReadResponse::One(value) if !exists(member.kind, value) => Observed::Absent(began),
+        ReadResponse::One(_) | ReadResponse::Failed(_) => detail_seen(answer, began),
     }
 }
 
@@ -140,20 +120,20 @@ fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Obse
         ReadResponse::Many { items, .. } => {
             let Ok(context) = reading_context(member) else { return Observed::Unread };
             let desired = context::desired(member, &context).ok();
-            let mark = CreateIntent::of(&member.object);
+            let intent = CreateIntent::of(&member.object);
             let former = desired.and_then(|desired| CreateIntent::former_key(member, desired));
-            let is_wanted = |item: &Value| match (desired, &mark) {
+            let is_wanted = |item: &Value| match (desired, &intent) {
                 (Some(desired), _) => {
                     let key = loose_key(member, item, &context.parents);
                     key == desired.loose_key || Some(key) == former
                 }
-                (None, Some(mark)) => full_key(member, item, &context.parents) == mark.key,
+                (None, Some(intent)) => full_key(member, item, &context.parents) == intent.key,
                 (None, None) => true,
             };
             let matching: Vec<Value> = items
                 .iter()
                 .filter(|item| exists(member.kind, item))
-                .filter(|item| is_below(member, item, context.parent) && is_wanted(item))
+                .filter(|item| is_below(member.kind, item, context.parent) && is_wanted(item))
                 .collect();
             if matching.is_empty() { Observed::Absent(began) } else { Observed::Seen(matching, began) }
         }
@@ -167,34 +147,5 @@ fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Obse
         }
         ReadResponse::One(_) => Observed::Failed(unexpected_response()),
         ReadResponse::Failed(fault) => Observed::Failed(fault.clone()),
-    }
-}
-
-/// Handles a failed read of the shared list or entry point. If Cloudflare rejected the token, only the members that use
-/// that token get a hold, and the read is retried with the next token. Any other failure puts a hold on all members
-/// that need the result. Members that are paused, waiting, or can be released without the result are unaffected.
-pub(crate) fn shared_read_failed(snapshot: &mut Snapshot, read: &Read, fault: &ReadFault, doing: &str) {
-    let refused = matches!(fault, ReadFault::Api(error)
-        if matches!(error.class(), ErrorClass::Unauthorized | ErrorClass::Forbidden) || error.doubts_identifier());
-    if refused {
-        snapshot.refused.insert(read.cred.clone());
-    } else if read.what == ReadTarget::EntryPoint {
-        snapshot.phase.entry_point = Observed::Failed(fault.clone());
-    } else {
-        snapshot.listing = Observed::Failed(fault.clone());
-    }
-    let needs = |member: &Member| {
-        let context = reading_context(member).ok().filter(|context| !refused || *context.cred == read.cred);
-        context.is_some_and(|context| {
-            ruleset::needs_entry_point(snapshot, member) || need(snapshot, member, &context) != Need::Nothing
-        })
-    };
-    let concerned: Vec<MemberId> =
-        snapshot.members.iter().filter(|(_, member)| needs(member)).map(|(id, _)| id.clone()).collect();
-    for id in concerned {
-        if let Some(member) = snapshot.members.get_mut(&id) {
-            let hold = hold_from_fault(member, fault, doing);
-            member.progress.hold.get_or_insert(hold);
-        }
     }
 }

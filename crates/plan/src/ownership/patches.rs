@@ -6,13 +6,14 @@
 use kinds::names;
 use serde_json::{Value, json};
 
-use crate::model::act::{Patch, Target, Write};
+use crate::model::act::Target;
 use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
 use crate::model::policy;
-use crate::model::snapshot::{IntentOrigin, Member};
+use crate::model::progress::Intent;
 use crate::model::step::Step;
 use crate::ownership::claim::awaits_status;
+use crate::{Member, Patch, Write};
 
 /// Builds the conditional patch that precedes a create: adds the finalizer and sets the given annotations, and the
 /// label if the resource already has it.
@@ -58,10 +59,11 @@ pub(crate) fn claim(member: &Member, desired: &Desired, external: &str) -> Step 
     }
     // Keep the creating annotation if an earlier attempt could still produce a duplicate. That is ruled out if
     // Cloudflare rejects duplicates, or if this reconcile sent the first attempt and got a response.
-    let may_duplicate = !desired.rejects_duplicates && member.progress.marked != Some(IntentOrigin::First);
-    let keeps_mark = may_duplicate || member.kind.identity.label.is_some() && awaits_status(member, external);
+    let may_duplicate = !desired.rejects_duplicates && member.progress.create.intent != Intent::First;
+    let keeps_intent =
+        may_duplicate || member.kind.identity.label.is_some() && awaits_status(member, external);
     let mut body = json!({"metadata": {}});
-    if CreateIntent::of(&member.object).is_some() && !keeps_mark {
+    if CreateIntent::of(&member.object).is_some() && !keeps_intent {
         body["metadata"]["annotations"][names::CREATING] = Value::Null;
     }
     // The status records an adoption, but the annotation was lost, for example when the manifest was replaced.
@@ -103,10 +105,10 @@ pub(crate) fn observe(member: &Member, external: Option<&str>, is_adopted: bool)
 }
 
 /// Builds the patch that rewrites the creating annotation, to correct its expiry time.
-pub(crate) fn renew_create_intent(member: &Member, mark: &CreateIntent) -> Step {
+pub(crate) fn renew_create_intent(member: &Member, intent: &CreateIntent) -> Step {
     let body = json!({"metadata": {
         "resourceVersion": member.object.metadata.resource_version,
-        "annotations": {names::CREATING: mark.to_string()},
+        "annotations": {names::CREATING: intent.to_string()},
     }});
     Step::Kubernetes(Write::UpdateAnnotations, patch(member, body))
 }
@@ -129,4 +131,33 @@ fn add_finalizer(member: &Member, body: &mut Value) {
 pub(crate) fn patch(member: &Member, mut body: Value) -> Patch {
     body["metadata"]["uid"] = Value::String(member.object.metadata.uid.clone());
     Patch::merge(Target::Kind(member.kind.name), member.object.key(), body)
+}
+
+/// Writes the deleting annotation before the delete is sent.
+///
+/// For some kinds Cloudflare answers 403 for an object that has been deleted. After a restart, only this annotation
+/// lets kflare tell that response from a missing permission.
+pub(crate) fn annotate_deleting(member: &Member, external: &str) -> Step {
+    let body = json!({"metadata": {
+        "resourceVersion": member.object.metadata.resource_version,
+        "annotations": {names::DELETING: external},
+    }});
+    Step::Kubernetes(Write::AnnotateDeleting, patch(member, body))
+}
+
+pub(crate) fn clear_deleting(member: &Member) -> Step {
+    let body = json!({"metadata": {"annotations": {names::DELETING: null}}});
+    Step::Kubernetes(Write::UpdateAnnotations, patch(member, body))
+}
+
+/// Removes kflare's finalizer. The patch is conditional on `resourceVersion`, because a merge patch replaces the whole
+/// list.
+pub(crate) fn release(member: &Member) -> Step {
+    let others: Vec<&String> =
+        member.object.metadata.finalizers.iter().filter(|finalizer| *finalizer != names::FINALIZER).collect();
+    let body = json!({"metadata": {
+        "resourceVersion": member.object.metadata.resource_version,
+        "finalizers": if others.is_empty() { Value::Null } else { json!(others) },
+    }});
+    Step::Kubernetes(Write::Release, patch(member, body))
 }

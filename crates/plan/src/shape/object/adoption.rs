@@ -8,21 +8,19 @@ use kinds::table::IdFormat;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use crate::decide::api_error::hold_from_fault;
-use crate::decide::lifecycle::{conflict, ensure_no_conflict};
-use crate::decide::patches::adopt;
-use crate::decide::read_only;
-use crate::inventory::id_of;
-use crate::model::context::{Context, Desired};
-use crate::model::hold::Hold;
+use crate::model::api_error::hold_from_fault;
+use crate::model::lag;
 use crate::model::policy::{self, Adoption};
+use crate::model::progress::Intent;
 use crate::model::request::{full_key, is_below, is_id_of, loose_key};
-use crate::model::snapshot::{IntentOrigin, Member, Observed, ReadFault, Snapshot, holder};
-use crate::model::step::Step;
-use crate::model::unit::MemberId;
-use crate::observe::lag;
+use crate::model::snapshot::ReadFault;
+use crate::model::step::{ApplyTask, Step};
+use crate::ownership::claim::{conflict, ensure_no_conflict};
+use crate::ownership::patches::adopt;
+use crate::ownership::read_only;
 use crate::shape::singleton;
 use crate::shape::switches::is_switches;
+use crate::{Hold, Member, MemberId, Observed, Snapshot};
 
 /// Returns a sample Cloudflare ID for error messages.
 const fn id_example(format: IdFormat) -> &'static str {
@@ -35,38 +33,24 @@ const fn id_example(format: IdFormat) -> &'static str {
 
 /// Returns the ID recorded in the status, if that object is among `candidates` and no other resource claims it. This
 /// recovers the object after a user changed the ID label to an ID that does not exist.
-pub(crate) fn recorded<'m>(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &'m Member,
-    candidates: &[Value],
-) -> Option<&'m str> {
-    let external = member.object.status_str(member.kind.identity.status)?;
-    let wire = member.kind.identity.wire;
-    let is_it = |object: &Value| object.pointer(wire).and_then(Value::as_str) == Some(external);
-    let is_free = || ensure_no_conflict(snapshot, id, external).is_ok();
-    (candidates.iter().any(is_it) && is_free()).then_some(external)
+pub(crate) fn recorded<'t>(task: &ApplyTask<'t>, candidates: &[Value]) -> Option<&'t str> {
+    let ApplyTask { snapshot, id, member, .. } = *task;
+    let external = member.recorded_id()?;
+    let is_found = candidates.iter().any(|object| member.kind.id_of(object) == Some(external));
+    (is_found && ensure_no_conflict(snapshot, id, external).is_ok()).then_some(external)
 }
 
 /// Applies the adoption policy to the objects that match the member's key. Returns `None` if the member should create a
 /// new object.
-pub(crate) fn take_over(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-    candidates: &[Value],
-) -> Result<Option<Step>, Hold> {
+pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Option<Step>, Hold> {
+    let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
     let key_of = |object: &Value| full_key(member, object, &context.parents);
     let claimant = |object: &Value| {
-        let external = object.pointer(member.kind.identity.wire).and_then(Value::as_str)?;
-        let claims = member.kind.identity.claims.then_some(&snapshot.claims)?;
-        claims.get(external).and_then(|claims| holder(claims)).filter(|other| *other != id)
+        snapshot.other_holder(id, member.kind.id_of(object)?).filter(|_| member.kind.identity.claims)
     };
     let adopt_id = member.object.annotation(names::ADOPT_ID);
     // Where Cloudflare has several objects with one key, each may be adopted by its ID.
-    let is_named = |object: &Value| adopt_id == Some(id_of(member.kind, object));
+    let is_named = |object: &Value| adopt_id == Some(member.kind.id_of(object).unwrap_or_default());
     let mut equal = candidates.iter().filter(|object| key_of(object) == desired.key);
     if let Some(other) = equal.clone().find_map(claimant).filter(|_| !equal.any(is_named)) {
         return Err(conflict(snapshot, id, other));
@@ -91,14 +75,14 @@ pub(crate) fn take_over(
     }
     let step = if let Some(external) = adopt_id.filter(|_| !member.kind.traits().is_part_of_parent) {
         ensure_no_conflict(snapshot, id, external)?;
-        adopt_named(member, context, desired, external, adoption)?
+        adopt_named(task, external, adoption)?
     } else {
         let free: Vec<&Value> = candidates.iter().filter(|object| claimant(object).is_none()).collect();
-        if free.is_empty() && member.progress.exists.is_some() {
+        if free.is_empty() && member.progress.create.exists.is_some() {
             wait_for_read_lag(snapshot, id, member)?;
         }
-        let step = adopt_by_key(member, desired, &free, &key_of, adoption);
-        step.map_err(|hold| mention_sharer(snapshot, id, member, &free, hold))?
+        let step = adopt_by_key(task, &free, adoption);
+        step.map_err(|hold| mention_sharer(task, &free, hold))?
     };
     if step.is_none() && policy::is_observed(member) {
         return Err(read_only::not_found(member, &desired.key));
@@ -127,18 +111,10 @@ pub(crate) fn adopt_replacement(member: &Member, external: &str) -> Result<Step,
 
 /// Rewrites an `AlreadyExists` message to name the resource that manages the object, for kinds whose resources may
 /// share one (two Zones for the same domain).
-fn mention_sharer(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &Member,
-    free: &[&Value],
-    mut hold: Hold,
-) -> Hold {
-    let holders = free.iter().filter_map(|object| {
-        let external = object.pointer(member.kind.identity.wire).and_then(Value::as_str)?;
-        snapshot.claims.get(external).and_then(|claims| holder(claims)).filter(|other| *other != id)
-    });
-    if let (Reason::AlreadyExists, Some(other)) = (hold.reason, holders.into_iter().next()) {
+fn mention_sharer(task: &ApplyTask<'_>, free: &[&Value], mut hold: Hold) -> Hold {
+    let ApplyTask { snapshot, id, member, .. } = *task;
+    let holder = free.iter().find_map(|object| snapshot.other_holder(id, member.kind.id_of(object)?));
+    if let (Reason::AlreadyExists, Some(other)) = (hold.reason, holder) {
         let otherwise = match other.key.namespace == id.key.namespace {
             true => "deleting that resource hands the object over to this one".to_owned(),
             false => policy::how_to_move(),
@@ -159,11 +135,11 @@ fn mention_sharer(
 fn wait_for_read_lag(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Result<(), Hold> {
     let (Observed::Seen(_, began) | Observed::Absent(began)) = member.found else { return Ok(()) };
     let by_us = snapshot.memory.written.contains_key(id);
-    let by_another = member.progress.marked == Some(IntentOrigin::Again);
+    let by_another = matches!(member.progress.create.intent, Intent::Again(_));
     if !(by_us || by_another) || !lag::may_lag(&snapshot.memory, id, began) {
         return Ok(());
     }
-    let text = member.progress.exists.as_deref().unwrap_or_default();
+    let text = member.progress.create.exists.as_deref().unwrap_or_default();
     Err(Hold::new(
         Reason::APIError,
         format!("Cloudflare reports that the object exists but does not return it yet: {text}"),
@@ -177,15 +153,10 @@ pub(crate) fn replaces_own(member: &Member, adopt_id: &str) -> bool {
 
 /// Adopts the object named by the `adopt-id` annotation. Its parent and the immutable part of its key must match the
 /// spec. The rest of the key may differ.
-fn adopt_named(
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-    external: &str,
-    adoption: Adoption,
-) -> Result<Option<Step>, Hold> {
+fn adopt_named(task: &ApplyTask<'_>, external: &str, adoption: Adoption) -> Result<Option<Step>, Hold> {
+    let ApplyTask { member, context, desired, .. } = *task;
     match if replaces_own(member, external) { &member.to_adopt } else { &member.live } {
-        Observed::Seen(live, _) if !is_below(member, live, context.parent) => {
+        Observed::Seen(live, _) if !is_below(member.kind, live, context.parent) => {
             let parent = member.kind.parent().map_or("parent", |parent| parent.kind);
             Err(Hold::new(
                 Reason::AdoptionMismatch,
@@ -231,22 +202,16 @@ fn adopt_named(
     }
 }
 
-fn adopt_by_key(
-    member: &Member,
-    desired: &Desired,
-    free: &[&Value],
-    key_of: &dyn Fn(&Value) -> String,
-    adoption: Adoption,
-) -> Result<Option<Step>, Hold> {
-    let id_of =
-        |object: &Value| object.pointer(member.kind.identity.wire).and_then(Value::as_str).map(str::to_owned);
-    let exact: Vec<String> =
-        free.iter().filter(|o| key_of(o) == desired.key).filter_map(|o| id_of(o)).collect();
+fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Result<Option<Step>, Hold> {
+    let ApplyTask { member, context, desired, .. } = *task;
+    let all: Vec<_> = free.iter().filter_map(|object| Some((member.kind.id_of(object)?, *object))).collect();
+    let mut exact = all.clone();
+    exact.retain(|(_, object)| full_key(member, object, &context.parents) == desired.key);
+    let ids = |objects: &[(&str, &Value)]| Vec::from_iter(objects.iter().map(|it| it.0)).join(", ");
     if adoption == Adoption::Never {
-        return match (exact.first(), &member.progress.exists) {
-            (Some(external), _) => {
-                let object = free.iter().find(|object| id_of(object).as_ref() == Some(external));
-                Err(already_exists(member, external, object.and_then(|it| (member.kind.hooks.described)(it))))
+        return match (exact.first(), &member.progress.create.exists) {
+            (Some((external, object)), _) => {
+                Err(already_exists(member, external, (member.kind.hooks.described)(object)))
             }
             (None, Some(text)) if free.is_empty() => {
                 let message = format!(
@@ -255,11 +220,7 @@ fn adopt_by_key(
                 );
                 Err(Hold { may_clear: true, ..Hold::new(Reason::AlreadyExists, message) })
             }
-            (None, Some(_)) => Err(already_exists(
-                member,
-                &free.iter().filter_map(|o| id_of(o)).collect::<Vec<_>>().join(", "),
-                None,
-            )),
+            (None, Some(_)) => Err(already_exists(member, &ids(&all), None)),
             (None, None) => Ok(None),
         };
     }
@@ -268,18 +229,15 @@ fn adopt_by_key(
     {
         return Ok(None);
     }
-    let candidates = if exact.is_empty() { free.iter().filter_map(|o| id_of(o)).collect() } else { exact };
+    let candidates = if exact.is_empty() { all } else { exact };
     match candidates.as_slice() {
         [] => Ok(None),
-        [one] => {
-            let object = free.iter().find(|object| id_of(object).as_ref() == Some(one));
-            adopt_safely(member, object.copied().unwrap_or(&Value::Null), one)
-        }
+        [(external, object)] => adopt_safely(member, object, external),
         several => Err(Hold::new(
             Reason::AdoptionAmbiguous,
             format!(
                 "several objects match ({}); choose the one to adopt with annotation {}",
-                several.join(", "),
+                ids(several),
                 names::ADOPT_ID
             ),
         )),

@@ -15,17 +15,14 @@ use kinds::hooks::put;
 use kinds::table::{Field, Operation, OwnCall, OwnRead, Paging, WhenUnset};
 use serde_json::{Value, json};
 
-use crate::decide::api_error::hold_from_fault;
-use crate::decide::difference::{is_set, remove};
-use crate::limits;
-use crate::model::act::FieldDiff;
-use crate::model::hold::Hold;
+use super::read::Need;
+use crate::model::api_error::hold_from_fault;
+use crate::model::difference::{is_set, remove};
 use crate::model::policy;
-use crate::model::request::can_be_id;
-use crate::model::snapshot::{Member, Observed, ReadFault, Snapshot};
-use crate::model::step::Step;
-use crate::observe::fold::unexpected_response;
-use crate::observe::read::Need;
+use crate::model::read::unexpected_response;
+use crate::model::snapshot::ReadFault;
+use crate::model::step::{MemberCall, Step};
+use crate::{FieldDiff, Hold, Member, Observed, Snapshot, can_be_id, limits};
 
 /// Returns the separate lists that the member's spec manages.
 fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, OwnRead)> {
@@ -74,7 +71,7 @@ pub(crate) fn created(member: &mut Member, now: Timestamp) {
 /// Applies the response to the write of a list. It has an operation's ID or the new list; otherwise the list is read.
 pub(crate) fn written(member: &mut Member, call: &OwnCall, result: Value, now: Timestamp) {
     if let Some(id) = result["operation_id"].as_str().filter(|id| call.operation.is_some() && can_be_id(id)) {
-        member.progress.operation = Some(id.to_owned());
+        member.progress.update.operation = Some(id.to_owned());
     } else if call.read.is_some_and(|read| list_in(&result, &read).is_some()) {
         member.details.insert(call.path, Observed::Seen(result, now));
     } else {
@@ -103,7 +100,7 @@ enum State<'m> {
 }
 
 fn state<'m>(member: &'m Member, operation: &Operation) -> State<'m> {
-    if member.progress.operation.is_some() {
+    if member.progress.update.operation.is_some() {
         return State::Running;
     }
     let Some(id) = member.object.status_str(operation.status).filter(|id| can_be_id(id)) else {
@@ -212,11 +209,19 @@ pub(crate) fn ensure_applied(member: &Member, diffs: &[FieldDiff]) -> Result<(),
 /// Records an operation that has just started in the status, or removes one that has ended.
 pub(crate) fn record_operation(member: &Member, status: &mut Value) {
     let Some((_, operation)) = operation(member) else { return };
-    if let Some(id) = &member.progress.operation {
+    if let Some(id) = &member.progress.update.operation {
         put(status, operation.status, json!(id));
         put(status, operation.generation, json!(member.object.metadata.generation));
     } else if matches!(state(member, &operation), State::Completed | State::Failed(_) | State::None) {
         remove(status, operation.status);
         remove(status, operation.generation);
     }
+}
+
+/// Drops each call that would start a second operation.
+pub(crate) fn one_operation(mut calls: Vec<MemberCall<'_>>) -> Vec<MemberCall<'_>> {
+    let mut is_first = true;
+    calls
+        .retain(|(_, member, _, call)| !starts_operation(member, &call.why) || std::mem::take(&mut is_first));
+    calls
 }

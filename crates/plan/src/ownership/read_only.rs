@@ -7,10 +7,9 @@ use std::collections::BTreeSet;
 
 use kinds::{Reason, names};
 
-use crate::model::hold::Hold;
 use crate::model::policy;
-use crate::model::snapshot::Member;
 use crate::model::step::Step;
+use crate::{Hold, Member};
 
 /// Replaces the writes of an observed member with a hold. It names fields but no values, which may be confidential.
 pub(crate) fn guard(member: &Member, step: &mut Step) {

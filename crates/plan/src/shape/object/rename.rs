@@ -7,16 +7,15 @@
 use kinds::Reason;
 use serde_json::Value;
 
-use crate::decide::api_error::hold_from_fault;
-use crate::decide::lifecycle::ensure_no_conflict;
-use crate::decide::patches::claim;
-use crate::model::context::{self, Context, Desired};
-use crate::model::hold::Hold;
+use crate::model::api_error::hold_from_fault;
+use crate::model::context::{self, Context};
 use crate::model::policy;
 use crate::model::request::full_key;
-use crate::model::snapshot::{Member, Observed, Snapshot, holder};
-use crate::model::step::Step;
-use crate::model::unit::MemberId;
+use crate::model::snapshot::holder;
+use crate::model::step::{ApplyTask, Step};
+use crate::ownership::claim::ensure_no_conflict;
+use crate::ownership::patches::claim;
+use crate::{Hold, Member, Observed, Snapshot};
 
 /// Returns true if the spec gives the member's object another key.
 pub(crate) fn changes_key(member: &Member, context: &Context<'_>, live: &Value) -> bool {
@@ -29,21 +28,15 @@ pub(crate) fn changes_key(member: &Member, context: &Context<'_>, live: &Value) 
 pub(crate) fn is_renaming(member: &Member, context: &Context<'_>, live: &Value) -> bool {
     let was_blocked = |reason| member.object.has_reason(reason);
     let needs_lookup = member.kind.identity.renames
-        || member.progress.rename_rejected.is_some()
+        || member.progress.update.rename_rejected.is_some()
         || [member.kind.identity.conflict, Reason::AlreadyExists].into_iter().any(was_blocked)
         || context::desired(member, context).is_ok_and(|desired| !desired.rejects_duplicates);
     needs_lookup && changes_key(member, context, live)
 }
 
 /// Holds the update while another object has the new key, so that it is neither rejected nor makes a duplicate.
-pub(crate) fn check_rename(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-    live: &Value,
-) -> Result<Option<Step>, Hold> {
+pub(crate) fn check_rename(task: &ApplyTask<'_>, live: &Value) -> Result<Option<Step>, Hold> {
+    let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
     let found = match &member.found {
         Observed::Seen(found, _) if changes_key(member, context, live) => found.as_slice(),
         _ if !is_renaming(member, context, live) => return Ok(None),
@@ -51,10 +44,10 @@ pub(crate) fn check_rename(
         Observed::Failed(fault) => return Err(hold_from_fault(member, fault, "look up the new name")),
         Observed::Seen(..) | Observed::Absent(_) => &[],
     };
-    let own = live.pointer(member.kind.identity.wire).and_then(Value::as_str);
+    let own = member.kind.id_of(live);
     let with_key = |key: &str| {
         let objects = found.iter().filter(|object| full_key(member, object, &context.parents) == key);
-        objects.filter_map(|object| object.pointer(member.kind.identity.wire)?.as_str()).collect::<Vec<_>>()
+        objects.filter_map(|object| member.kind.id_of(object)).collect::<Vec<_>>()
     };
     let cause = match with_key(&desired.key).into_iter().find(|other| Some(*other) != own) {
         Some(other) => {
@@ -69,7 +62,7 @@ pub(crate) fn check_rename(
             }
             ensure_no_conflict(snapshot, id, other).map(|()| format!("its ID is {other}"))?
         }
-        None => match &member.progress.rename_rejected {
+        None => match &member.progress.update.rename_rejected {
             Some(error) => error.clone(),
             None => return Ok(None),
         },

@@ -5,17 +5,18 @@
 
 use std::collections::BTreeMap;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 use kinds::Reason;
 
-use crate::decide::difference::set_fields;
 use crate::limits;
 use crate::model::act::{Part, Write};
-use crate::model::context::{self, Desired};
+use crate::model::context;
 use crate::model::create_intent::CreateIntent;
+use crate::model::difference::set_fields;
 use crate::model::hold::Hold;
 use crate::model::request::{full_key, reading_context};
 use crate::model::snapshot::{Member, Memory, Observed, Snapshot};
+use crate::model::step::ApplyTask;
 use crate::model::unit::MemberId;
 
 /// Returns a hold if a read that started at `began` may be missing a recent write to the member's object. The write may
@@ -24,20 +25,15 @@ pub(crate) fn recently_written(snapshot: &Snapshot, id: &MemberId, began: Timest
     if !may_lag(&snapshot.memory, id, began) {
         return Ok(());
     }
-    Err(Hold {
-        reason: Reason::APIError,
-        message: "waiting for a recent write to become visible in Cloudflare".to_owned(),
-        retry_after: Some(limits::READS_MAY_LAG),
-        token_rejected: false,
-        may_clear: false,
-    })
+    let message = "waiting for a recent write to become visible in Cloudflare";
+    Err(Hold { retry_after: Some(limits::READS_MAY_LAG), ..Hold::new(Reason::APIError, message) })
 }
 
 /// Returns true if a read that started at `began` may not yet reflect a write for this member, or a write by the
 /// previous process.
 pub(crate) fn may_lag(memory: &Memory, id: &MemberId, began: Timestamp) -> bool {
     // A write time far in the future means that the clock has since been set back, so it is ignored.
-    let lag = SignedDuration::try_from(limits::READS_MAY_LAG).unwrap_or(SignedDuration::ZERO);
+    let lag = limits::READS_MAY_LAG;
     let written = memory.written.get(id).or(memory.since.as_ref());
     written.is_some_and(|written| began < *written + lag && *written < began + lag)
 }
@@ -47,7 +43,7 @@ pub(crate) fn may_lag(memory: &Memory, id: &MemberId, began: Timestamp) -> bool 
 pub(crate) fn may_hide_revert(snapshot: &Snapshot, id: &MemberId, member: &Member) -> bool {
     let Observed::Seen(_, began) = member.live else { return false };
     let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
-    let has_written = member.progress.created || !member.progress.updated.is_empty();
+    let has_written = member.progress.create.done || !member.progress.update.fields.is_empty();
     let memory = &snapshot.memory;
     // An entry with the start time only stands for what the previous process may have written.
     let is_own_write = memory.written.get(id).is_some_and(|at| Some(*at) > memory.since);
@@ -60,8 +56,8 @@ pub(crate) fn record_unknown_create(
     member: &Member,
     part: &Part,
 ) {
-    if let (Write::Create(_), Some(mark)) = (&part.write, CreateIntent::of(&member.object)) {
-        unanswered.insert(mark.key.clone(), (part.member.clone(), mark));
+    if let (Write::Create(_), Some(intent)) = (&part.write, CreateIntent::of(&member.object)) {
+        unanswered.insert(intent.key.clone(), (part.member.clone(), intent));
     }
 }
 
@@ -70,25 +66,21 @@ pub(crate) fn record_unknown_create(
 pub(crate) fn record_recovered_create(
     snapshot: &mut Snapshot,
     id: &MemberId,
-    mark: CreateIntent,
+    intent: CreateIntent,
     now: Timestamp,
 ) {
-    if snapshot.unanswered.get(&mark.key).is_some_and(|(sender, _)| sender == id) {
+    if snapshot.unanswered.get(&intent.key).is_some_and(|(sender, _)| sender == id) {
         snapshot.memory.written.insert(id.clone(), now);
-        snapshot.memory.made.insert(mark.key, id.clone());
+        snapshot.memory.made.insert(intent.key, id.clone());
     }
 }
 
 /// Returns a hold if another member's create for the same key may take effect after a read that started at `began`, and
 /// Cloudflare would accept both objects.
-pub(crate) fn no_create_in_flight(
-    snapshot: &Snapshot,
-    id: &MemberId,
-    desired: &Desired,
-    began: Option<Timestamp>,
-) -> Result<(), Hold> {
-    let Some((other, mark)) = snapshot.unanswered.get(&desired.key) else { return Ok(()) };
-    if other == id || desired.rejects_duplicates || began.is_some_and(|began| mark.is_over(began)) {
+pub(crate) fn no_create_in_flight(task: &ApplyTask<'_>, began: Option<Timestamp>) -> Result<(), Hold> {
+    let ApplyTask { snapshot, id, desired, .. } = *task;
+    let Some((other, intent)) = snapshot.unanswered.get(&desired.key) else { return Ok(()) };
+    if other == id || desired.rejects_duplicates || began.is_some_and(|began| intent.is_over(began)) {
         return Ok(());
     }
     let message =
@@ -141,5 +133,14 @@ pub(crate) fn reserve_unlisted_keys(snapshot: &mut Snapshot, read: &[MemberId]) 
             memory.written.insert(id.clone(), since);
             memory.made.insert(desired.key.clone(), id.clone());
         }
+    }
+}
+
+/// Records that kflare created the member's object, if other kinds can reference it. Their requests may fail until the
+/// new object has propagated within Cloudflare.
+pub(crate) fn record_new_parent(member: &mut Member, now: Timestamp) {
+    if member.kind.is_referenced() {
+        member.is_young = true;
+        member.progress.create.new_parent_at.get_or_insert(now);
     }
 }

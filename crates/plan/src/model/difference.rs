@@ -8,11 +8,13 @@ use std::collections::BTreeSet;
 
 use kinds::hooks::put;
 use kinds::table::{Field, Parents, Sent, WhenUnset};
-use kinds::{Kind, Resource};
+use kinds::{Kind, Reason, Resource};
 use serde_json::{Map, Value};
 
 use crate::model::act::{FieldDiff, GENERATED};
 use crate::model::context::Desired;
+use crate::model::hold::Hold;
+use crate::model::snapshot::Member;
 
 /// Returns the fields whose observed value differs from the desired value. `just_applied` are optional fields that
 /// kflare has set, in addition to those that the status lists.
@@ -192,4 +194,18 @@ fn cleared(kind: &Kind, wire: &str, clear: &str, parents: &Parents<'_>) -> Value
 pub(crate) fn remove(target: &mut Value, pointer: &str) -> Option<Value> {
     let (place, name) = pointer.rsplit_once('/')?;
     target.pointer_mut(place)?.as_object_mut()?.remove(name)
+}
+
+/// Fails if this reconcile has sent an update and a field still differs, so that the update is not repeated.
+pub(crate) fn ensure_update_applied(member: &Member, diffs: &[FieldDiff]) -> Result<(), Hold> {
+    if let Some(hold) = &member.progress.update.missed {
+        return Err(hold.clone());
+    }
+    match diffs.iter().find(|diff| member.progress.update.fields.contains(diff.field)) {
+        Some(FieldDiff { field, from, to }) => Err(Hold::new(
+            Reason::TerminalError,
+            format!("Cloudflare accepted {field} but did not apply it: it is still {from} instead of {to}"),
+        )),
+        None => Ok(()),
+    }
 }

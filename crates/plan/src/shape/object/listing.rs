@@ -12,13 +12,13 @@ use jiff::Timestamp;
 use kinds::Kind;
 use serde_json::Value;
 
-use crate::decide::rename::{changes_key, is_renaming};
+use super::rename::{changes_key, is_renaming};
 use crate::model::context;
 use crate::model::create_intent::CreateIntent;
-use crate::model::read::{Read, ReadResponse};
+use crate::model::read::unexpected_response;
 use crate::model::request::{full_key, loose_key, reading_context};
-use crate::model::snapshot::{Listing, Member, Observed, Snapshot};
-use crate::observe::fold::{shared_read_failed, unexpected_response};
+use crate::shape::reading::shared_read_failed;
+use crate::{Member, Observed, Read, ReadResponse, Snapshot};
 
 /// Adds the kind's fixed query filter, which excludes deleted objects, to a list or lookup request.
 pub(crate) fn filtered(call: Request, kind: &Kind) -> Request {
@@ -44,7 +44,8 @@ pub(crate) fn fold_list(snapshot: &mut Snapshot, read: &Read, answer: ReadRespon
 /// can be applied to all members at once or to one portion of them at a time.
 #[derive(Debug)]
 pub struct List {
-    shown: Listing,
+    /// Only a list of one page proves that an object does not exist, because items can move between pages.
+    one_page: bool,
     began: Timestamp,
     items: Items,
     by_id: BTreeMap<String, usize>,
@@ -55,20 +56,18 @@ impl List {
     /// Indexes the items of a list that was read for members of this snapshot.
     #[must_use]
     pub fn of(snapshot: &Snapshot, items: Items, one_page: bool, began: Timestamp) -> Self {
-        let shown = Listing { count: items.len(), one_page };
         let (by_id, by_key) = (BTreeMap::new(), BTreeMap::new());
-        let mut list = Self { shown, began, items: Items::default(), by_id, by_key };
+        let mut list = Self { one_page, began, items, by_id, by_key };
         let Some(member) = snapshot.members.values().find(|member| reading_context(member).is_ok()) else {
             return list;
         };
         let Ok(context) = reading_context(member) else { return list };
-        for (position, item) in items.iter().enumerate().filter(|(_, item)| exists(member.kind, item)) {
-            if let Some(id) = item.pointer(member.kind.identity.wire).and_then(Value::as_str) {
+        for (position, item) in list.items.iter().enumerate().filter(|(_, item)| exists(member.kind, item)) {
+            if let Some(id) = member.kind.id_of(&item) {
                 list.by_id.insert(id.to_owned(), position);
             }
             list.by_key.entry(loose_key(member, &item, &context.parents)).or_default().push(position);
         }
-        list.items = items;
         list
     }
 
@@ -79,8 +78,8 @@ impl List {
 
     /// Stores the matching items on each member that is currently in the snapshot.
     pub fn show(&self, snapshot: &mut Snapshot) {
-        snapshot.listing = Observed::Seen(self.shown, self.began);
-        snapshot.memory.listed = Some(self.shown.count);
+        snapshot.listing = Observed::Seen((), self.began);
+        snapshot.memory.listed = Some(self.items.len());
         for member in snapshot.members.values_mut() {
             member.progress.listed = true;
             self.show_to(member);
@@ -88,7 +87,7 @@ impl List {
     }
 
     fn show_to(&self, member: &mut Member) {
-        let (one_page, began) = (self.shown.one_page, self.began);
+        let (one_page, began) = (self.one_page, self.began);
         let external = member.kind.external_id(&member.object);
         if let Some(item) = external.and_then(|id| self.by_id.get(id)).and_then(|at| self.items.get(*at)) {
             let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
@@ -110,10 +109,10 @@ impl List {
         let positions =
             former.iter().chain([&desired.loose_key]).filter_map(|key| self.by_key.get(key)).flatten();
         let matching: Vec<Value> = positions.filter_map(|at| self.items.get(*at)).collect();
-        let mark = CreateIntent::of(&member.object).map(|mark| mark.key);
+        let intent = CreateIntent::of(&member.object).map(|intent| intent.key);
         let exact = matching.iter().any(|item| {
             let key = full_key(member, item, &context.parents);
-            key == desired.key || Some(&key) == mark.as_ref()
+            key == desired.key || Some(&key) == intent.as_ref()
         });
         if !matching.is_empty() && (exact || one_page) {
             member.found = Observed::Seen(matching, began);

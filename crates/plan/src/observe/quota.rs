@@ -8,21 +8,14 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use cf_api::request::Method;
 use jiff::Timestamp;
-use kinds::table::{Lifecycle, Usage};
-use kinds::{Reason, names};
+use kinds::table::Usage;
 use serde_json::Value;
 
 use crate::decide::lifecycle::step;
-use crate::limits;
-use crate::model::act::Write;
-use crate::model::hold::Hold;
-use crate::model::read::{Read, ReadResponse, ReadTarget};
+use crate::model::read::ReadTarget;
 use crate::model::request::{reading_context, request};
-use crate::model::snapshot::{Member, Observed, Snapshot};
 use crate::model::step::Step;
-use crate::model::unit::{MemberId, UnitKey};
-use crate::model::{context, policy};
-use crate::observe::read::{guarded, is_settled};
+use crate::{Member, MemberId, Read, ReadResponse, Snapshot, UnitKey, Write, shape};
 
 /// The minimum number of pending creates for which the quota is read first.
 const CREATES_MIN: usize = 2;
@@ -33,7 +26,8 @@ pub(crate) fn read(snapshot: &Snapshot) -> Option<Read> {
     if !matches!(snapshot.unit, UnitKey::Children { .. }) || snapshot.usage_asked {
         return None;
     }
-    let mut creators = creators(snapshot);
+    // A false positive only costs one extra read.
+    let mut creators = snapshot.members.iter().filter(|(_, member)| shape::is_about_to_create(member));
     let (id, member) = creators.next()?;
     let usage = usage(member)?;
     if !snapshot.memory.full && 1 + creators.count() < CREATES_MIN {
@@ -58,72 +52,29 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, answer: &ReadResponse, 
     let (Some(usage), ReadResponse::One(answer)) = (usage, answer) else { return };
     let number = |pointer: &str| answer.pointer(pointer).and_then(Value::as_u64);
     let (Some(most), Some(held)) = (number(usage.most), number(usage.held)) else { return };
-    let Demand { going, creating } = next(snapshot, began);
+    let (deletes, creating) = pending(snapshot, began);
     // Cloudflare executes the deletes of a batch before its creates.
-    let room = usize::try_from(most.saturating_sub(held)).unwrap_or(usize::MAX).saturating_add(going);
+    let room = usize::try_from(most.saturating_sub(held)).unwrap_or(usize::MAX).saturating_add(deletes);
     snapshot.memory.full = creating.len() > room;
     for id in creating.into_iter().skip(room) {
         if let Some(member) = snapshot.members.get_mut(&id) {
-            member.progress.quota_limit = Some(most);
+            member.progress.create.quota_limit = Some(most);
         }
     }
-}
-
-/// Returns the hold for a member whose create would exceed the quota.
-pub(crate) fn hold(member: &Member) -> Option<Hold> {
-    let most = member.progress.quota_limit?;
-    let parent = member.kind.parent()?.kind;
-    let message = format!(
-        "quota exceeded: the {parent} has reached its limit of {most} objects of this kind; delete some, or \
-         upgrade its Cloudflare plan"
-    );
-    let mut hold = Hold::new(Reason::TerminalError, message);
-    hold.retry_after = Some(limits::QUOTA_RECHECK);
-    hold.may_clear = true;
-    Some(hold)
 }
 
 fn usage(member: &Member) -> Option<Usage> {
     member.kind.routes.batch?.usage
 }
 
-/// Returns the members that are likely to create an object next. A false positive only costs one extra read.
-fn creators(snapshot: &Snapshot) -> impl Iterator<Item = (&MemberId, &Member)> {
-    snapshot.members.iter().filter(|(_, member)| creates(member))
-}
-
-fn creates(member: &Member) -> bool {
-    let object = &member.object;
-    let is_idle = is_settled(member) || policy::is_paused(object) || object.is_deleting();
-    if is_idle || member.kind.lifecycle == Lifecycle::Observed || member.progress.marked.is_some() {
-        return false;
-    }
-    let is_known = member.kind.external_id(object).is_some() || object.annotation(names::ADOPT_ID).is_some();
-    if member.live.seen().is_some() || (is_known && !matches!(member.live, Observed::Absent(_))) {
-        return false;
-    }
-    let Ok(context) = reading_context(member) else { return false };
-    let Ok(desired) = context::desired(member, &context) else { return false };
-    match member.found {
-        Observed::Absent(_) => true,
-        Observed::Unread => guarded(member, desired),
-        Observed::Seen(..) | Observed::Failed(_) => false,
-    }
-}
-
-/// The members' pending writes: the number of deletes, and the members that will create an object, in priority order.
-struct Demand {
-    going: usize,
-    creating: Vec<MemberId>,
-}
-
-fn next(snapshot: &Snapshot, now: Timestamp) -> Demand {
-    let mut going = 0;
+/// Returns the number of pending deletes, and the members that will create an object, in priority order.
+fn pending(snapshot: &Snapshot, now: Timestamp) -> (usize, Vec<MemberId>) {
+    let mut deletes = 0;
     let mut creating = Vec::new();
     for (id, member) in &snapshot.members {
         match step(snapshot, id, member, now) {
             Step::Cloudflare(_, planned) => {
-                going += planned.iter().filter(|act| matches!(act.write, Write::Delete(_))).count();
+                deletes += planned.iter().filter(|act| matches!(act.write, Write::Delete(_))).count();
             }
             Step::Kubernetes(Write::Prepare, _) => creating.push((id, member)),
             _ => {}
@@ -136,5 +87,5 @@ fn next(snapshot: &Snapshot, now: Timestamp) -> Demand {
         let key = member.desired.get().and_then(|desired| Some(desired.as_ref().ok()?.key.as_str()));
         key.is_none_or(|key| keys.insert(key))
     });
-    Demand { going, creating: creating.into_iter().map(|(id, _)| id.clone()).collect() }
+    (deletes, creating.into_iter().map(|(id, _)| id.clone()).collect())
 }

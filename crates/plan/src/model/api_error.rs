@@ -40,22 +40,17 @@ pub(crate) fn hold_from_fault(member: &Member, fault: &ReadFault, doing: &str) -
 
 /// Builds the hold for a failed token verification, which requires no permission.
 pub(crate) fn hold_from_verifying(member: &Member, fault: &ReadFault) -> Hold {
-    from_fault(
-        member,
-        fault,
-        &FailedCall { call: None, doing: "verify the token", needs: None, advice: None },
-    )
+    let tried = FailedCall { call: None, doing: "verify the token", needs: None, advice: None };
+    from_fault(member, fault, &tried)
 }
 
 /// Builds the hold for a failed read of an object's token, such as a tunnel token. That token lets its holder act as
 /// the object, so reading it requires the write permission.
 pub(crate) fn hold_from_token_read(member: &Member, fault: &ReadFault) -> Hold {
     let needs = member.kind.permissions.change;
-    from_fault(
-        member,
-        fault,
-        &FailedCall { call: None, doing: "read the object's token from Cloudflare", needs, advice: None },
-    )
+    let tried =
+        FailedCall { call: None, doing: "read the object's token from Cloudflare", needs, advice: None };
+    from_fault(member, fault, &tried)
 }
 
 /// Builds the hold for a write that Cloudflare rejected.
@@ -137,26 +132,14 @@ pub(crate) fn credentials(member: &Member) -> String {
     format!("CloudflareAccount {account} (Secret {secret}{placeholder})")
 }
 
-/// Returns the token permission that a write requires.
+/// Returns the token permission that a write to Cloudflare requires.
 fn needed(member: &Member, part: &Part) -> Option<Permission> {
     let permissions = &member.kind.permissions;
     let own_call = || member.kind.field(part.why.first()?.field)?.own_call;
     match part.write {
         Write::Create(_) => permissions.create,
         Write::Update(..) => own_call().map(|call| call.permission).or(permissions.change),
-        Write::Delete(_) | Write::BeforeDelete(..) | Write::Move(_) | Write::DeleteEntryPoint(_) => {
-            permissions.change
-        }
-        Write::Prepare
-        | Write::Claim
-        | Write::Observe(_)
-        | Write::HandOver
-        | Write::UpdateAnnotations
-        | Write::AnnotateDeleting
-        | Write::Release
-        | Write::Protect
-        | Write::Issue
-        | Write::Withdraw => None,
+        _ => permissions.change,
     }
 }
 

@@ -1,37 +1,25 @@
 //! Finds what a deletion would destroy or break besides the resource's own object: the objects inside it, the parts
 //! that were added outside kflare, and the Workers that bind it.
 //!
-//! The deletion guards wait for these losses, and `kflare plan` prints them.
-
-use std::collections::{BTreeMap, BTreeSet};
+//! A guarded deletion waits for these losses, and `kflare plan` prints them.
 
 use cf_api::error::Class as ErrorClass;
 use cf_api::request::{Method, Request};
-use jiff::Timestamp;
-use kinds::Kind;
 use kinds::table::Paging;
+use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
-use crate::inventory::{self, ObjectList, id_of};
-use crate::model::act::CredId;
+use super::delete::object_to_delete;
 use crate::model::context::Context;
-use crate::model::read::ReadResponse;
-use crate::model::request::request;
-use crate::model::snapshot::{Lookup, Member, Observed, ReadFault};
-use crate::observe::fold::unexpected_response;
-
-/// What a reconcile knows only because members are being deleted.
-#[derive(Clone, Debug, Default)]
-pub struct DeletionState {
-    /// The time at which the reconcile began.
-    pub began: Timestamp,
-    /// The deletion timestamp of the members' CRD.
-    pub crd_deleted: Lookup<Timestamp>,
-    /// Set in a dry run: the IDs of the objects that it has deleted or updated, which Cloudflare still shows unchanged.
-    pub simulated: Option<BTreeSet<String>>,
-    /// The responses by token and URI. Members share them, so ten databases cost no more reads than one.
-    pub responses: BTreeMap<(CredId, String), ReadResponse>,
-}
+use crate::model::hold::next_poll_delay;
+use crate::model::message::{listed, shortened};
+use crate::model::policy::{self, is_guarded};
+use crate::model::read::unexpected_response;
+use crate::model::request::{reading_context, request};
+use crate::model::snapshot::{DeletionState, ReadFault};
+use crate::model::step::{DeleteTask, Step};
+use crate::shape::inventory::{self, ObjectList};
+use crate::{Hold, Member, Observed, ReadResponse, Snapshot, limits};
 
 /// One thing that is deleted together with an object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -68,7 +56,7 @@ struct Search<'s> {
 
 /// Returns what deleting the member's object `external` affects. Its users cost a read for each Worker, so they are
 /// optional.
-pub(crate) fn find(
+fn find(
     state: &DeletionState,
     member: &Member,
     context: &Context<'_>,
@@ -130,7 +118,7 @@ impl Search<'_> {
     }
 
     fn add(&mut self, kind: &Kind, object: &Value) {
-        let id = id_of(kind, object).to_owned();
+        let id = kind.id_of(object).unwrap_or_default().to_owned();
         // A document always exists, and has no description while it is empty.
         let name = if kind.traits().is_part_of_parent {
             (kind.hooks.described)(object)
@@ -165,12 +153,88 @@ impl Search<'_> {
             kinds::KINDS.iter().filter(can_bind).flat_map(|user| ObjectList::all(user, account, account))
         {
             for user in self.list(&list) {
-                let settings = self.settings(list.kind, id_of(list.kind, &user));
+                let id = list.kind.id_of(&user).unwrap_or_default();
+                let settings = self.settings(list.kind, id);
                 if settings.is_some_and(|it| (list.kind.hooks.binds)(&it, kind.name, resource, self.external))
                 {
-                    self.losses.users.push(format!("Worker {}", id_of(list.kind, &user)));
+                    self.losses.users.push(format!("Worker {id}"));
                 }
             }
         }
     }
+}
+
+/// Returns what deleting the member's object affects. Only a dry run looks for the losses of an unguarded deletion.
+#[must_use]
+pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
+    let is_wanted =
+        member.object.is_deleting() && (is_guarded(member) || snapshot.deletions.simulated.is_some());
+    let search = || {
+        let (context, external) = (reading_context(member).ok()?, object_to_delete(member)?);
+        Some(find(&snapshot.deletions, member, &context, &external, is_guarded(member)))
+    };
+    is_wanted.then(search).flatten().unwrap_or_default()
+}
+
+/// Fails if the delete would, or might, destroy or break something else. Returns a step if that must be read first.
+pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Option<Step>, Hold> {
+    let DeleteTask { snapshot, member, now, .. } = *task;
+    let mut losses = losses(snapshot, member);
+    losses
+        .objects
+        .retain(|lost| !member.followers.iter().any(|follower| restores(snapshot, follower, &lost.id)));
+    if !losses.pending.is_empty() {
+        return Ok(Some(Step::Reading));
+    }
+    let Some(mut hold) = objection(&losses).filter(|_| is_guarded(member)) else { return Ok(None) };
+    let policy = names::DELETION_POLICY;
+    hold.message = format!(
+        "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare, or with {policy}: delete to \
+         delete it anyway",
+        hold.message, member.kind.name
+    );
+    if hold.reason == Reason::InUse {
+        let reads = u32::try_from(snapshot.deletions.responses.len()).unwrap_or(u32::MAX);
+        hold.retry_after = Some(next_poll_delay(member, now).max(limits::GUARD_PAUSE_PER_READ * reads));
+    }
+    Err(hold)
+}
+
+/// Whether a resource manages the object without protecting it, and recreates it once that is possible.
+fn restores(snapshot: &Snapshot, member: &Member, external: &str) -> bool {
+    member.external_id() == Some(external)
+        && policy::retains_object(member, snapshot.deletion_default) == Ok(false)
+        && !(policy::is_observed(member) || policy::is_paused(&member.object))
+}
+
+fn objection(losses: &Losses) -> Option<Hold> {
+    let in_use = |message: String| Some(Hold::new(Reason::InUse, message));
+    if !losses.objects.is_empty() {
+        let names = losses.objects.iter().map(|lost| format!("{} {}", lost.kind, lost.name));
+        let names: Vec<String> = names.map(|name| shortened(&name, limits::LOST_NAME_BYTES_MAX)).collect();
+        return in_use(format!("the deletion would also destroy {}", listed(&names)));
+    }
+    if !losses.users.is_empty() {
+        return in_use(format!("the deletion would destroy data that is bound by {}", listed(&losses.users)));
+    }
+    losses.unread.iter().find_map(|(name, fault)| {
+        let doing = format!("check which {name} objects the deletion would affect");
+        match fault {
+            // Few tokens may read every product, but every zone in use has DNS records.
+            ReadFault::Api(error) if error.may_lack_permission() => {
+                let permission = kinds::kind(name).filter(|kind| kind.must_be_read)?.permissions.read;
+                in_use(format!("cannot {doing}, which needs the permission {permission}: {}", error.text()))
+            }
+            ReadFault::Api(error) => {
+                let reason = if error.class() == ErrorClass::RateLimited {
+                    Reason::RateLimited
+                } else {
+                    Reason::APIError
+                };
+                let hold = Hold::new(reason, format!("cannot {doing}: {}", error.text()));
+                Some(Hold { retry_after: error.retry_after, ..hold })
+            }
+            ReadFault::Cause(cause) => Some(Hold::from_cause(cause, &doing)),
+        }
+    })
 }

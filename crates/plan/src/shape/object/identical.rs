@@ -3,18 +3,17 @@
 use kinds::Reason;
 use serde_json::Value;
 
-use crate::decide::api_error::hold_from_fault;
-use crate::decide::difference::differences;
-use crate::decide::patches::adopt;
-use crate::inventory::id_of;
+use super::read::Need;
+use super::sub_resource;
+use crate::model::api_error::hold_from_fault;
 use crate::model::context::{Context, Desired};
-use crate::model::hold::Hold;
+use crate::model::difference::differences;
 use crate::model::policy::{self, Adoption};
 use crate::model::request::full_key;
-use crate::model::snapshot::{Member, Observed, Snapshot};
-use crate::model::step::Step;
-use crate::observe::read::Need;
-use crate::shape::{sub_resource, switches};
+use crate::model::step::{ApplyTask, Step};
+use crate::ownership::patches::adopt;
+use crate::shape::switches;
+use crate::{Hold, Member, Observed, Snapshot};
 
 /// Returns the only object with the member's key, if no resource has it. An upload's content cannot be compared.
 fn candidate<'m>(
@@ -29,7 +28,9 @@ fn candidate<'m>(
         && !policy::is_observed(member);
     let found = member.found.seen().filter(|_| applies)?;
     let mut equal = found.iter().filter(|object| full_key(member, object, &context.parents) == desired.key);
-    let is_free = |object: &&Value| snapshot.claims.get(id_of(member.kind, object)).is_none_or(Vec::is_empty);
+    let is_free = |object: &&Value| {
+        snapshot.claims.get(member.kind.id_of(object).unwrap_or_default()).is_none_or(Vec::is_empty)
+    };
     equal.next().filter(|_| equal.next().is_none()).filter(is_free)
 }
 
@@ -40,7 +41,7 @@ pub(crate) fn need(
     context: &Context<'_>,
     desired: &Desired,
 ) -> Option<Need> {
-    let external = id_of(member.kind, candidate(snapshot, member, context, desired)?);
+    let external = member.kind.id_of(candidate(snapshot, member, context, desired)?).unwrap_or_default();
     let item = member.kind.routes.item;
     if member.needs_own_read() && *member.detail(item) == Observed::Unread {
         return Some(Need::Detail(item, external.to_owned(), None));
@@ -49,13 +50,8 @@ pub(crate) fn need(
 }
 
 /// Adopts the object that `hold` reports as existing if it equals the spec. Otherwise returns the hold.
-pub(crate) fn adopt_or(
-    hold: Hold,
-    snapshot: &Snapshot,
-    member: &Member,
-    context: &Context<'_>,
-    desired: &Desired,
-) -> Result<Step, Hold> {
+pub(crate) fn adopt_or(task: &ApplyTask<'_>, hold: Hold) -> Result<Step, Hold> {
+    let ApplyTask { snapshot, member, context, desired, .. } = *task;
     let found =
         candidate(snapshot, member, context, desired).filter(|_| hold.reason == Reason::AlreadyExists);
     let Some(listed) = found else { return Err(hold) };
@@ -68,7 +64,7 @@ pub(crate) fn adopt_or(
     let live = switches::compared(member.kind, desired, &live)?;
     let diffs = differences(member.kind, &member.object, &[], desired, &live, &context.parents);
     if diffs.is_empty() {
-        return Ok(adopt(member, id_of(member.kind, listed)));
+        return Ok(adopt(member, member.kind.id_of(listed).unwrap_or_default()));
     }
     let fields = Vec::from_iter(diffs.iter().map(|diff| diff.field)).join(", ");
     Err(Hold { message: format!("{}; it differs from the spec in {fields}", hold.message), ..hold })

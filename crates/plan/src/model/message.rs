@@ -1,0 +1,43 @@
+//! Defines [`Event`], and formats the parts of Events and condition messages.
+
+use jiff::Timestamp;
+use kinds::Reason;
+
+use crate::limits;
+
+/// A Kubernetes Event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Event {
+    /// True for a `Normal` Event, false for a `Warning`.
+    pub normal: bool,
+    /// The condition's reason.
+    pub reason: Reason,
+    /// The condition's message, truncated to the size limit of an Event.
+    pub note: String,
+}
+
+/// Formats a time with whole seconds, like `metav1.Time`. A fraction would be truncated when stored, so the status
+/// would differ on every reconcile.
+pub(crate) fn at_seconds(now: Timestamp) -> String {
+    Timestamp::from_second(now.as_second()).unwrap_or(now).to_string()
+}
+
+/// Truncates text to at most `bytes` bytes, at a character boundary.
+#[must_use]
+pub fn shortened(text: &str, bytes: usize) -> String {
+    if text.len() <= bytes {
+        return text.to_owned();
+    }
+    let end = text.floor_char_boundary(bytes - '…'.len_utf8());
+    format!("{}…", &text[..end])
+}
+
+/// Joins names for a message, shortening a long list with "and N more".
+#[must_use]
+pub fn listed(names: &[String]) -> String {
+    let shown = names.iter().take(limits::NAMES_SHOWN).map(String::as_str).collect::<Vec<_>>().join(", ");
+    match names.len().saturating_sub(limits::NAMES_SHOWN) {
+        0 => shown,
+        more => format!("{shown} and {more} more"),
+    }
+}

@@ -1,0 +1,121 @@
+//! Applies the outcome of a Cloudflare write to a plain object, so that the object usually does not have to be read again.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+use kinds::Reason;
+use kinds::table::Update;
+use serde_json::Value;
+
+use super::rejection::{deleted, refused, unanswered};
+use super::sub_resource;
+use crate::model::act::Part;
+use crate::model::{batch, lag};
+use crate::shape::{switches, upload};
+use crate::{Act, Hold, Member, Observed, Outcome, Reply, Snapshot, Write};
+
+pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
+    batch::record_failure(snapshot, act, &outcome, now);
+    let parts = act.parts.iter();
+    let results = match outcome {
+        Outcome::Done(Reply::Batch(results)) => results,
+        Outcome::Done(Reply::Cloudflare(result)) => vec![result; act.parts.len()],
+        Outcome::Refused(error) => {
+            return parts.for_each(|part| refused(snapshot, part, &error, act.parts.len()));
+        }
+        outcome => return parts.for_each(|part| unanswered(snapshot, part, &outcome, now)),
+    };
+    parts.zip(results).for_each(|(part, result)| done(snapshot, part, result, now));
+    refresh_lookups(snapshot, act);
+}
+
+fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp) {
+    snapshot.memory.written.insert(part.member.clone(), now);
+    snapshot.memory.quarantine.remove(&part.member);
+    snapshot.memory.failed_batches.remove(&part.member);
+    snapshot.memory.succeeded = Some(now);
+    let Some(member) = snapshot.members.get_mut(&part.member) else { return };
+    member.progress.rejected_batch_size = None;
+    switches::identify(member, &mut result);
+    lag::record_written_key(&mut snapshot.memory.made, member, part);
+    lag::record_applied_fields(&mut snapshot.memory, member, part, true);
+    let field = part.why.first().and_then(|diff| member.kind.field(diff.field));
+    let own_list = field.filter(|field| field.is_separate_set()).and_then(|field| field.own_call);
+    let is_upload = member.kind.content_routes().is_some() && own_list.is_none();
+    match &part.write {
+        Write::Create(_) => match result.pointer(member.kind.identity.wire) {
+            Some(_) => {
+                lag::record_new_parent(member, now);
+                (member.progress.create.done, member.progress.update.missed) = (true, None);
+                member.progress.upload.done = is_upload;
+                sub_resource::created(member, now);
+                member.issued = Observed::Unread;
+                member.live = Observed::Seen(result, now);
+            }
+            None => {
+                member.progress.hold =
+                    Some(Hold::new(Reason::APIError, "Cloudflare's create response contains no ID"))
+            }
+        },
+        Write::Update(..) => {
+            member.progress.update.fields.extend(part.why.iter().map(|diff| diff.field));
+            if is_upload {
+                upload::written(member, part);
+            }
+            if let Some(call) = own_list {
+                sub_resource::written(member, &call, result, now);
+                snapshot.memory.operating =
+                    member.progress.update.operation.as_ref().map(|_| part.member.clone());
+                return;
+            }
+            // The response from a separate route, such as a zone's subscription, lacks the object, so it is read again.
+            let shows = member.kind.id_of(&result) == member.kind.external_id(&member.object);
+            // If each field is patched in a separate concurrent call, no single response shows all changes.
+            let alone = member.kind.routes.update != Update::PatchEach;
+            member.live = if shows && alone { Observed::Seen(result, now) } else { Observed::Unread };
+        }
+        Write::Delete(external) => deleted(member, external, now),
+        Write::BeforeDelete(..) => member.progress.delete.cleared = true,
+        _ => {}
+    }
+}
+
+/// Refreshes updated objects in all members' lookup results, since an update may have changed an object's key.
+fn refresh_lookups(snapshot: &mut Snapshot, act: &Act) {
+    let changed = act.parts.iter().filter(|part| matches!(part.write, Write::Update(..)));
+    let changed: BTreeMap<String, Value> = changed
+        .filter_map(|part| {
+            let member = snapshot.members.get(&part.member)?;
+            let live = member.live.seen()?;
+            Some((member.kind.id_of(live)?.to_owned(), live.clone()))
+        })
+        .collect();
+    if changed.is_empty() {
+        return;
+    }
+    for member in snapshot.members.values_mut() {
+        let Observed::Seen(found, _) = &mut member.found else { continue };
+        for object in found {
+            let now = member.kind.id_of(object).and_then(|id| changed.get(id));
+            if let Some(now) = now.cloned() {
+                *object = now;
+            }
+        }
+    }
+}
+
+/// Makes the object that was just claimed the member's live object.
+pub(crate) fn claimed(member: &mut Member) {
+    let Some(external) = member.external_id().map(str::to_owned) else { return };
+    let is_it = |object: &&Value| member.kind.id_of(object) == Some(&external);
+    // Keep the response to kflare's own write, which is newer than the lookup result.
+    if member.live.seen().as_ref().is_some_and(is_it) {
+        return;
+    }
+    let found = match &member.found {
+        Observed::Seen(found, began) => found.iter().find(is_it).map(|object| (object, *began)),
+        _ => None,
+    };
+    let found = found.filter(|_| !member.needs_own_read());
+    member.live = found.map_or(Observed::Unread, |(object, began)| Observed::Seen(object.clone(), began));
+}

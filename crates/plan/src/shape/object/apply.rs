@@ -1,0 +1,120 @@
+//! Chooses the next step for a resource that is not being deleted: read its object and check that it owns it, or else get
+//! one. `create` and `update` plan the writes.
+
+use kinds::Reason;
+use serde_json::Value;
+
+use super::adoption::adopt_replacement;
+use super::create::acquire;
+use super::delete::delete;
+use super::rename::check_rename;
+use super::sub_resource;
+use crate::model::api_error::hold_from_fault;
+use crate::model::context::Context;
+use crate::model::create_intent::CreateIntent;
+use crate::model::lag::recently_written;
+use crate::model::step::{ApplyTask, Step};
+use crate::model::{access, policy};
+use crate::ownership::claim;
+use crate::ownership::claim::{ensure_no_conflict, ensure_owned, named};
+use crate::ownership::creating::{duplicates, renew_after_clock_change};
+use crate::ownership::patches::{
+    claim, clear_create_intent, lacks_parent_finalizer, observe, renew_create_intent,
+};
+use crate::shape::{self, singleton, upload};
+use crate::{Hold, Member, Observed, Proof, Snapshot};
+
+/// Fails if another resource claims the member's name. That claim also holds while its object is missing, or the member
+/// could take the name over.
+pub(crate) fn ensure_name_is_free(snapshot: &Snapshot, member: &Member, _: &Context<'_>) -> Result<(), Hold> {
+    let Some(name) = member.kind.name_id(&member.object) else { return Ok(()) };
+    ensure_no_conflict(snapshot, &member.id(), name)
+}
+
+/// Returns the step that brings the member's object closer to its spec.
+pub(crate) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
+    let ApplyTask { snapshot, id, member, context, .. } = *task;
+    if let Some(step) = sub_resource::await_operation(snapshot, member)? {
+        return Ok(step);
+    }
+    let made = member.live.seen().filter(|_| member.progress.create.has_begun());
+    let made = made.and_then(|live| member.kind.id_of(live));
+    if let Some(external) = made.or_else(|| singleton::named_id(member, context)) {
+        ensure_no_conflict(snapshot, id, external)?;
+        claim::ensure_valid_id(member, external)?;
+        match &member.live {
+            Observed::Unread => return Ok(Step::Reading),
+            Observed::Failed(fault) => {
+                return Err(hold_from_fault(member, fault, &format!("read {}", named(member, external))));
+            }
+            Observed::Seen(live, _) => return owned(task, live, external),
+            Observed::Absent(began) => recently_written(snapshot, id, *began)?,
+        }
+    }
+    acquire(task)
+}
+
+/// Chooses the next step for a member whose Cloudflare object has been identified and read.
+fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
+    let ApplyTask { member, context, desired, .. } = *task;
+    ensure_owned(member, context, desired, live, external)?;
+    access::ensure_host_granted(member, live)?;
+    if upload::is_replaced(member, live) {
+        return adopt_replacement(member, external);
+    }
+    let claimed = member.kind.identity.label.is_none() || member.label() == Some(external);
+    if policy::is_observed(member) {
+        if lacks_parent_finalizer(member) {
+            return Ok(observe(member, None, false));
+        }
+    } else if !member.object.has_finalizer() || !claimed {
+        return Ok(claim(member, desired, external));
+    } else if let Some(step) = resolve_create_intent(task, external)? {
+        return Ok(step);
+    }
+    if let Some(why) = (member.kind.hooks.unusable)(live) {
+        return Err(Hold::new(Reason::TerminalError, why));
+    }
+    if let Some(why) = (member.kind.hooks.incompatible)(live) {
+        return Err(Hold::new(member.kind.identity.conflict, why));
+    }
+    if let Some(step) = check_rename(task, live)? {
+        return Ok(step);
+    }
+    (shape::of(member.kind).update)(task, live, external)
+}
+
+/// Handles a creating annotation left on a member that already has its object: deletes any duplicate that a delayed
+/// create produced, and removes the annotation once no such create can take effect.
+fn resolve_create_intent(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>, Hold> {
+    let ApplyTask { snapshot, id, member, context, desired, now } = *task;
+    let Some(intent) = CreateIntent::of(&member.object) else { return Ok(None) };
+    if claim::awaits_status(member, external) {
+        return Ok(None);
+    }
+    // Where keys are unique and rename in place, the annotation has only been waiting for the status.
+    if intent.is_harmless(desired) || member.kind.identity.renames && desired.rejects_duplicates {
+        return Ok(Some(clear_create_intent(member)));
+    }
+    let began = match &member.found {
+        Observed::Unread if member.progress.create.has_begun() => return Ok(None),
+        Observed::Unread => return Ok(Some(Step::Reading)),
+        Observed::Failed(fault) => {
+            return Err(hold_from_fault(member, fault, "check for a duplicate from an earlier create"));
+        }
+        Observed::Seen(found, began) => {
+            let duplicate = duplicates(snapshot, id, member, found, &intent, context)
+                .find(|duplicate| duplicate != external);
+            if let Some(duplicate) = duplicate {
+                let proof = Proof::LateDuplicate(duplicate.clone());
+                return Ok(Some(delete(member, context, &duplicate, proof)));
+            }
+            *began
+        }
+        Observed::Absent(began) => *began,
+    };
+    if intent.is_over(began) {
+        return Ok(Some(clear_create_intent(member)));
+    }
+    Ok(renew_after_clock_change(&intent, now).map(|fresh| renew_create_intent(member, &fresh)))
+}

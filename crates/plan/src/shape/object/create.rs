@@ -1,0 +1,139 @@
+//! Gets an object for a resource that has none: recovers one that kflare created earlier, adopts one, or creates one.
+
+use cf_api::request::Method;
+use jiff::Timestamp;
+use kinds::{Reason, names};
+use serde_json::Value;
+
+use super::adoption::{recorded, take_over};
+use super::identical;
+use super::read::{is_named, needs_no_lookup};
+use crate::model::api_error::hold_from_fault;
+use crate::model::create_intent::CreateIntent;
+use crate::model::difference::{create_body, request_body};
+use crate::model::lag::no_create_in_flight;
+use crate::model::policy;
+use crate::model::progress::Intent;
+use crate::model::request::{full_key, request, unusable_id};
+use crate::model::step::{ApplyTask, Planned, Step};
+use crate::ownership::creating::{await_create, duplicates};
+use crate::ownership::fingerprint::fingerprint_of_create;
+use crate::ownership::issued_secret;
+use crate::ownership::patches::{claim, clear_create_intent, prepare};
+use crate::shape::{singleton, upload};
+use crate::{Hold, Member, Observed, Proof, Write, limits};
+
+/// Chooses the next step for a member that has no object yet: recover one that kflare created earlier, adopt an
+/// existing one, or create one.
+///
+/// If the member cannot proceed, an expired creating annotation is removed before the hold is reported.
+pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
+    let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
+    if !policy::is_observed(member) {
+        issued_secret::is_free(member)?;
+    }
+    let (candidates, began) = match &member.found {
+        Observed::Seen(found, began) => (found.as_slice(), Some(*began)),
+        Observed::Absent(began) => (&[][..], Some(*began)),
+        Observed::Unread if needs_no_lookup(member, desired) || is_named(member) => (&[][..], None),
+        Observed::Unread => return Ok(Step::Reading),
+        Observed::Failed(fault) => return Err(hold_from_fault(member, fault, "look up the object")),
+    };
+    let intent = CreateIntent::of(&member.object);
+    // If no create under this annotation has been sent, or all were rejected, none produced the objects found.
+    let made_nothing = member.progress.create.intent == Intent::First && !member.progress.create.done;
+    let only_refused = made_nothing && member.progress.create.exists.is_some();
+    if let Some(intent) = intent.as_ref().filter(|_| !made_nothing)
+        && let Some(own) = duplicates(snapshot, id, member, candidates, intent, context).next()
+    {
+        return Ok(claim(member, desired, &own));
+    }
+    if let Some(own) = recorded(task, candidates) {
+        return Ok(claim(member, desired, own));
+    }
+    let over = |intent: &CreateIntent| only_refused || began.is_some_and(|began| intent.is_over(began));
+    let mut standing = singleton::adoption_candidates(member, candidates);
+    if let Some(former) = CreateIntent::former_key(member, desired) {
+        standing.to_mut().retain(|object| full_key(member, object, &context.parents) != former);
+    }
+    match take_over(task, &standing) {
+        Ok(Some(step)) => Ok(step),
+        Ok(None) => {
+            if singleton::needs_no_write(task)? {
+                return Ok(claim(member, desired, context.parent));
+            }
+            no_create_in_flight(task, began)?;
+            create(task, intent, began)
+        }
+        Err(_) if intent.as_ref().is_some_and(over) => Ok(clear_create_intent(member)),
+        Err(hold) => identical::adopt_or(task, hold),
+    }
+}
+
+/// Writes the creating annotation, then plans the create on the next call.
+///
+/// The annotation patch is conditional on `resourceVersion`, so a create is never based on a stale copy of the
+/// resource.
+fn create(
+    task: &ApplyTask<'_>,
+    intent: Option<CreateIntent>,
+    began: Option<Timestamp>,
+) -> Result<Step, Hold> {
+    let ApplyTask { member, context, desired, now, .. } = *task;
+    if member.progress.create.has_begun() {
+        return send_create(task);
+    }
+    if let Some(missing) = (member.kind.hooks.uncreatable)(&desired.body) {
+        return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
+    }
+    let expected = fingerprint_of_create(member, context, desired);
+    // Do not overwrite the annotation of an earlier create that produced, or may still produce, a different object. It
+    // is the only proof that kflare owns that object.
+    if let Some(earlier) = &intent
+        && !(earlier.is_harmless(desired) && earlier.makes(&expected, Some(&expected)))
+        && !began.is_some_and(|began| earlier.is_over(began))
+    {
+        return await_create(member, earlier, now);
+    }
+    if let Some(hold) = over_quota(member) {
+        return Err(hold);
+    }
+    let fresh = CreateIntent::for_create(desired.key.clone(), expected, now);
+    let mut annotations = vec![(names::CREATING, Value::String(fresh.to_string()))];
+    if policy::is_adopted(member.kind, &member.object) {
+        // The new object is created by kflare, even if the missing one it replaces was adopted.
+        annotations.push((names::ADOPTED, Value::Null));
+    }
+    Ok(prepare(member, annotations, member.kind.identity.label.map(|label| (label, Value::Null))))
+}
+
+fn send_create(task: &ApplyTask<'_>) -> Result<Step, Hold> {
+    let ApplyTask { member, context, desired, .. } = *task;
+    let routes = &member.kind.routes;
+    let (method, path, body) = match singleton::write(member, desired) {
+        Some((method, body)) => (method, routes.item, body),
+        None => (Method::Post, routes.collection, create_body(member.kind, &desired.body, context.parent)),
+    };
+    if let Some(content) = &desired.upload {
+        return upload::create(task, content, body);
+    }
+    let call = request(method, path, context, context.parent)
+        .ok_or_else(|| unusable_id(context.parent))?
+        .body(request_body(member.kind, body.clone()))
+        .generated(routes.generated);
+    let (write, batchable) = (Write::Create(body), method == Method::Post);
+    let planned = Planned { write, call, batchable, why: Vec::new(), proof: Proof::NotNeeded };
+    Ok(Step::Cloudflare(context.cred.clone(), vec![planned]))
+}
+
+/// Returns the hold for a member whose create would exceed the quota.
+fn over_quota(member: &Member) -> Option<Hold> {
+    let most = member.progress.create.quota_limit?;
+    let parent = member.kind.parent()?.kind;
+    let message = format!(
+        "quota exceeded: the {parent} has reached its limit of {most} objects of this kind; delete some, or \
+         upgrade its Cloudflare plan"
+    );
+    let retry_after = Some(limits::QUOTA_RECHECK);
+    Some(Hold { retry_after, may_clear: true, ..Hold::new(Reason::TerminalError, message) })
+}

@@ -1,0 +1,45 @@
+//! The lifecycle of a plain JSON object. Start in `apply` to follow a DNSRecord edit.
+
+mod absorb;
+mod adoption;
+mod apply;
+mod create;
+mod delete;
+mod fold;
+mod identical;
+pub(super) mod listing;
+pub(super) mod losses;
+mod predict;
+pub(super) mod read;
+pub(super) mod rejection;
+mod rename;
+pub(super) mod sub_resource;
+pub(super) mod update;
+
+use crate::model::difference::differences;
+use crate::shape::Driver;
+use crate::shape::inventory::ObjectList;
+
+pub(super) const DRIVER: Driver = Driver {
+    reads: read::reads,
+    needs_read: |snapshot, member, context| read::need(snapshot, member, context) != read::Need::Nothing,
+    is_readable: read::is_readable,
+    fold: fold::fold,
+    ensure_may_manage: apply::ensure_name_is_free,
+    apply: apply::step,
+    update: update::step,
+    delete: delete::step,
+    arrange: |_, _| (),
+    concurrent: sub_resource::one_operation,
+    absorb: absorb::absorb,
+    claimed: absorb::claimed,
+    record: |_, _| (),
+    recheck: |_| None,
+    predict: predict::predict,
+    created: |result, _| Some(result),
+    differences: |kind, resource, desired, live, parents| {
+        differences(kind, resource, &[], desired, live, parents)
+    },
+    lists: ObjectList::per_header,
+    objects_in: |_, _| None,
+};

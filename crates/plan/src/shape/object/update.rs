@@ -1,0 +1,119 @@
+//! Plans the requests that remove the differences between an object and its spec, split or combined as the kind's API
+//! requires.
+
+use cf_api::request::Method;
+use kinds::Reason;
+use kinds::hooks::put;
+use kinds::table::{OwnCall, Sent, Update};
+use serde_json::{Value, json};
+
+use super::sub_resource;
+use crate::model::difference::{
+    differences, ensure_update_applied, remove, replacement_body, request_body, update_body,
+};
+use crate::model::policy;
+use crate::model::request::request;
+use crate::model::step::{ApplyTask, Planned, Step};
+use crate::ownership::claim::proof_of;
+use crate::ownership::{issued_secret, sharing};
+use crate::shape::{singleton, switches};
+use crate::{FieldDiff, Hold, Member, Write};
+
+/// Returns true if a field's own request is a POST: by default for its first change, and the reverse after Cloudflare
+/// rejected that.
+pub(crate) fn is_posted(member: &Member, route: &OwnCall, diff: &FieldDiff) -> bool {
+    let is_first = serde_json::from_str::<Value>(route.initial).is_ok_and(|initial| initial == diff.from);
+    route.first_by_post && is_first != member.progress.update.wrong_method.is_some()
+}
+
+/// Compares an object that the member owns with its spec, and plans the writes that remove the differences.
+pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
+    let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
+    let Some(live) = &sub_resource::merged(member, live)? else { return Ok(Step::Reading) };
+    let compared = switches::compared(member.kind, desired, live)?;
+    let applied = snapshot.memory.applied.get(id).map_or(&[][..], Vec::as_slice);
+    let diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
+    if diffs.is_empty() {
+        let secret = if policy::is_observed(member) { None } else { issued_secret::step(member)? };
+        return Ok(secret.unwrap_or(Step::Done));
+    }
+    sharing::ensure_specs_agree(id, member, &diffs)?;
+    ensure_update_applied(member, &diffs)?;
+    sub_resource::ensure_applied(member, &diffs)?;
+    if sub_resource::starts_operation(member, &diffs) {
+        sub_resource::await_turn(snapshot, member)?;
+    }
+    Ok(Step::Cloudflare(context.cred.clone(), updates(task, live, external, diffs)?))
+}
+
+/// Returns the requests for `diffs`, or a hold if Cloudflare cannot change a field.
+fn updates(
+    task: &ApplyTask<'_>,
+    live: &Value,
+    external: &str,
+    diffs: Vec<FieldDiff>,
+) -> Result<Vec<Planned>, Hold> {
+    let kind = task.member.kind;
+    let is_fixed = |diff: &&FieldDiff| kind.field(diff.field).is_some_and(|field| field.sent == Sent::Create);
+    if let Some(FieldDiff { field, from, to }) = diffs.iter().find(is_fixed) {
+        let message = format!(
+            "spec.{field} is {to}, but the existing object has {from}, which Cloudflare cannot change; annotate \
+             the resource with {}: retain to keep the object, then recreate it with the object's value, or with another name",
+            kinds::names::DELETION_POLICY
+        );
+        return Err(Hold::new(Reason::AdoptionMismatch, message));
+    }
+    let own_call = |diff: &FieldDiff| kind.field(diff.field)?.own_call;
+    let (own, body): (Vec<_>, Vec<_>) = diffs.into_iter().partition(|diff| own_call(diff).is_some());
+    let groups: Vec<Vec<FieldDiff>> = match kind.routes.update {
+        Update::Never => Vec::new(),
+        Update::PatchEach => body.into_iter().map(|diff| vec![diff]).collect(),
+        Update::Patch | Update::Put if body.is_empty() => Vec::new(),
+        Update::Patch | Update::Put => vec![body],
+    };
+    let own = own.into_iter().filter_map(|diff| separately(task, external, own_call(&diff)?, diff));
+    let planned: Vec<Planned> =
+        own.chain(groups.into_iter().filter_map(|why| together(task, live, external, why))).collect();
+    if planned.is_empty() {
+        let message = "the fields that differ from the spec cannot be updated through the Cloudflare API";
+        return Err(Hold::new(Reason::TerminalError, message));
+    }
+    Ok(planned)
+}
+
+/// Plans the request for a field that has its own endpoint.
+fn separately(task: &ApplyTask<'_>, external: &str, route: OwnCall, diff: FieldDiff) -> Option<Planned> {
+    let ApplyTask { member, context, desired, .. } = *task;
+    // The difference of a set holds only some of its entries.
+    let set = member.kind.field(diff.field).filter(|field| field.is_separate_set());
+    let value = set.map_or(Some(&diff.to), |field| desired.canonical.pointer(field.wire))?;
+    let mut body = json!({});
+    put(&mut body, route.body, value.clone());
+    let method = if is_posted(member, &route, &diff) { Method::Post } else { Method::Put };
+    let call = request(method, route.path, context, external)?.body(body.clone());
+    let write = Write::Update(external.to_owned(), body);
+    Some(Planned { write, call, batchable: false, why: vec![diff], proof: proof_of(member, external) })
+}
+
+/// Plans one request to the object's own path.
+fn together(task: &ApplyTask<'_>, live: &Value, external: &str, why: Vec<FieldDiff>) -> Option<Planned> {
+    let ApplyTask { member, context, desired, .. } = *task;
+    let (kind, resource) = (member.kind, &member.object);
+    let (method, body) = singleton::write(member, desired).unwrap_or_else(|| match kind.routes.update {
+        Update::Put => (Method::Put, replacement_body(kind, resource, desired, live, &why)),
+        _ => (Method::Patch, update_body(kind, resource, desired, live, &why)),
+    });
+    let mut call = request(method, kind.routes.item, context, external)?;
+    let mut sent = body.clone();
+    for diff in &why {
+        if let Some((field, header)) = kind.field(diff.field).and_then(|it| Some((it, it.update_header?))) {
+            call = call.header(header, diff.to.as_str()?);
+            remove(&mut sent, field.wire);
+        }
+    }
+    if sent != json!({}) {
+        call = call.body(request_body(kind, sent));
+    }
+    let write = Write::Update(external.to_owned(), body);
+    Some(Planned { write, call, batchable: method == Method::Patch, why, proof: proof_of(member, external) })
+}

@@ -1,0 +1,93 @@
+//! Writes what a resource's status says about its Cloudflare object.
+
+use std::borrow::Cow;
+
+use cf_api::sanitize::one_line;
+use kinds::Reason;
+use kinds::hooks::put;
+use kinds::table::{JsonType, Lifecycle};
+use serde_json::{Value, json};
+
+use crate::model::difference::{remove, set_fields};
+use crate::model::policy;
+use crate::model::request::reading_context;
+use crate::shape::object::sub_resource;
+use crate::shape::{self, upload};
+use crate::{Hold, Member, limits};
+
+pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
+    if policy::is_observed(member) {
+        // The object is recorded as soon as it is found, so that it is not looked up and annotated again.
+        if hold.is_none_or(|hold| hold.reason == Reason::DriftDetected) || member.progress.observed.is_some()
+        {
+            mirror_object(member, status);
+        }
+        return sub_resource::record_operation(member, status);
+    }
+    // An upload or an operation must be recorded even if a later step failed, or it would be repeated.
+    if hold.is_none() || upload::is_complete(member) || member.progress.update.operation.is_some() {
+        mirror_object(member, status);
+        (shape::of(member.kind).record)(member, status);
+    }
+    if hold.is_none() {
+        record_applied_fields(member, status);
+    }
+    sub_resource::record_operation(member, status);
+}
+
+/// Writes the status fields that mirror the Cloudflare object.
+fn mirror_object(member: &Member, status: &mut Value) {
+    let Some(live) = member.live.seen() else { return };
+    let live = sub_resource::merged(member, live).ok().flatten().unwrap_or(Cow::Borrowed(live));
+    let identity = &member.kind.identity;
+    if let (Some(external), true) = (live.pointer(identity.wire), identity.spec.is_none()) {
+        put(status, identity.status, external.clone());
+    }
+    let parent = reading_context(member).map(|context| context.parent.to_owned()).unwrap_or_default();
+    // The status of an uploaded object describes kflare's last upload. A list may still show an earlier one.
+    let is_current = member.kind.content_routes().is_none()
+        || member.progress.upload.done
+        || !policy::is_observed(member) && upload::is_as_exported(member, &live);
+    for field in member.kind.status.iter().filter(|_| is_current) {
+        let shown = match field.wire {
+            "{parent}" => Some(Value::String(parent.clone())),
+            pointer => live.pointer(pointer).and_then(|value| fit(field.json_type, value)),
+        };
+        match shown {
+            Some(value) => put(status, field.status, value),
+            None => drop(remove(status, field.status)),
+        }
+    }
+    if member.kind.lifecycle == Lifecycle::Managed {
+        let external = live.pointer(identity.wire).and_then(Value::as_str);
+        match external.filter(|external| policy::is_still_adopted(member, external)) {
+            Some(external) => put(status, policy::ADOPTED_ID, json!(external)),
+            None => drop(remove(status, policy::ADOPTED_ID)),
+        }
+    }
+}
+
+/// Records which optional fields the spec sets.
+fn record_applied_fields(member: &Member, status: &mut Value) {
+    if member.kind.lifecycle == Lifecycle::Managed && member.live.seen().is_some() {
+        let set = set_fields(member.kind, &member.object);
+        match set.is_empty() {
+            true => drop(remove(status, "/appliedFields")),
+            false => put(status, "/appliedFields", json!(set)),
+        }
+    }
+}
+
+/// Converts a Cloudflare value for use in a status: checks its type, limits its length and removes control characters.
+fn fit(json_type: JsonType, value: &Value) -> Option<Value> {
+    let line = |text: &Value| text.as_str().map(|text| one_line(text, limits::SHOWN_CHARACTERS_MAX));
+    match json_type {
+        JsonType::Text => line(value).map(Value::from),
+        JsonType::Texts => {
+            let texts = value.as_array()?.iter().take(limits::SHOWN_TEXTS_MAX);
+            texts.map(line).collect::<Option<Vec<_>>>().map(Value::from)
+        }
+        JsonType::Flag => value.as_bool().map(Value::from),
+        JsonType::Number => value.as_i64().map(Value::from),
+    }
+}
