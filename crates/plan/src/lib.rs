@@ -35,21 +35,23 @@
 //!
 //! # Modules
 //!
+//! Each module uses only those above it.
+//!
 //! | Module | Purpose |
 //! |---|---|
-//! | [`model`] | Data types: snapshots, units, reads, acts and holds |
-//! | [`observe`] | Chooses reads, and applies read and write responses to the snapshot |
-//! | [`decide`](mod@decide) | Chooses the writes for custom resources. Start here to follow a DNSRecord edit |
-//! | [`ownership`] | Determines which Cloudflare objects and Secrets belong to a resource, or to its successor |
-//! | [`shape`] | Handles state that is not a plain object: rules, documents, uploads and lists with their own endpoint |
-//! | [`report`](mod@report) | Computes each resource's status, Event and next reconcile time |
-//! | [`audit`] | Describes each change in Cloudflare and its cause, for the change log |
-//! | [`predict`](mod@predict) | Predicts API responses for `kflare plan` |
-//! | [`inventory`] | Lists all objects of a kind, for `kflare export` and for what a deletion loses |
-//! | [`protective`] | Recognizes misspelled or misplaced annotations that were meant to protect an object |
-//! | [`routing`] | Turns Ingresses into tunnel rules and DNS records. Start here to follow an Ingress edit |
-//! | [`connector`] | Plans the Kubernetes objects that run cloudflared |
 //! | [`limits`] | Limits, timeouts and retry intervals |
+//! | [`protective`] | Recognizes misspelled or misplaced annotations that were meant to protect an object |
+//! | [`unknown_annotation`] | Recognizes annotations that kflare does not know |
+//! | [`model`] | Data types: snapshots, units, reads, acts and holds |
+//! | [`ownership`] | Determines which Cloudflare objects and Secrets belong to a resource, or to its successor |
+//! | [`shape`] | Reads, lists and writes plain objects, documents, rules and uploads |
+//! | [`decide`](mod@decide) | Chooses the writes for custom resources. Start here to follow a DNSRecord edit |
+//! | [`observe`] | Chooses reads, and applies read and write responses to the snapshot |
+//! | [`report`](mod@report) | Computes each resource's status, Event and next reconcile time |
+//! | [`predict`](mod@predict) | Predicts API responses for `kflare plan` |
+//! | [`audit`] | Describes each change in Cloudflare and its cause, for the change log |
+//! | [`connector`] | Plans the Kubernetes objects that run cloudflared |
+//! | [`routing`] | Turns Ingresses into tunnel rules and DNS records. Start here to follow an Ingress edit |
 //!
 //! [`routing`] and [`connector`] have their own entry points and do not use the loop above.
 

@@ -17,7 +17,7 @@ use crate::model::snapshot::ReadFault;
 use crate::model::step::{DeleteTask, Planned, Step};
 use crate::ownership::claim::{self, proof_of};
 use crate::ownership::creating::{await_create, duplicates};
-use crate::ownership::patches::{self, annotate_deleting, clear_deleting, release};
+use crate::ownership::patches::{annotate_deleting, clear_deleting, release};
 use crate::shape::{singleton, upload};
 use crate::{Hold, Member, Observed, Proof, Write};
 
@@ -245,7 +245,7 @@ fn delete_unrecorded(
 pub(crate) fn delete(member: &Member, context: &Context<'_>, external: &str, proof: Proof) -> Step {
     if let Shape::Singleton(shape) = &member.kind.shape {
         let reset = singleton::reset(member, context, shape, external, proof);
-        return reset.unwrap_or_else(|| patches::release(member));
+        return reset.unwrap_or_else(|| release(member));
     }
     let (path, write) = match member.kind.routes.before_delete.filter(|_| !member.progress.delete.cleared) {
         Some(before) => (before.path, Write::BeforeDelete(external.to_owned(), before.doing)),

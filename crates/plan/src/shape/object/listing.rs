@@ -2,7 +2,7 @@
 //! reconciled.
 //!
 //! Each resource keeps only its own items, so the list can be dropped afterwards. [`read`](super::read) decides when to
-//! request a list, and [`fold`](super::fold) handles a failed request.
+//! request a list, and `shape::reading` handles a failed request.
 
 use std::collections::BTreeMap;
 
