@@ -97,7 +97,9 @@ fn turns(life: &Versions) -> usize {
     let turned = pairs.filter(|pair| {
         pair[1].author == Author::Client && condition(&pair[0].object) != condition(&pair[1].object)
     });
-    // A misspelled protection gets one more Event when the message first mentions it.
-    let warns = |version: &Version| ready(&version.object).2.matches("is misspelled or misplaced").count();
+    // A misspelled or misplaced protection gets one more Event when the message first mentions it.
+    let phrases = ["is misspelled or misplaced", "does not belong on"];
+    let warns =
+        |version: &Version| phrases.iter().flat_map(|it| ready(&version.object).2.matches(it)).count();
     turned.count() + life.versions.windows(2).filter(|pair| warns(&pair[0]) < warns(&pair[1])).count()
 }

@@ -215,13 +215,15 @@ fn an_event_without_a_change_is_seen() {
     };
     assert_eq!(broken(vec![event("a")]), 0);
     assert_eq!(broken(vec![event("a"), event("b")]), 1);
-    let warned = |seconds| {
-        let ready = json!({ "type": "Ready", "status": "True", "message": "x is misspelled or misplaced" });
-        record(seconds, Author::Client, json!({ "status": { "conditions": [ready] } }))
-    };
-    let versions = [record(0, Author::Scene, json!({})), warned(1), warned(2)].into_iter();
-    let repeated = History::new(versions.chain(["a", "b", "c"].map(event)).collect(), vec![]);
-    assert_eq!(status::repeated_events(&repeated).len(), 1, "a misspelling excuses only one Event");
+    for message in ["x is misspelled or misplaced", "x does not belong on account main"] {
+        let warned = |seconds| {
+            let ready = json!({ "type": "Ready", "status": "True", "message": message });
+            record(seconds, Author::Client, json!({ "status": { "conditions": [ready] } }))
+        };
+        let versions = [record(0, Author::Scene, json!({})), warned(1), warned(2)].into_iter();
+        let repeated = History::new(versions.chain(["a", "b", "c"].map(event)).collect(), vec![]);
+        assert_eq!(status::repeated_events(&repeated).len(), 1, "a misspelling excuses only one Event");
+    }
 }
 
 #[test]
