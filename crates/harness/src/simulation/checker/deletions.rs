@@ -168,7 +168,8 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
     let name = |of: &Value| Model::of_kind(kind).unwrap_or(&Model::PLAIN).key(&of["spec"]);
     let account = |of: &Value| facts.named("CloudflareAccount", "", text(of, "/spec/accountRef/name"), time);
     let account_id = |of: &Value| account(of).map(|it| &it["spec"]["accountID"]);
-    let is_move = |other: &Value| own.object != ObjectKind::Tunnel && key(other).1 == key(resource).1;
+    let is_move =
+        |other: &Value| matches!(own.object, ObjectKind::Product(_)) && key(other).1 == key(resource).1;
     let asks = |other: &&Value| {
         !is_going(other)
             && key(other) != key(resource)
