@@ -114,9 +114,12 @@ mod tests {
 
     #[test]
     fn taking_a_tunnel_is_wrongful_unless_it_was_empty_just_before() {
-        let filled = format!("cf create tunnel edge\nadvance 1m\ncf set tunnel edge {RULES}");
+        let filled =
+            format!("cf create tunnel edge config_src=cloudflare\nadvance 1m\ncf set tunnel edge {RULES}");
         assert_eq!(simulate(take_after(&filled)).unwrap(), [""; 0]);
-        for steps in [format!("{filled}\nadvance 5m"), format!("cf create tunnel edge {RULES}")] {
+        for steps in
+            [format!("{filled}\nadvance 5m"), format!("cf create tunnel edge config_src=cloudflare {RULES}")]
+        {
             let found = simulate(take_after(&steps)).unwrap();
             assert!(found.concat().contains("a foreign object was touched"), "{steps}: {found:?}");
         }
