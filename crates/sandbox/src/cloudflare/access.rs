@@ -12,7 +12,7 @@ use jiff::Timestamp;
 use super::call::Actor;
 use super::envelope::ApiErrors;
 use super::gateway::{BadHeader, Gateway, bad_header};
-use super::route::{Endpoint, Row};
+use super::route::Row;
 use super::state::{Credential, World, digest_of};
 use super::switches::VerifyInactive;
 use super::token::{TokenKind, TokenStatus};
@@ -62,9 +62,11 @@ pub(super) fn authenticate(
     headers: &HeaderMap,
     row: Option<&Row>,
 ) -> Result<Actor, ApiErrors> {
-    let endpoint = row.map(|row| row.endpoint);
-    let verifies = matches!(endpoint, Some(Endpoint::UserVerify | Endpoint::AccountVerify));
-    if matches!(endpoint, Some(Endpoint::AccountVerify)) && !headers.contains_key(AUTHORIZATION) {
+    let verifies = row.is_some_and(Row::verifies_token);
+    if verifies
+        && row.is_some_and(|row| row.template.starts_with("/accounts/"))
+        && !headers.contains_key(AUTHORIZATION)
+    {
         return Err(Gateway::NoAccountToken.into());
     }
     let secret = bearer(headers)?;
@@ -89,7 +91,7 @@ pub(super) fn actor_of(credential: &Credential) -> Actor {
 /// Refuses what the token may not do, wherever it would do it.
 pub(super) fn authorise(world: &World, now: Timestamp, actor: &Actor, row: &Row) -> Result<(), ApiErrors> {
     // Cloudflare API: short-lived 403/10000 just after a token is created.
-    let verifies = matches!(row.endpoint, Endpoint::UserVerify | Endpoint::AccountVerify);
+    let verifies = row.verifies_token();
     if !verifies && is_younger(actor.since, now, world.switches.lag.access_after_create, actor) {
         return Err(Gateway::NoPermission.into());
     }

@@ -94,7 +94,7 @@ impl Account {
     }
 }
 
-pub(super) fn list(world: &mut World, call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn list(world: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     if call.actor.user().is_none() {
         return Err(AccountRefusal::OwnedToken.into());
     }
@@ -117,7 +117,7 @@ pub(super) fn list(world: &mut World, call: &Call) -> Result<Reply, ApiErrors> {
     Ok(Reply::page(Value::Array(objects).to_string(), info))
 }
 
-pub(super) fn create(_call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn create(_: &mut World, _: Timestamp, _call: &Call) -> Result<Reply, ApiErrors> {
     Err(AccountRefusal::Creation.into())
 }
 
@@ -127,11 +127,11 @@ pub(super) fn visible<'a>(world: &'a World, actor: &Actor, id: &str) -> Result<&
     seen.ok_or_else(|| Gateway::Unauthorized.into())
 }
 
-pub(super) fn get(world: &mut World, call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn get(world: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     Ok(Reply::value(&visible(world, &call.actor, call.id(0))?.object()))
 }
 
-pub(super) fn update(world: &mut World, call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn update(world: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let mut account = visible(world, &call.actor, call.id(0))?.clone();
     let body = call.json()?;
     let name = body.get("name").and_then(Value::as_str).map(str::trim).unwrap_or_default();
@@ -166,7 +166,7 @@ pub(super) fn update(world: &mut World, call: &Call) -> Result<Reply, ApiErrors>
 }
 
 /// Only a tenant deletes accounts.
-pub(super) fn delete(world: &mut World, call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn delete(world: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     visible(world, &call.actor, call.id(0))?;
     Err(Gateway::Unauthorized.into())
 }

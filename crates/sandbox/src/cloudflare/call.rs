@@ -10,11 +10,11 @@ use serde_json::Value;
 
 use super::envelope::{ApiErrors, Reply};
 use super::gateway::Gateway;
+use super::products;
 use super::query::Query;
 use super::route::{Endpoint, Routed};
 use super::state::{OUT_OF_BAND, World};
 use super::token::{Permission, Scope, Token, TokenKind};
-use super::{account, dns, hold, products, subscription, token_calls, tunnel, user, zone_calls};
 
 /// The request headers that handlers can read. Credentials are not among them.
 pub(super) const PRODUCT_HEADERS: [&str; 3] = ["cf-r2-jurisdiction", "cf-r2-storage-class", "user-agent"];
@@ -132,62 +132,8 @@ impl Call {
 
 /// Carries out one call.
 pub(super) fn perform(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
-    use Endpoint as E;
     match call.routed.row.endpoint {
-        E::Product(handler) => products::perform(world, now, call, handler),
-        E::UserVerify | E::AccountVerify => token_calls::verify(world, now, call),
-        E::UserTokenList | E::AccountTokenList => token_calls::list(world, now, call),
-        E::UserTokenCreate | E::AccountTokenCreate => token_calls::create(world, now, call),
-        E::UserTokenGet | E::AccountTokenGet => token_calls::get(world, now, call),
-        E::UserTokenUpdate | E::AccountTokenUpdate => token_calls::update(world, now, call),
-        E::UserTokenDelete | E::AccountTokenDelete => token_calls::delete(world, call),
-        E::UserTokenRoll | E::AccountTokenRoll => token_calls::roll(world, now, call),
-        E::UserTokenGroups | E::AccountTokenGroups => token_calls::groups(call),
-        E::User => user::get(call),
-        E::Memberships => user::memberships(world, call),
-        E::AccountList => account::list(world, call),
-        E::AccountCreate => account::create(call),
-        E::AccountGet => account::get(world, call),
-        E::AccountUpdate => account::update(world, call),
-        E::AccountDelete => account::delete(world, call),
-        E::AccountDnsUsage => dns::calls::account_usage(world, call),
-        E::ZoneList => zone_calls::list(world, now, call),
-        E::ZoneCreate => zone_calls::create(world, now, call),
-        E::ZoneGet => zone_calls::get(world, now, call),
-        E::ZonePatch => zone_calls::patch(world, now, call),
-        E::ZoneDelete => zone_calls::delete(world, now, call),
-        E::ActivationCheck => zone_calls::activation_check(world, now, call),
-        E::PurgeCache => zone_calls::purge_cache(world, now, call),
-        E::SubscriptionGet => subscription::get(world, now, call),
-        E::SubscriptionCreate => subscription::create(world, now, call),
-        E::SubscriptionUpdate => subscription::update(world, now, call),
-        E::HoldGet => hold::get(world, now, call),
-        E::HoldCreate => hold::create(world, now, call),
-        E::HoldPatch => hold::patch(world, now, call),
-        E::HoldDelete => hold::delete(world, now, call),
-        E::RecordList => dns::list::list(world, now, call),
-        E::RecordCreate => dns::calls::create(world, now, call),
-        E::RecordGet => dns::calls::get(world, now, call),
-        E::RecordPut | E::RecordPatch => dns::calls::change(world, now, call),
-        E::RecordDelete => dns::calls::delete(world, now, call),
-        E::RecordBatch => dns::batch::run(world, now, call),
-        E::RecordExport => dns::zone_file::export(world, now, call),
-        E::RecordImport => dns::zone_file::import(world, now, call),
-        E::RecordScan | E::RecordScanTrigger | E::RecordScanReview | E::RecordScanAnswer => {
-            dns::scan::answer(world, now, call)
-        }
-        E::RecordUsage => dns::calls::usage(world, now, call),
-        E::TunnelList => tunnel::calls::list(world, now, call),
-        E::TunnelCreate => tunnel::calls::create(world, now, call),
-        E::TunnelGet => tunnel::calls::get(world, now, call),
-        E::TunnelPatch => tunnel::calls::patch(world, now, call),
-        E::TunnelDelete => tunnel::calls::delete(world, now, call),
-        E::TunnelToken => tunnel::calls::token(world, now, call),
-        E::TunnelManagement => tunnel::calls::management(world, now, call),
-        E::TunnelConnections => tunnel::calls::connections(world, now, call),
-        E::TunnelCleanUp => tunnel::calls::clean_up(world, now, call),
-        E::TunnelConnector => tunnel::calls::connector(world, now, call),
-        E::TunnelConfigurationGet => tunnel::configuration::get(world, now, call),
-        E::TunnelConfigurationPut => tunnel::configuration::put(world, now, call),
+        Endpoint::Product(handler) => products::perform(world, now, call, handler),
+        Endpoint::Core(handler) => handler(world, now, call),
     }
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::route::Endpoint;
+use super::route::Row;
 
 /// Cloudflare API docs: 1,200 requests per five minutes and user, and per account-owned token.
 pub(super) const GLOBAL: Limit = Limit { quota: 1200, window_s: 300, block_s: 300 };
@@ -96,9 +96,9 @@ pub(super) fn policy_header() -> String {
 }
 
 /// Rewrites both headers as a live account got them: they never count down, and the zone list has its own policy.
-pub(super) fn make_constant(headers: &mut [(&'static str, String)], endpoint: Endpoint) {
-    let (policy, quota) = match endpoint {
-        Endpoint::ZoneList => ("list_zones", GLOBAL.quota + 1),
+pub(super) fn make_constant(headers: &mut [(&'static str, String)], row: &Row) {
+    let (policy, quota) = match (row.method, row.template) {
+        ("GET", "/zones") => ("list_zones", GLOBAL.quota + 1),
         _ => ("default", GLOBAL.quota),
     };
     for (name, value) in headers {

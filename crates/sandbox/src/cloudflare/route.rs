@@ -2,80 +2,24 @@
 //!
 //! This module finds the entry that matches a request, and `call` dispatches it.
 
-use super::envelope::ApiErrors;
+use jiff::Timestamp;
+
+use super::call::Call;
+use super::envelope::{ApiErrors, Reply};
 use super::gateway::Gateway;
 use super::products::{self, Handler};
+use super::state::World;
 use super::token::Permission;
+use super::{account, dns, hold, subscription, token_calls, tunnel, user, zone_calls};
 
-/// Who answers. One word per operation.
+type CoreHandler = fn(&mut World, Timestamp, &Call) -> Result<Reply, ApiErrors>;
+
+/// The handler of an operation.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Endpoint {
-    /// A route of a registered product, which brings its own handler.
+    /// A route of a registered product, whose account or zone is checked first.
     Product(Handler),
-    UserVerify,
-    User,
-    Memberships,
-    UserTokenList,
-    UserTokenCreate,
-    UserTokenGet,
-    UserTokenUpdate,
-    UserTokenDelete,
-    UserTokenRoll,
-    UserTokenGroups,
-    AccountList,
-    AccountCreate,
-    AccountGet,
-    AccountUpdate,
-    AccountDelete,
-    AccountVerify,
-    AccountTokenList,
-    AccountTokenCreate,
-    AccountTokenGet,
-    AccountTokenUpdate,
-    AccountTokenDelete,
-    AccountTokenRoll,
-    AccountTokenGroups,
-    AccountDnsUsage,
-    ZoneList,
-    ZoneCreate,
-    ZoneGet,
-    ZonePatch,
-    ZoneDelete,
-    ActivationCheck,
-    SubscriptionGet,
-    SubscriptionCreate,
-    SubscriptionUpdate,
-    HoldGet,
-    HoldCreate,
-    HoldPatch,
-    HoldDelete,
-    PurgeCache,
-    RecordList,
-    RecordCreate,
-    RecordGet,
-    RecordPut,
-    RecordPatch,
-    RecordDelete,
-    RecordBatch,
-    RecordExport,
-    RecordImport,
-    RecordScan,
-    RecordScanTrigger,
-    RecordScanReview,
-    RecordScanAnswer,
-    RecordUsage,
-    TunnelList,
-    TunnelCreate,
-    TunnelGet,
-    TunnelPatch,
-    TunnelDelete,
-    TunnelToken,
-    TunnelManagement,
-    TunnelConnections,
-    TunnelCleanUp,
-    TunnelConnector,
-    TunnelConfigurationGet,
-    TunnelConfigurationPut,
+    Core(CoreHandler),
 }
 
 /// What the body of a request is.
@@ -98,26 +42,37 @@ pub(super) struct Row {
     pub(super) body: BodyKind,
 }
 
-const fn read(template: &'static str, endpoint: Endpoint, permission: Option<Permission>) -> Row {
-    Row { method: "GET", template, endpoint, permission, body: BodyKind::Ignored }
+impl Row {
+    /// The method and the last segment of the path, which tell apart the operations of one handler.
+    pub(super) fn action(&self) -> (&'static str, &'static str) {
+        (self.method, self.template.rsplit('/').next().unwrap_or_default())
+    }
+
+    pub(super) fn verifies_token(&self) -> bool {
+        self.template.ends_with("/tokens/verify")
+    }
+}
+
+const fn read(template: &'static str, handler: CoreHandler, permission: Option<Permission>) -> Row {
+    Row { method: "GET", template, endpoint: Endpoint::Core(handler), permission, body: BodyKind::Ignored }
 }
 
 const fn write(
     method: &'static str,
     template: &'static str,
-    endpoint: Endpoint,
+    handler: CoreHandler,
     permission: Permission,
 ) -> Row {
-    Row { method, template, endpoint, permission: Some(permission), body: BodyKind::Json }
+    Row { body: BodyKind::Json, ..bare(method, template, handler, permission) }
 }
 
 const fn bare(
     method: &'static str,
     template: &'static str,
-    endpoint: Endpoint,
+    handler: CoreHandler,
     permission: Permission,
 ) -> Row {
-    Row { method, template, endpoint, permission: Some(permission), body: BodyKind::Ignored }
+    Row { method, ..read(template, handler, Some(permission)) }
 }
 
 const ACCOUNT: &str = "/accounts/{account_id}";
@@ -141,90 +96,89 @@ const UUIDS: [&str; 2] = ["{tunnel_id}", "{connector_id}"];
 
 /// Rows with a word come before rows with a placeholder in its place.
 const ROWS: &[Row] = {
-    use Endpoint as E;
     use Permission as P;
     &[
-        read("/user/tokens/verify", E::UserVerify, None),
-        read("/user/tokens/permission_groups", E::UserTokenGroups, Some(P::UserTokensRead)),
-        read("/user/tokens", E::UserTokenList, Some(P::UserTokensRead)),
-        write("POST", "/user/tokens", E::UserTokenCreate, P::UserTokensEdit),
-        read(USER_TOKEN, E::UserTokenGet, Some(P::UserTokensRead)),
-        write("PUT", USER_TOKEN, E::UserTokenUpdate, P::UserTokensEdit),
-        bare("DELETE", USER_TOKEN, E::UserTokenDelete, P::UserTokensEdit),
-        write("PUT", "/user/tokens/{token_id}/value", E::UserTokenRoll, P::UserTokensEdit),
+        read("/user/tokens/verify", token_calls::verify, None),
+        read("/user/tokens/permission_groups", token_calls::groups, Some(P::UserTokensRead)),
+        read("/user/tokens", token_calls::list, Some(P::UserTokensRead)),
+        write("POST", "/user/tokens", token_calls::create, P::UserTokensEdit),
+        read(USER_TOKEN, token_calls::get, Some(P::UserTokensRead)),
+        write("PUT", USER_TOKEN, token_calls::update, P::UserTokensEdit),
+        bare("DELETE", USER_TOKEN, token_calls::delete, P::UserTokensEdit),
+        write("PUT", "/user/tokens/{token_id}/value", token_calls::roll, P::UserTokensEdit),
         // These three say first that they are not for account-owned tokens, so they check permissions themselves.
-        read("/user", E::User, None),
-        read("/memberships", E::Memberships, None),
-        read("/accounts", E::AccountList, None),
-        write("POST", "/accounts", E::AccountCreate, P::AccountSettingsEdit),
-        read(ACCOUNT, E::AccountGet, Some(P::AccountSettingsRead)),
-        write("PUT", ACCOUNT, E::AccountUpdate, P::AccountSettingsEdit),
-        bare("DELETE", ACCOUNT, E::AccountDelete, P::AccountSettingsEdit),
-        read("/accounts/{account_id}/tokens/verify", E::AccountVerify, None),
+        read("/user", user::get, None),
+        read("/memberships", user::memberships, None),
+        read("/accounts", account::list, None),
+        write("POST", "/accounts", account::create, P::AccountSettingsEdit),
+        read(ACCOUNT, account::get, Some(P::AccountSettingsRead)),
+        write("PUT", ACCOUNT, account::update, P::AccountSettingsEdit),
+        bare("DELETE", ACCOUNT, account::delete, P::AccountSettingsEdit),
+        read("/accounts/{account_id}/tokens/verify", token_calls::verify, None),
         read(
             "/accounts/{account_id}/tokens/permission_groups",
-            E::AccountTokenGroups,
+            token_calls::groups,
             Some(P::AccountTokensRead),
         ),
-        read(ACCOUNT_TOKENS, E::AccountTokenList, Some(P::AccountTokensRead)),
-        write("POST", ACCOUNT_TOKENS, E::AccountTokenCreate, P::AccountTokensEdit),
-        read(ACCOUNT_TOKEN, E::AccountTokenGet, Some(P::AccountTokensRead)),
-        write("PUT", ACCOUNT_TOKEN, E::AccountTokenUpdate, P::AccountTokensEdit),
-        bare("DELETE", ACCOUNT_TOKEN, E::AccountTokenDelete, P::AccountTokensEdit),
+        read(ACCOUNT_TOKENS, token_calls::list, Some(P::AccountTokensRead)),
+        write("POST", ACCOUNT_TOKENS, token_calls::create, P::AccountTokensEdit),
+        read(ACCOUNT_TOKEN, token_calls::get, Some(P::AccountTokensRead)),
+        write("PUT", ACCOUNT_TOKEN, token_calls::update, P::AccountTokensEdit),
+        bare("DELETE", ACCOUNT_TOKEN, token_calls::delete, P::AccountTokensEdit),
         write(
             "PUT",
             "/accounts/{account_id}/tokens/{token_id}/value",
-            E::AccountTokenRoll,
+            token_calls::roll,
             P::AccountTokensEdit,
         ),
-        read("/accounts/{account_id}/dns_records/usage", E::AccountDnsUsage, Some(P::DnsRead)),
-        read("/zones", E::ZoneList, Some(P::ZoneRead)),
-        write("POST", "/zones", E::ZoneCreate, P::ZoneEdit),
-        read(ZONE, E::ZoneGet, Some(P::ZoneRead)),
-        write("PATCH", ZONE, E::ZonePatch, P::ZoneEdit),
-        bare("DELETE", ZONE, E::ZoneDelete, P::ZoneEdit),
-        bare("PUT", "/zones/{zone_id}/activation_check", E::ActivationCheck, P::ZoneEdit),
-        read(SUBSCRIPTION, E::SubscriptionGet, Some(P::BillingRead)),
-        write("POST", SUBSCRIPTION, E::SubscriptionCreate, P::BillingEdit),
-        write("PUT", SUBSCRIPTION, E::SubscriptionUpdate, P::BillingEdit),
-        read(HOLD, E::HoldGet, Some(P::ZoneRead)),
-        bare("POST", HOLD, E::HoldCreate, P::ZoneEdit),
-        write("PATCH", HOLD, E::HoldPatch, P::ZoneEdit),
-        bare("DELETE", HOLD, E::HoldDelete, P::ZoneEdit),
-        write("POST", "/zones/{zone_id}/purge_cache", E::PurgeCache, P::CachePurge),
-        read("/zones/{zone_id}/dns_records/export", E::RecordExport, Some(P::DnsRead)),
-        read("/zones/{zone_id}/dns_records/usage", E::RecordUsage, Some(P::DnsRead)),
-        read("/zones/{zone_id}/dns_records/scan/review", E::RecordScanReview, Some(P::DnsRead)),
-        write("POST", "/zones/{zone_id}/dns_records/scan/review", E::RecordScanAnswer, P::DnsEdit),
-        bare("POST", "/zones/{zone_id}/dns_records/scan/trigger", E::RecordScanTrigger, P::DnsEdit),
-        bare("POST", "/zones/{zone_id}/dns_records/scan", E::RecordScan, P::DnsEdit),
-        write("POST", "/zones/{zone_id}/dns_records/batch", E::RecordBatch, P::DnsEdit),
+        read("/accounts/{account_id}/dns_records/usage", dns::calls::account_usage, Some(P::DnsRead)),
+        read("/zones", zone_calls::list, Some(P::ZoneRead)),
+        write("POST", "/zones", zone_calls::create, P::ZoneEdit),
+        read(ZONE, zone_calls::get, Some(P::ZoneRead)),
+        write("PATCH", ZONE, zone_calls::patch, P::ZoneEdit),
+        bare("DELETE", ZONE, zone_calls::delete, P::ZoneEdit),
+        bare("PUT", "/zones/{zone_id}/activation_check", zone_calls::activation_check, P::ZoneEdit),
+        read(SUBSCRIPTION, subscription::get, Some(P::BillingRead)),
+        write("POST", SUBSCRIPTION, subscription::create, P::BillingEdit),
+        write("PUT", SUBSCRIPTION, subscription::update, P::BillingEdit),
+        read(HOLD, hold::get, Some(P::ZoneRead)),
+        bare("POST", HOLD, hold::create, P::ZoneEdit),
+        write("PATCH", HOLD, hold::patch, P::ZoneEdit),
+        bare("DELETE", HOLD, hold::delete, P::ZoneEdit),
+        write("POST", "/zones/{zone_id}/purge_cache", zone_calls::purge_cache, P::CachePurge),
+        read("/zones/{zone_id}/dns_records/export", dns::zone_file::export, Some(P::DnsRead)),
+        read("/zones/{zone_id}/dns_records/usage", dns::calls::usage, Some(P::DnsRead)),
+        read("/zones/{zone_id}/dns_records/scan/review", dns::scan::answer, Some(P::DnsRead)),
+        write("POST", "/zones/{zone_id}/dns_records/scan/review", dns::scan::answer, P::DnsEdit),
+        bare("POST", "/zones/{zone_id}/dns_records/scan/trigger", dns::scan::answer, P::DnsEdit),
+        bare("POST", "/zones/{zone_id}/dns_records/scan", dns::scan::answer, P::DnsEdit),
+        write("POST", "/zones/{zone_id}/dns_records/batch", dns::batch::run, P::DnsEdit),
         Row {
             method: "POST",
             template: "/zones/{zone_id}/dns_records/import",
-            endpoint: E::RecordImport,
+            endpoint: Endpoint::Core(dns::zone_file::import),
             permission: Some(P::DnsEdit),
             body: BodyKind::Multipart,
         },
-        read(RECORDS, E::RecordList, Some(P::DnsRead)),
-        write("POST", RECORDS, E::RecordCreate, P::DnsEdit),
-        read(RECORD, E::RecordGet, Some(P::DnsRead)),
-        write("PUT", RECORD, E::RecordPut, P::DnsEdit),
-        write("PATCH", RECORD, E::RecordPatch, P::DnsEdit),
-        bare("DELETE", RECORD, E::RecordDelete, P::DnsEdit),
-        read("/accounts/{account_id}/tunnels", E::TunnelList, Some(P::TunnelRead)),
-        read(TUNNELS, E::TunnelList, Some(P::TunnelRead)),
-        write("POST", TUNNELS, E::TunnelCreate, P::TunnelEdit),
-        read(TUNNEL, E::TunnelGet, Some(P::TunnelRead)),
-        write("PATCH", TUNNEL, E::TunnelPatch, P::TunnelEdit),
-        bare("DELETE", TUNNEL, E::TunnelDelete, P::TunnelEdit),
-        read(CONNECTIONS, E::TunnelConnections, Some(P::TunnelRead)),
-        bare("DELETE", CONNECTIONS, E::TunnelCleanUp, P::TunnelEdit),
-        read(CONNECTOR, E::TunnelConnector, Some(P::TunnelRead)),
-        read(TUNNEL_TOKEN, E::TunnelToken, Some(P::TunnelRead)),
-        write("POST", TUNNEL_MANAGEMENT, E::TunnelManagement, P::TunnelEdit),
-        read(CONFIGURATION, E::TunnelConfigurationGet, Some(P::TunnelRead)),
-        write("PUT", CONFIGURATION, E::TunnelConfigurationPut, P::TunnelEdit),
+        read(RECORDS, dns::list::list, Some(P::DnsRead)),
+        write("POST", RECORDS, dns::calls::create, P::DnsEdit),
+        read(RECORD, dns::calls::get, Some(P::DnsRead)),
+        write("PUT", RECORD, dns::calls::change, P::DnsEdit),
+        write("PATCH", RECORD, dns::calls::change, P::DnsEdit),
+        bare("DELETE", RECORD, dns::calls::delete, P::DnsEdit),
+        read("/accounts/{account_id}/tunnels", tunnel::calls::list, Some(P::TunnelRead)),
+        read(TUNNELS, tunnel::calls::list, Some(P::TunnelRead)),
+        write("POST", TUNNELS, tunnel::calls::create, P::TunnelEdit),
+        read(TUNNEL, tunnel::calls::get, Some(P::TunnelRead)),
+        write("PATCH", TUNNEL, tunnel::calls::patch, P::TunnelEdit),
+        bare("DELETE", TUNNEL, tunnel::calls::delete, P::TunnelEdit),
+        read(CONNECTIONS, tunnel::calls::connections, Some(P::TunnelRead)),
+        bare("DELETE", CONNECTIONS, tunnel::calls::clean_up, P::TunnelEdit),
+        read(CONNECTOR, tunnel::calls::connector, Some(P::TunnelRead)),
+        read(TUNNEL_TOKEN, tunnel::calls::token, Some(P::TunnelRead)),
+        write("POST", TUNNEL_MANAGEMENT, tunnel::calls::management, P::TunnelEdit),
+        read(CONFIGURATION, tunnel::configuration::get, Some(P::TunnelRead)),
+        write("PUT", CONFIGURATION, tunnel::configuration::put, P::TunnelEdit),
     ]
 };
 

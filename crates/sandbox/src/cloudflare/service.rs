@@ -287,7 +287,7 @@ fn carry_out(world: &mut World, now: Timestamp, arrived: &Arrived, path: &str) -
         Err(errors) => refused(errors, left),
     };
     if world.switches.rate_limit_header_constant {
-        rate_limit::make_constant(&mut answer.headers, call.routed.row.endpoint);
+        rate_limit::make_constant(&mut answer.headers, call.routed.row);
     }
     if call.is_list() {
         world.commit_late(now, Some(&call.collection()));

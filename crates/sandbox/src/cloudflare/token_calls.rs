@@ -14,7 +14,6 @@ use super::call::Call;
 use super::envelope::{ApiErrors, Coded, Extra, Reply};
 use super::gateway::Gateway;
 use super::query::{Page, SHORT_LIST};
-use super::route::Endpoint;
 use super::state::{Credential, World, digest_of, stamp};
 use super::token::{Permission, Scope, Token, TokenKind, TokenStatus};
 
@@ -59,12 +58,10 @@ impl Coded for TokenRefusal {
 /// GET /user/tokens/verify and /accounts/{id}/tokens/verify: each only for its own kind of token.
 pub(super) fn verify(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let token = call.actor.token.as_deref().ok_or(Gateway::InvalidToken)?;
-    let own_kind = match (&token.kind, call.routed.row.endpoint) {
-        (TokenKind::User { .. }, endpoint) => matches!(endpoint, Endpoint::UserVerify),
-        (TokenKind::Account { account_id }, endpoint) => {
-            matches!(endpoint, Endpoint::AccountVerify)
-                && account_id == call.id(0)
-                && world.accounts.contains_key(account_id)
+    let own_kind = match &token.kind {
+        TokenKind::User { .. } => call.routed.ids.is_empty(),
+        TokenKind::Account { account_id } => {
+            account_id == call.id(0) && world.accounts.contains_key(account_id)
         }
     };
     if !own_kind {
@@ -194,7 +191,7 @@ pub(super) fn update(world: &mut World, now: Timestamp, call: &Call) -> Result<R
     Ok(Reply::value(&answer))
 }
 
-pub(super) fn delete(world: &mut World, call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn delete(world: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let (key, credential) = found(world, call)?;
     world.credentials.remove(&key);
     Ok(Reply::value(&json!({ "id": &*credential.id })))
@@ -223,7 +220,7 @@ fn group_id(permission: Permission) -> String {
     digest_of(&[b"permission group", permission.name().as_bytes()])[..32].to_owned()
 }
 
-pub(super) fn groups(call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn groups(_: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let fits = |key: &str, value: &str| call.query.get(key).is_none_or(|wanted| wanted == value);
     let groups: Vec<Value> = Permission::ALL
         .into_iter()

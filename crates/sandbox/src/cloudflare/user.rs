@@ -2,6 +2,7 @@
 //!
 //! Users are not stored separately: a user exists if a token belongs to it.
 
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::call::Call;
@@ -16,7 +17,7 @@ pub(super) fn id_of(user: &str) -> String {
     digest_of(&[b"user", user.as_bytes()])[..32].to_owned()
 }
 
-pub(super) fn get(call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn get(_: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let user = call.actor.user().ok_or(Gateway::Unauthorized)?;
     call.actor.require(Permission::UserDetailsRead)?;
     Ok(Reply::value(&json!({
@@ -33,7 +34,7 @@ pub(super) fn get(call: &Call) -> Result<Reply, ApiErrors> {
     })))
 }
 
-pub(super) fn memberships(world: &mut World, call: &Call) -> Result<Reply, ApiErrors> {
+pub(super) fn memberships(world: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let user = call.actor.user().ok_or(Gateway::Unauthorized)?;
     call.actor.require(Permission::MembershipsRead)?;
     let page = Page::of(&call.query, SHORT_LIST, world.switches.too_large_per_page)?;

@@ -82,7 +82,11 @@ pub(in crate::cloudflare) fn usage(
     Ok(Reply::value(&json!({ "record_quota": quota, "record_usage": held })))
 }
 
-pub(in crate::cloudflare) fn account_usage(world: &mut World, call: &Call) -> Result<Reply, ApiErrors> {
+pub(in crate::cloudflare) fn account_usage(
+    world: &mut World,
+    _: Timestamp,
+    call: &Call,
+) -> Result<Reply, ApiErrors> {
     let id = call.id(0);
     if !world.accounts.contains_key(id) || !call.actor.sees_account(id) {
         return Err(Gateway::Unauthorized.into());

@@ -5,7 +5,6 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::super::call::Call;
-use super::super::route::Endpoint;
 use super::super::state::World;
 use super::super::switches::InnerWildcard;
 use super::name;
@@ -22,12 +21,10 @@ pub(in crate::cloudflare) fn affects(world: &World, call: &Call) -> bool {
     let has_id = |id: &str| zone.records.get(id).is_some_and(|record| record.fields.name == hanging);
     let has_name = |body: &Value| body["name"].as_str().and_then(stored).is_some_and(|name| name == hanging);
     let body = call.json().unwrap_or_default();
-    match call.routed.row.endpoint {
-        Endpoint::RecordCreate => has_name(&body),
-        Endpoint::RecordPut | Endpoint::RecordPatch | Endpoint::RecordDelete => {
-            has_id(call.id(1)) || has_name(&body)
-        }
-        Endpoint::RecordBatch => {
+    match call.routed.row.action() {
+        ("POST", "dns_records") => has_name(&body),
+        ("PUT" | "PATCH" | "DELETE", "{record_id}") => has_id(call.id(1)) || has_name(&body),
+        ("POST", "batch") => {
             let arrays = body.as_object().into_iter().flat_map(|batch| batch.values());
             let mut operations = arrays.filter_map(Value::as_array).flatten();
             operations.any(|operation| has_name(operation) || operation["id"].as_str().is_some_and(has_id))

@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 
 use super::super::call::Call;
 use super::super::envelope::{ApiErrors, Reply};
-use super::super::route::Endpoint;
 use super::error::DnsRefusal;
 use crate::cloudflare::state::World;
 
@@ -17,10 +16,10 @@ pub(in crate::cloudflare) fn answer(
     call: &Call,
 ) -> Result<Reply, ApiErrors> {
     world.zone_of(now, call)?;
-    match call.routed.row.endpoint {
-        Endpoint::RecordScan => Ok(Reply::value(&json!({ "recs_added": 0, "total_records_parsed": 0 }))),
-        Endpoint::RecordScanReview => Ok(Reply::value(&json!([]))),
-        Endpoint::RecordScanAnswer => {
+    match call.routed.row.action() {
+        ("POST", "scan") => Ok(Reply::value(&json!({ "recs_added": 0, "total_records_parsed": 0 }))),
+        ("GET", "review") => Ok(Reply::value(&json!([]))),
+        ("POST", "review") => {
             let body = call.json()?;
             for field in ["accepts", "rejects"] {
                 match body.get(field) {
