@@ -169,7 +169,7 @@ reasons! {
     /// The resource references an object in a different Cloudflare account, such as a Tunnel outside its Zone's
     /// account. Reference an object in the same account.
     AccountMismatch => Wait + Stalled,
-    /// The Secret for the tunnel token already exists and does not belong to this Tunnel, so kflare does not change it.
+    /// The Secret for the credentials already exists and does not belong to this resource, so kflare does not change it.
     /// Delete the Secret or set another name in `spec.credentialsSecretRef`.
     CredentialsSecretConflict => Wait,
     /// The resource is being deleted, but other resources still use it, or the deletion would destroy something that does

@@ -109,10 +109,10 @@ impl Resource {
         self.metadata.finalizers.iter().any(|finalizer| finalizer == names::FINALIZER)
     }
 
-    /// A label's value.
+    /// The Cloudflare ID in a label.
     #[must_use]
     pub fn label(&self, key: &str) -> Option<&str> {
-        self.metadata.labels.get(key).map(String::as_str)
+        self.metadata.labels.get(key).map(|value| names::id_from_label(value))
     }
 
     /// An annotation's value; an empty one counts as absent.

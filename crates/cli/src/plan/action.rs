@@ -154,7 +154,7 @@ fn adopts(act: &Act) -> bool {
 /// The Cloudflare ID that a patch writes to the kind's ID label.
 fn label(act: &Act, part: &Part) -> Option<String> {
     let label = kinds::kind(part.member.kind)?.adoption_label()?;
-    body(act)?["labels"][label].as_str().map(str::to_owned)
+    body(act)?["labels"][label].as_str().map(|value| names::id_from_label(value).to_owned())
 }
 
 fn protection(act: &Act) -> Action {

@@ -272,9 +272,10 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
         let _ = writeln!(text, "The Secret named in `{}` cannot be deleted while in use.", secret.field);
     }
     if let Some(issued) = &kind.table.issued {
+        let keys = issued.id_key.as_ref().map_or("key".to_owned(), |id| format!("keys `{id}` and"));
         let _ = writeln!(
             text,
-            "kflare maintains the Secret named in `{}`, with the key `{}`. The Secret is deleted with the {}.",
+            "kflare maintains the Secret named in `{}`, with the {keys} `{}`. The Secret is deleted with the {}.",
             issued.field, issued.key, kind.table.kind
         );
     }

@@ -241,6 +241,10 @@ pub struct Issued {
     pub key: String,
     /// Path template of the read that gives the value.
     pub path: String,
+    /// The member of the response that holds the value, if the response is the object.
+    pub member: Option<String>,
+    /// A second key of the Secret's data, for the object's ID.
+    pub id_key: Option<String>,
     /// The status field that records the Secret's name.
     pub status: String,
     /// The reason when a Secret of that name is not ours.
@@ -284,6 +288,9 @@ pub struct Identity {
     /// Nobody can change the key of an object at Cloudflare.
     #[serde(default)]
     pub fixed_key: bool,
+    /// Cloudflare rejects a second object with the same key.
+    #[serde(default = "yes")]
+    pub unique: bool,
 }
 
 /// A permission that the API token needs.

@@ -68,6 +68,9 @@ pub struct Routes {
     /// Cloudflare answers 403 for an object that is gone.
     #[serde(default)]
     pub absent_is_forbidden: bool,
+    /// The members that Cloudflare sets itself. If they are given, a PUT repeats all others that the table lacks.
+    #[serde(default)]
+    pub read_only: Vec<String>,
     /// The ruleset to which each resource adds a rule, for `parent-document` kinds.
     pub ruleset: Option<Ruleset>,
     /// The document of one resource, for `parent-document` kinds.

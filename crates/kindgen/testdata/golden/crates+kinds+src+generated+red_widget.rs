@@ -48,6 +48,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -61,6 +62,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::Taken,
         fixed_key: false,
+        unique: true,
     },
     errors: &[],
     deletion_warning: None,
@@ -149,7 +151,7 @@ pub(crate) static KIND: Kind = Kind {
             update_header: None,
             write_only: false,
             listed: true,
-            form: Form::Verbatim,
+            form: Form::Set { keep_order: false },
         },
         Field {
             name: "extra",

@@ -38,6 +38,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -51,6 +52,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: false,
         conflict: Reason::AlreadyExists,
         fixed_key: false,
+        unique: true,
     },
     errors: &[],
     deletion_warning: None,

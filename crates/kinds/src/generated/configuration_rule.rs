@@ -49,6 +49,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -62,6 +63,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: false,
         conflict: Reason::AlreadyExists,
         fixed_key: false,
+        unique: true,
     },
     errors: &[ErrorRule {
         on: &[Call::Create, Call::Update],

@@ -43,6 +43,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/uuid",
@@ -56,6 +57,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::NameConflict,
         fixed_key: true,
+        unique: true,
     },
     errors: &[ErrorRule {
         on: &[Call::Create],

@@ -65,6 +65,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -78,6 +79,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::RecordConflict,
         fixed_key: false,
+        unique: true,
     },
     errors: &[ErrorRule {
         on: &[Call::Create, Call::Update],

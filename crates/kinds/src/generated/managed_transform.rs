@@ -43,6 +43,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -56,6 +57,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::AlreadyConfigured,
         fixed_key: false,
+        unique: true,
     },
     errors: &[],
     deletion_warning: Some("turns off all managed transforms of the zone, including those that the spec does not list"),

@@ -43,6 +43,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/queue_id",
@@ -56,6 +57,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::NameConflict,
         fixed_key: false,
+        unique: true,
     },
     errors: &[
         ErrorRule {

@@ -53,6 +53,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -66,6 +67,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: false,
         conflict: Reason::AlreadyExists,
         fixed_key: false,
+        unique: true,
     },
     errors: &[ErrorRule {
         on: &[Call::Create, Call::Update],

@@ -30,6 +30,8 @@ pub(crate) static KIND: Kind = Kind {
         field: "credentialsSecretRef",
         key: "TUNNEL_TOKEN",
         path: "/accounts/{parent}/cfd_tunnel/{id}/token",
+        member: None,
+        id_key: None,
         status: "credentialsSecretName",
         conflict: Reason::CredentialsSecretConflict,
     }),
@@ -52,6 +54,7 @@ pub(crate) static KIND: Kind = Kind {
         }),
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -65,6 +68,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::TunnelConflict,
         fixed_key: false,
+        unique: true,
     },
     errors: &[ErrorRule {
         on: &[Call::Delete],

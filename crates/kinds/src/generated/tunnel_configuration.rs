@@ -46,6 +46,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/tunnel_id",
@@ -59,6 +60,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::TunnelAlreadyConfigured,
         fixed_key: false,
+        unique: true,
     },
     errors: &[],
     deletion_warning: None,

@@ -56,6 +56,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -69,6 +70,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::PatternConflict,
         fixed_key: false,
+        unique: true,
     },
     errors: &[
         ErrorRule {

@@ -109,6 +109,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -122,6 +123,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: true,
         conflict: Reason::NameConflict,
         fixed_key: true,
+        unique: true,
     },
     errors: &[
         ErrorRule {

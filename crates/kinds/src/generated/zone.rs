@@ -43,6 +43,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: Some("/account/id"),
         absent_is_forbidden: true,
+        read_only: &[],
     },
     identity: Identity {
         wire: "/id",
@@ -56,6 +57,7 @@ pub(crate) static KIND: Kind = Kind {
         claims: false,
         conflict: Reason::AlreadyExists,
         fixed_key: true,
+        unique: true,
     },
     errors: &[],
     deletion_warning: Some("also deletes everything in the zone, including settings, certificates and products that kflare has no kind for"),

@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 use super::json_field::{present, rendered};
 use crate::Kind;
 use crate::export::{Export, Exported};
-use crate::table::{IdFormat, Parents, WhenUnset};
+use crate::table::{Field, Form, IdFormat, Parents, Sent, WhenUnset};
 
 /// Builds the [`Hooks`](crate::table::Hooks) that follow from the table in a `static` [`Kind`].
 macro_rules! derived_hooks {
@@ -19,6 +19,8 @@ macro_rules! derived_hooks {
             key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
             loose_key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
             described: |wire| $crate::hooks::derived::described(&$kind, wire),
+            rejects_duplicates: |_| $kind.identity.unique,
+            preserve: |body, wire| $crate::hooks::derived::preserve(&$kind, body, wire),
             ..$crate::table::Hooks::NONE
         }
     };
@@ -47,7 +49,11 @@ pub(crate) fn body(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Value {
 pub(crate) fn canonical(kind: &Kind, wire: &Value) -> Value {
     let mut canonical = Value::Object(Map::new());
     for field in kind.fields.iter().filter(|field| !field.write_only) {
-        let value = wire.pointer(field.wire).filter(|value| !value.is_null()).cloned();
+        let mut value = wire.pointer(field.wire).filter(|value| !value.is_null()).cloned();
+        if let (Form::Set { .. }, Some(Value::Array(items))) = (field.form, &mut value) {
+            items.sort_by_cached_key(Value::to_string);
+            items.dedup();
+        }
         let unset = || match field.unset {
             WhenUnset::Unmanaged { clear } => serde_json::from_str(clear).ok(),
             unset => default(unset),
@@ -57,7 +63,19 @@ pub(crate) fn canonical(kind: &Kind, wire: &Value) -> Value {
     canonical
 }
 
-/// The inverse of [`body`]. Leaves out the values that are empty, or that a new object has anyway.
+/// Adds the object's other writable members to a PUT, which would reset them.
+pub(crate) fn preserve(kind: &Kind, body: &mut Value, wire: &Value) {
+    let read_only = kind.routes.read_only;
+    let Some(body) = body.as_object_mut().filter(|_| !read_only.is_empty()) else { return };
+    for (name, value) in wire.as_object().into_iter().flatten() {
+        let is_managed = |it: &Field| it.sent != Sent::Create && it.wire.split('/').nth(1) == Some(name);
+        if !read_only.contains(&name.as_str()) && !kind.fields.iter().any(is_managed) {
+            body.insert(name.clone(), value.clone());
+        }
+    }
+}
+
+/// The inverse of [`body`]. Leaves out the optional values that are empty, or that a new object has anyway.
 pub(crate) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let (kind, canonical) = (export.kind, export.canonical(wire));
     let mut spec = Map::new();
@@ -65,7 +83,11 @@ pub(crate) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exporte
         let clear = if let WhenUnset::Unmanaged { clear } = field.unset { Some(clear) } else { None };
         let mut omitted = ["null", "\"\"", "[]"].into_iter().chain(clear).chain(field.initial);
         let value = canonical.pointer(field.wire).unwrap_or(&Value::Null);
-        if omitted.any(|json| serde_json::from_str(json).is_ok_and(|omitted: Value| omitted == *value)) {
+        let is_required =
+            export.schema["required"].as_array().is_some_and(|it| it.contains(&field.name.into()));
+        if !(is_required && value.is_array())
+            && omitted.any(|json| serde_json::from_str(json).is_ok_and(|omitted: Value| omitted == *value))
+        {
             continue;
         }
         let value = match kind.references.iter().find(|reference| reference.field == field.name) {

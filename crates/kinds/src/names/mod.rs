@@ -107,6 +107,21 @@ pub const STALLED: &str = "Stalled";
 /// Default name of the leader election Lease.
 pub const LEASE: &str = "a634e97e.kflare.dev";
 
+/// Follows an ID that ends in `-` or `_`, as a label's value must not. No ID contains a dot.
+const ID_LABEL_END: &str = ".id";
+
+/// The value of the label that stores a Cloudflare ID.
+#[must_use]
+pub fn id_to_label(id: &str) -> String {
+    format!("{id}{}", if id.ends_with(['-', '_']) { ID_LABEL_END } else { "" })
+}
+
+/// The inverse of [`id_to_label`].
+#[must_use]
+pub fn id_from_label(value: &str) -> &str {
+    value.strip_suffix(ID_LABEL_END).filter(|id| id.ends_with(['-', '_'])).unwrap_or(value)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -46,7 +46,7 @@ pub struct Field {
     pub write_only: bool,
     /// Whether a list shows the field. If not, an object whose spec sets it is read on its own.
     pub listed: bool,
-    /// For a rule kind: the conversion of the value. Other kinds have [`Form::Verbatim`], or convert it in their hooks.
+    /// The conversion of the value. Kinds other than rules have only [`Form::Verbatim`] and [`Form::Set`].
     pub form: Form,
 }
 

@@ -89,6 +89,8 @@ pub struct Identity {
     /// Whether an object's key is immutable in Cloudflare. If so, an object with a different key never belongs to the
     /// resource, even if the label or status has its ID, and the key is checked before a delete.
     pub fixed_key: bool,
+    /// Whether Cloudflare rejects a second object with the same key, unless a hook decides that.
+    pub unique: bool,
 }
 
 /// A Cloudflare API token permission.

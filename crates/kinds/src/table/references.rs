@@ -66,8 +66,12 @@ pub struct IssuedSecret {
     pub field: &'static str,
     /// The key of the Secret's data.
     pub key: &'static str,
-    /// Path template of the GET request that returns the credential as a string.
+    /// Path template of the GET request that returns the credential.
     pub path: &'static str,
+    /// The member that holds the credential, if the response is the object instead of a string.
+    pub member: Option<&'static str>,
+    /// A second key of the Secret's data, for the object's ID.
+    pub id_key: Option<&'static str>,
     /// The status field that records the Secret's name.
     pub status: &'static str,
     /// The reason reported when a Secret with that name exists and does not belong to the resource.

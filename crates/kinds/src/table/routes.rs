@@ -86,6 +86,8 @@ pub struct Routes {
     /// Whether Cloudflare returns 403 instead of 404 for a deleted object (zones). If so, a 403 on delete does not show
     /// whether the object exists.
     pub absent_is_forbidden: bool,
+    /// The members that Cloudflare sets itself. If they are given, a PUT repeats all others that the table lacks.
+    pub read_only: &'static [&'static str],
 }
 
 /// The way in which Cloudflare divides a list into pages.

@@ -174,16 +174,20 @@ async fn fetch(client: &Client, key: &Key) -> SecretRead {
     }
 }
 
-/// Interprets the read of a Secret that kflare manages for a resource. `entry` is the data key of its value.
+/// Interprets the read of a Secret that kflare manages for a resource.
 #[must_use]
-pub fn kept(entry: &str, read: &SecretRead) -> Lookup<ExistingSecret> {
+pub fn kept(issued: &kinds::table::IssuedSecret, read: &SecretRead) -> Lookup<ExistingSecret> {
     match read {
         SecretRead::Missing => Lookup::Missing,
         SecretRead::Unknown(why) => Lookup::Unknown(why.clone()),
         SecretRead::Found(content) => Lookup::Found(ExistingSecret {
             secret: content.secret.clone(),
             owners: content.owners.clone(),
-            value: content.entries.get(entry).and_then(|value| value.as_ref().ok()).cloned(),
+            value: content.entries.get(issued.key).and_then(|value| value.as_ref().ok()).cloned(),
+            id: issued
+                .id_key
+                .and_then(|key| content.entries.get(key)?.as_ref().ok())
+                .map(|id| String::from_utf8_lossy(id.expose()).into_owned()),
         }),
     }
 }

@@ -100,7 +100,12 @@ fn by_priority(snapshot: &Snapshot) -> Vec<(&MemberId, &Member)> {
 /// Reserves the object that `patch` adopts or prepares to create. Returns `false` if an earlier member reserved it in
 /// this stage.
 fn reserve_target(taken: &mut BTreeSet<String>, member: &Member, patch: &Patch) -> bool {
-    let label = member.kind.identity.label.and_then(|label| patch.body["metadata"]["labels"][label].as_str());
+    let label = member
+        .kind
+        .identity
+        .label
+        .and_then(|label| patch.body["metadata"]["labels"][label].as_str())
+        .map(kinds::names::id_from_label);
     match label {
         Some(external) => taken.insert(format!("id {external}")),
         None => reserve_key(taken, member),

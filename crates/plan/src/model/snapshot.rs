@@ -173,6 +173,8 @@ pub struct ExistingSecret {
     pub owners: Vec<String>,
     /// The value under the key that the kind specifies, if it is a well-formed token.
     pub value: Option<Secret>,
+    /// The value under the kind's key for the object's ID.
+    pub id: Option<String>,
 }
 
 /// One Kubernetes resource within a unit, together with the related Kubernetes and Cloudflare state.

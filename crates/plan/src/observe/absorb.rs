@@ -78,6 +78,7 @@ fn issued_secret_written(member: &mut Member, part: &Part, outcome: &Outcome) {
                 secret: Resource::clone(object),
                 owners,
                 value: member.issued.seen().cloned(),
+                id: issued_secret::id(member).map(str::to_owned),
             };
             member.kept.insert(key, Lookup::Found(kept));
         }

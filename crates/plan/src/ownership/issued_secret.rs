@@ -14,6 +14,7 @@ use crate::model::act::{HIDDEN, Target, Verb};
 use crate::model::api_error::hold_from_token_read;
 use crate::model::policy;
 use crate::model::read::unexpected_response;
+use crate::model::request::is_placeholder_id;
 use crate::model::snapshot::{ExistingSecret, ReadFault};
 use crate::model::step::Step;
 use crate::ownership::claim::ensure_no_conflict;
@@ -64,18 +65,33 @@ pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str)
 }
 
 /// Parses the response to a token read. An invalid response is never quoted in the error, as it may contain a secret.
-pub(crate) fn seen(answer: ReadResponse, began: Timestamp) -> Observed<Secret> {
-    let text = match answer {
-        ReadResponse::One(Value::String(text)) => text,
-        ReadResponse::One(_) | ReadResponse::Many { .. } => return Observed::Failed(unexpected_response()),
+pub(crate) fn seen(member: &Member, answer: ReadResponse, began: Timestamp) -> Observed<Secret> {
+    let token = match answer {
+        ReadResponse::One(mut response) => take(member, &mut response).unwrap_or(response),
+        ReadResponse::Many { .. } => return Observed::Failed(unexpected_response()),
         // The object was just deleted. The next reconcile reads the object first.
         ReadResponse::Failed(ReadFault::Api(error)) if error.class() == ErrorClass::NotFound => {
             return Observed::Absent(began);
         }
         ReadResponse::Failed(fault) => return Observed::Failed(fault),
     };
-    Secret::parse(text.as_bytes())
-        .map_or_else(|_| Observed::Failed(unexpected_response()), |value| Observed::Seen(value, began))
+    let token = token.as_str().and_then(|text| Secret::parse(text.as_bytes()).ok());
+    token.map_or_else(|| Observed::Failed(unexpected_response()), |value| Observed::Seen(value, began))
+}
+
+/// Removes the token from a Cloudflare object that contains it, so that the snapshot never holds it as plain text.
+pub(crate) fn take(member: &Member, object: &mut Value) -> Option<Value> {
+    object.as_object_mut()?.remove(member.kind.issued?.member?)
+}
+
+/// Returns the object's ID, if the Secret holds that too.
+pub(crate) fn id(member: &Member) -> Option<&str> {
+    member.kind.issued?.id_key.and(member.live.seen()?.pointer(member.kind.identity.wire)?.as_str())
+}
+
+fn is_current(member: &Member, secret: &ExistingSecret) -> bool {
+    member.issued.seen().is_some_and(|value| secret.value.as_ref() == Some(value))
+        && id(member).is_none_or(|id| secret.id.as_deref() == Some(id) || is_placeholder_id(id))
 }
 
 /// Returns the next step for the Secret once the Cloudflare object is in sync: write the token, then delete the
@@ -94,8 +110,8 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
         }
         Observed::Seen(value, _) => value,
     };
-    let patch = match secret(member, &key)? {
-        Some(secret) if secret.value.as_ref() == Some(value) => return former(member, &key),
+    let mut patch = match secret(member, &key)? {
+        Some(secret) if is_current(member, secret) => return former(member, &key),
         Some(secret) => {
             let metadata = &secret.secret.metadata;
             let body = json!({
@@ -109,6 +125,9 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
             Patch { verb: Verb::Create, target: Target::Secret, key, body, value: Some(value.clone()) }
         }
     };
+    if let Some((key, id)) = row.id_key.zip(id(member)) {
+        patch.body["stringData"] = json!({ key: id });
+    }
     Ok(Some(Step::Kubernetes(Write::Issue, patch)))
 }
 
@@ -116,8 +135,7 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
 pub(crate) fn shown(member: &Member) -> Option<(&'static str, Key)> {
     let (row, key) = (member.kind.issued?, wanted(member)?);
     let secret = member.kept.get(&key)?.found().filter(|secret| is_ours(member, secret))?;
-    let holds_it = member.issued.seen().is_some_and(|value| secret.value.as_ref() == Some(value));
-    holds_it.then_some((row.status, key))
+    is_current(member, secret).then_some((row.status, key))
 }
 
 /// Plans the delete of the previous Secret after the spec switched to another name, if the member owns it.

@@ -44,7 +44,7 @@ pub(crate) fn adopt(member: &Member, external: &str) -> Step {
     }});
     add_finalizer(member, &mut body);
     if let Some(label) = member.kind.adoption_label() {
-        body["metadata"]["labels"][label] = Value::String(external.to_owned());
+        body["metadata"]["labels"][label] = names::id_to_label(external).into();
     }
     Step::Kubernetes(Write::Prepare, patch(member, body))
 }
@@ -71,7 +71,7 @@ pub(crate) fn claim(member: &Member, desired: &Desired, external: &str) -> Step 
         body["metadata"]["annotations"][names::ADOPTED] = json!("true");
     }
     if let Some(label) = member.kind.identity.label {
-        body["metadata"]["labels"][label] = Value::String(external.to_owned());
+        body["metadata"]["labels"][label] = names::id_to_label(external).into();
     }
     if !member.object.has_finalizer() {
         body["metadata"]["resourceVersion"] = Value::String(member.object.metadata.resource_version.clone());

@@ -186,7 +186,7 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
         "uid": successor.uid,
         "resourceVersion": successor.version,
         "finalizers": finalizers,
-        "labels": {label: external},
+        "labels": {label: names::id_to_label(external)},
     }});
     // A retained object stays protected, even if the successor's manifest lacks the annotation.
     if policy::is_adopted(member.kind, &member.object)

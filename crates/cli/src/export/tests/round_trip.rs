@@ -33,7 +33,10 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
     assert_eq!(output.text(), export(world, flags).await.unwrap().text(), "seed {seed}");
     assert_eq!(BTreeSet::from_iter(output.names()).len(), output.names().len(), "seed {seed}");
     let shown = output.text() + &output.summary;
-    assert!(!shown.contains(SECRET) && !shown.contains(TOKEN), "seed {seed}");
+    assert!(
+        !shown.contains(SECRET) && !shown.contains(TOKEN) && !shown.contains("ThatNoOutputMayEverShow"),
+        "seed {seed}"
+    );
 
     apply(world, &secrets(&output));
     let plan = planned(world, &output.text()).await;

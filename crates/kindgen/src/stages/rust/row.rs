@@ -4,8 +4,8 @@ use super::code::{Code, ToCode, literal};
 use super::form;
 use crate::project::Kind;
 use crate::table::{
-    ErrorRule, Field, Input, Issued, List, OwnCall, Permission, Purpose, ReadBy, Reference, Routes, Ruleset,
-    Secret, Singleton, Table, Type, Unset,
+    ErrorRule, Field, Input, Issued, List, ListType, OwnCall, Permission, Purpose, ReadBy, Reference, Routes,
+    Ruleset, Secret, Singleton, Table, Type, Unset,
 };
 
 pub(super) fn of(kind: &Kind) -> String {
@@ -103,7 +103,7 @@ fn secret(secret: &Secret) -> Code {
 }
 
 fn issued(issued: &Issued) -> Code {
-    literal!(issued => IssuedSecret { field, key, path, status, conflict: reason(&issued.conflict) })
+    literal!(issued => IssuedSecret { field, key, path, member, id_key, status, conflict: reason(&issued.conflict) })
 }
 
 fn ruleset(ruleset: &Ruleset) -> Code {
@@ -151,7 +151,7 @@ fn routes(routes: &Routes) -> Code {
         read_by_list: (routes.read == ReadBy::List).code(),
         headers, lookup, filter, tombstone, generated,
         before_delete: Code::option(before_delete),
-        parent_in_body, absent_is_forbidden,
+        parent_in_body, absent_is_forbidden, read_only,
     })
 }
 
@@ -170,7 +170,7 @@ fn identity(table: &Table) -> Code {
         status: Code::text(identity.status.as_deref().unwrap_or_default()),
         spec, label, claims,
         conflict: reason(conflict),
-        fixed_key,
+        fixed_key, unique,
     })
 }
 
@@ -188,6 +188,7 @@ fn permissions(table: &Table) -> Code {
 
 fn field(table: &Table, field: &Field) -> Option<Code> {
     let wire = field.wire.as_deref()?;
+    let has_form = table.is_rule() || !table.hooks && field.list == Some(ListType::Set);
     let unset = match (&field.default, field.unset) {
         (Some(default), _) => format!("WhenUnset::Default({:?})", default.to_string()),
         (None, Some(Unset::Clear)) => {
@@ -205,7 +206,7 @@ fn field(table: &Table, field: &Field) -> Option<Code> {
         own_call: Code::option(field.own_call.as_ref().map(|call| own_call(table, call))),
         sent: variant("Sent", field.sent),
         wire_in, update_header, write_only, listed,
-        form: if table.is_rule() { form::of(field) } else { Code::atom(form::VERBATIM) },
+        form: if has_form { form::of(field) } else { Code::atom(form::VERBATIM) },
     }))
 }
 

@@ -156,11 +156,10 @@ fn costs(state: &State) -> BTreeMap<CredId, Cost> {
             }
             cost.objects += 1;
             cost.calls += own_reads(cache, kind, &member);
+            // A further request verifies an account's token, or reads the token issued for the object.
+            cost.calls += u64::from(kind.secret.is_some() || kind.issued.is_some());
             match routing::unit_of(cache, &member) {
-                // A second request verifies an account's token, or reads the token issued for the object.
-                UnitKey::Object(_) => {
-                    cost.calls += if kind.secret.is_some() || kind.issued.is_some() { 2 } else { 1 };
-                }
+                UnitKey::Object(_) => cost.calls += 1,
                 unit => *units.entry((unit, cred)).or_default() += 1,
             }
         }

@@ -259,8 +259,8 @@ pub async fn credentials(
             tokens.extend(token);
         }
         if let Some(row) = member.kind.issued {
-            let found = kept_secrets(member)
-                .filter_map(|key| Some((key.clone(), kept_as(row.key, reads.get(&key)?))));
+            let found =
+                kept_secrets(member).filter_map(|key| Some((key.clone(), kept_as(&row, reads.get(&key)?))));
             member.kept = found.collect();
         }
         if member.kind.secret.is_none() {

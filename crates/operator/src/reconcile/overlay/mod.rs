@@ -265,6 +265,9 @@ impl Overlay {
         for entry in whole["data"].as_object_mut().into_iter().flat_map(|data| data.values_mut()) {
             *entry = json!(ByteString(value.expose().to_vec()));
         }
+        for (key, text) in whole["stringData"].take().as_object().into_iter().flatten() {
+            whole["data"][key] = json!(ByteString(text.as_str().unwrap_or_default().into()));
+        }
         Some(whole)
     }
 
@@ -334,6 +337,7 @@ impl Inner {
                         }],
                     },
                     "data": patch.body["data"],
+                    "stringData": patch.body["stringData"],
                 });
                 self.kept.insert(patch.key.clone(), Some(WrittenSecret { whole, value: value.clone() }));
             }

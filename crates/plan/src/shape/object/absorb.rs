@@ -11,6 +11,7 @@ use super::rejection::{deleted, refused, unanswered};
 use super::sub_resource;
 use crate::model::act::Part;
 use crate::model::{batch, lag};
+use crate::ownership::issued_secret;
 use crate::shape::{switches, upload};
 use crate::{Act, Hold, Member, Observed, Outcome, Reply, Snapshot, Write};
 
@@ -37,6 +38,7 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     member.progress.rejected_batch_size = None;
     switches::identify(member, &mut result);
+    issued_secret::take(member, &mut result);
     lag::record_written_key(&mut snapshot.memory.made, member, part);
     lag::record_applied_fields(&mut snapshot.memory, member, part, true);
     let field = part.why.first().and_then(|diff| member.kind.field(diff.field));

@@ -23,6 +23,9 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
         && let Some(member) = snapshot.members.get(id)
     {
         switches::identify(member, response);
+        if read.what != ReadTarget::Issued {
+            issued_secret::take(member, response);
+        }
     }
     match read.what {
         ReadTarget::List => listing::fold_list(snapshot, read, answer, began),
@@ -54,7 +57,7 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
             };
         }),
         ReadTarget::Issued => {
-            each(snapshot, read, |member| member.issued = issued_secret::seen(answer.clone(), began))
+            each(snapshot, read, |member| member.issued = issued_secret::seen(member, answer.clone(), began))
         }
         ReadTarget::Lookup => {
             each(snapshot, read, |member| member.found = lookup_seen(member, &answer, began))

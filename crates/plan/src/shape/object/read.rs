@@ -154,7 +154,7 @@ fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {
 fn is_served_by_list(snapshot: &Snapshot, read: &Read) -> bool {
     let mut members = read.members.iter().filter_map(|id| snapshot.members.get(id));
     match read.what {
-        ReadTarget::Detail(_) | ReadTarget::ToAdopt => false,
+        ReadTarget::Detail(_) | ReadTarget::ToAdopt | ReadTarget::Issued => false,
         ReadTarget::Item => !members.any(Member::needs_own_read),
         _ => true,
     }

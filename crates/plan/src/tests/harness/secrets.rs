@@ -38,7 +38,12 @@ impl World {
             secret.metadata.namespace.clone_from(&key.namespace);
             secret.metadata.uid = format!("uid-of-secret-{}", key.name);
             let owners = vec![kept.owner.clone()];
-            Lookup::Found(ExistingSecret { secret, owners, value: Secret::parse(kept.value.as_bytes()).ok() })
+            Lookup::Found(ExistingSecret {
+                secret,
+                owners,
+                id: None,
+                value: Secret::parse(kept.value.as_bytes()).ok(),
+            })
         })
     }
 

@@ -43,6 +43,8 @@ pub(in crate::cloudflare) struct Collection {
     pub(super) bad_page: Option<Error>,
     /// The members that a list omits.
     pub(super) unlisted: &'static [&'static str],
+    /// A member that a create generates and the dashboard can replace. The history omits it.
+    pub(super) secret: Option<&'static str>,
     pub(super) list_has_rate_limit_headers: bool,
     /// The lag switches hide a new object from lists and reads.
     pub(super) lags: bool,
@@ -81,6 +83,7 @@ impl Collection {
         pages: None,
         bad_page: None,
         unlisted: &[],
+        secret: None,
         list_has_rate_limit_headers: true,
         lags: false,
         select: |_, _| Ok(()),
@@ -163,6 +166,7 @@ pub(super) struct Field(pub(super) &'static str, pub(super) Use, pub(super) Shap
 /// Which requests must or can set a field. A PATCH keeps what it leaves out, and a PUT restores the default.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Use {
+    /// The dashboard fills in its default, if it has one.
     Required,
     Optional,
     /// Required in a create. An update without it keeps it.

@@ -126,6 +126,16 @@ impl Collection {
             Some(before) => (self.updated)(world, context.scope, self.key_of(before), key),
             None => json[self.id] = (self.new_id)(&world.ids.next()).into(),
         }
+        match self.secret {
+            Some(secret) if method.is_none() && body[secret].is_string() => {
+                json[secret] = body[secret].clone()
+            }
+            // Simulations search all output for these words.
+            Some(secret) if old.is_none() => {
+                json[secret] = (world.ids.next() + "ThatNoOutputMayEverShow").into()
+            }
+            _ => {}
+        }
         for member in self.created.filter(|_| old.is_none()).into_iter().chain(self.modified) {
             json[member] = stamp(context.now).into();
         }
@@ -146,7 +156,8 @@ impl Collection {
         let objects = world.tables.collections.entry(self.name).or_default().scope_mut(context.scope);
         let old = objects.remove(id);
         objects.extend(new.clone().map(|new| (id.to_owned(), new)));
-        let [before, after] = [old, new].map(|stored| stored.map(|stored| stored.json));
+        let [before, after] =
+            [old, new].map(|stored| stored.map(|it| without(it.json, self.secret.as_slice())));
         table::record(world, context, self.name, id.to_owned(), before.as_ref(), after.as_ref());
     }
 }
@@ -157,13 +168,15 @@ impl Field {
         let Self(pointer, usage, shape, error) = self;
         let (parent, name) = pointer.rsplit_once('/').unwrap_or_default();
         let given = write.body.pointer(pointer).filter(|value| !value.is_null());
+        let default = defaults.pointer(pointer);
         let value = match (usage, given) {
             (Use::Fixed | Use::CreateOnly, _) | (Use::Kept, None) if write.before.is_some() => return Ok(()),
             (Use::UpdateOnly, _) if write.method == Some("POST") => return Ok(()),
             (_, None) if write.method == Some("PATCH") => return Ok(()),
             (_, Some(value)) if shape.accepts(value) => Some(value),
+            (_, None) if write.method.is_none() && default.is_some() => default,
             (_, Some(_)) | (Use::Required | Use::Kept | Use::Fixed, None) => return Err(error.about(name)),
-            (_, None) => defaults.pointer(pointer),
+            (_, None) => default,
         };
         let parent = parent.split('/').skip(1).fold(json, |json, step| &mut json[step]);
         match value {

@@ -1,4 +1,4 @@
-//! Describes a kind whose Cloudflare objects have a key that is unique in their account or zone, and derives from that
+//! Describes a kind whose Cloudflare objects have a key in their account or zone, and derives from that
 //! description how its resources are drawn and checked.
 
 use kinds::names;
@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::{MODELS, Subject};
 use crate::random::Random;
+use crate::simulation::checker::account::decoded;
 use crate::simulation::history::{Versions, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, key, path, text};
 
@@ -30,6 +31,8 @@ pub(in crate::simulation) struct Model {
     /// The reason when another resource manages the object.
     pub(super) conflict: &'static str,
     pub(super) fields: &'static [Field],
+    /// The keys of the Secret that is named after the resource, each with the object's member that it holds.
+    pub(super) issued: &'static [(&'static str, &'static str)],
     /// Edits in the dashboard, as the arguments of `cf set PRODUCT KEY`.
     pub(in crate::simulation) drift: &'static [&'static str],
     /// Draws the part of the spec that `fields` does not describe.
@@ -115,6 +118,7 @@ impl Model {
         is_in_zone: false,
         conflict: "NameConflict",
         fields: &[],
+        issued: &[],
         drift: &[],
         draw: |_| json!({}),
         matches: |_, _| Ok(()),
@@ -176,8 +180,13 @@ impl Model {
     }
 
     pub(super) fn at_key<'s>(&self, subject: &Subject<'s>) -> Option<&'s CloudObject> {
+        self.all_at_key(subject).next()
+    }
+
+    /// Some products allow several objects with one key.
+    fn all_at_key<'s>(&self, subject: &Subject<'s>) -> impl Iterator<Item = &'s CloudObject> {
         let key = self.key(&subject.object["spec"]);
-        self.in_scope(subject).find(|live| live.key == key)
+        self.in_scope(subject).filter(move |live| live.key == key)
     }
 
     fn others(&self, subject: &Subject<'_>) -> impl Iterator<Item = Value> {
@@ -206,6 +215,12 @@ impl Model {
         {
             return Some(format!("{:?} is Ready for the same object", key(&other)));
         }
+        for (key, member) in self.issued {
+            let secret = subject.referenced("Secret", &subject.object["metadata"]).unwrap_or_default();
+            if live.json[member] != decoded(secret["data"][key].as_str().unwrap_or_default()) {
+                return Some(format!("its Secret lacks the current {key}"));
+            }
+        }
         let mut set = self.fields.iter().filter(|field| !spec[field.spec].is_null());
         set.try_for_each(|field| {
             same(field.spec, path(&live.json, field.live).unwrap_or(&Value::Null), &spec[field.spec])
@@ -225,6 +240,7 @@ impl Model {
             "AdoptionMismatch" => {
                 adopts_by_id || own.is_some() && own != at_key && subject.has_only_a_label()
             }
+            "AdoptionAmbiguous" => own.is_none() && self.all_at_key(subject).count() > 1,
             "InvalidSpec" => adopts_by_id,
             _ => reason == self.conflict && self.has_rival(subject),
         };
@@ -240,12 +256,12 @@ impl Model {
     fn has_rival(&self, subject: &Subject<'_>) -> bool {
         let (key, adopt_id) =
             (self.key(&subject.object["spec"]), annotation(subject.object, names::ADOPT_ID));
-        let wanted = [self.own(subject), self.at_key(subject)];
+        let wanted: Vec<_> = self.all_at_key(subject).chain(self.own(subject)).collect();
         self.others(subject).any(|other| {
             let ids = named_ids(self.kind, &other);
             let holds_key =
                 !annotation(&other, names::CREATING).is_empty() || self.is_named && !ids.is_empty();
-            wanted.iter().flatten().any(|live| self.is_claimed_by(live, &other))
+            wanted.iter().any(|live| self.is_claimed_by(live, &other))
                 || ids.contains(&adopt_id)
                 || named_ids(self.kind, subject.object).iter().any(|id| ids.contains(id))
                 || holds_key && self.key(&other["spec"]) == key

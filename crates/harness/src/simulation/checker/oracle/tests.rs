@@ -21,14 +21,14 @@ fn manifest(kind: &str, name: &str, mut spec: Value) -> String {
 }
 
 fn drawn(model: &'static Model) -> String {
-    let (name, key) = ("it".to_owned(), model.keys[0].replace("{domain}", "example.com"));
+    let (name, key) = (model.product.to_owned(), model.keys[0].replace("{domain}", "example.com"));
     let parent = if model.is_in_zone { "it" } else { "main" };
     let mut it = Planned { model, namespace: "default", name, parent, key, spec: Value::Null, policy: None };
     it.spec = model.draw_spec(&mut Draw { random: &mut Random::new(1), resource: &it, others: &[] });
     format!("apply {}\n", it.manifest())
 }
 
-/// A script that ends with a Ready resource `it` of every kind, and without an operator.
+/// A script that ends with a Ready resource of every kind, and without an operator.
 fn ready_world() -> String {
     let worker = json!({
         "name": "api",
