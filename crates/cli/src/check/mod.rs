@@ -105,19 +105,22 @@ impl Check {
                 }
                 found => found?,
             };
-            missing.extend(found.is_none().then(|| optional::crd_name(kind)));
+            missing.extend(found.is_none().then_some(kind));
             let found = found.into_iter().flatten().filter(|it| scope.includes(kind, it));
             resources.extend(found.map(|it| ((kind.name, it.key()), (kind, it))));
         }
         let outdated = crds::outdated(&self.client, &self.server).await;
         let mut gaps: Vec<String> = outdated.iter().map(ToString::to_string).collect();
-        gaps.extend(missing.iter().map(|name| format!("{name} is missing")));
+        gaps.extend(missing.iter().map(|kind| format!("{} is missing", optional::crd_name(kind))));
         if missing.len() == kinds::KINDS.len() {
             report.add(Verdict::Warning, "CRDs", "none is installed, so kflare can only serve Ingresses");
         } else if gaps.is_empty() {
             report.add(Verdict::Passed, "CRDs", "installed and up to date");
         } else {
-            report.add(Verdict::Failed, "CRDs", format!("{}; {UPGRADE}", listed(&gaps)));
+            // The operator turns off the kinds that are not installed, and serves the others.
+            let is_usable = outdated.is_empty() && !missing.iter().any(|kind| optional::is_core(kind.name));
+            let verdict = if is_usable { Verdict::Warning } else { Verdict::Failed };
+            report.add(verdict, "CRDs", format!("{}; {UPGRADE}", listed(&gaps)));
         }
         Ok(resources)
     }

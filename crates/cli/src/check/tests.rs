@@ -68,6 +68,8 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
         grant(world, &[Permission::TunnelEdit, Permission::DnsEdit]);
         fails_with(world, &[]).await;
         world.kubernetes.delete("CustomResourceDefinition", None, "queues.kflare.dev").unwrap();
-        fails_with(world, &["queues.kflare.dev is missing"]).await;
+        assert!(fails_with(world, &[]).await.contains("queues.kflare.dev is missing"));
+        world.kubernetes.delete("CustomResourceDefinition", None, "dnsrecords.kflare.dev").unwrap();
+        fails_with(world, &["dnsrecords.kflare.dev is missing"]).await;
     });
 }
