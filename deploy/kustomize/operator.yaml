@@ -58,6 +58,7 @@ rules:
     - workerscripts
     - zones
     - cacherules
+    - compressionrules
     - configurationrules
     - dnsrecords
     - managedrulesets
@@ -86,6 +87,7 @@ rules:
     - workerscripts/status
     - zones/status
     - cacherules/status
+    - compressionrules/status
     - configurationrules/status
     - dnsrecords/status
     - managedrulesets/status
@@ -112,6 +114,7 @@ rules:
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - cacherules.kflare.dev
+    - compressionrules.kflare.dev
     - configurationrules.kflare.dev
     - dnsrecords.kflare.dev
     - managedrulesets.kflare.dev
@@ -265,6 +268,7 @@ rules:
     - workerscripts
     - zones
     - cacherules
+    - compressionrules
     - configurationrules
     - dnsrecords
     - managedrulesets
@@ -305,6 +309,7 @@ rules:
     - workerscripts
     - zones
     - cacherules
+    - compressionrules
     - configurationrules
     - dnsrecords
     - managedrulesets

@@ -31,3 +31,8 @@ apiVersion: kflare.dev/v1alpha1
 kind: OriginRule
 metadata: {name: port, namespace: default}
 spec: {zoneRef: {name: example-com}, expression: "true", origin: {port: 8443}}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: CompressionRule
+metadata: {name: gzip, namespace: default}
+spec: {zoneRef: {name: example-com}, expression: "true", algorithms: [{name: gzip}]}

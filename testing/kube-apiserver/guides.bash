@@ -30,6 +30,19 @@ released_crds_and_roles_suffice() {
     holds "every kind becomes Ready with the released CRDs and roles"
 }
 
+later_kinds_block_nothing() {
+    grep -q 'WARN.*some CRDs are missing' "$scratch/released.log" || fail "no warning names the kinds that are off"
+    eventually "kflare check passes" check
+    plan --all >"$scratch/plan.log" 2>&1 || fail "kflare plan needs the later kinds"
+    k get cloudflareaccount/main -o json | "$(.ci/tool jq)" '.metadata = {name: "second"}' | quietly create -f -
+    sed 's/namespace: default/namespace: released/; s/name: main/name: second/; s/example\(.\)com/second\1org/' \
+        deploy/samples/zone.yaml | quietly create -f -
+    ready -n released zone/second-org
+    quietly delete --wait=false -n released zone/second-org cloudflareaccount/second
+    eventually "the Zone and its account are deleted" is_gone -n released zone/second-org cloudflareaccount/second
+    holds "kinds without a CRD block no command and no deletion"
+}
+
 resources_move_with_their_policies() {
     quietly create namespace moved
     k get -n released {configmap,secret}/counter -o yaml | sed 's/namespace: released/namespace: moved/' | quietly create -f -

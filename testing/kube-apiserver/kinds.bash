@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 f572c50ed480eb4e885a145cd426e0497eda603a1bc8d624d2de03616f547970) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 ca8bf8b706ada6afa5986ef10fb581ab2eb74bae9ff894b61843e5b697a28fd2) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
@@ -28,6 +28,8 @@ invalid_edits() {
     rejects workerscript/hello '{"spec":{"bindings":[{"name":"A","plainText":"a","json":{}}]}}' 'exactly one of plainText'
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'
     rejects cacherule/static-files '{"spec":{"edgeTTL":{"mode":"override_origin","default":null}}}' 'goes with mode override_origin'
+    rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"auto"},{"name":"gzip"}]}}' 'must come last'
+    rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"gzip"},{"name":"gzip"}]}}' 'listed twice'
     rejects configurationrule/plain-docs '{"spec":{"ssl":"on"}}' 'spec.ssl'
     rejects dnsrecord/www '{"spec":{"type":"AAAA","content":"2001:db8::1"}}' 'is immutable'
     rejects dnsrecord/www '{"spec":{"name":"other"}}' 'is immutable'

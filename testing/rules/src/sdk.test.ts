@@ -12,6 +12,7 @@ import { apiURL, createToken, eventually, fixture, kubectl, reports, shown } fro
 /** The SDK's response types leave `action` open, so only these reject a misspelled parameter. */
 type Rule =
   | Rules.BlockRule
+  | Rules.CompressResponseRule
   | Rules.ExecuteRule
   | Rules.RedirectRule
   | Rules.RewriteRule
@@ -133,6 +134,15 @@ const EXPECTED = {
       expression: 'http.host eq "preview.example.com"',
       action: 'route',
       action_parameters: { origin: { port: 8443 } },
+    },
+  ],
+  http_response_compression: [
+    {
+      ref: ref('CompressionRule', 'prefer-zstd'),
+      description: 'Prefer Zstandard for data files',
+      expression: 'http.request.uri.path.extension in {"csv" "json"}',
+      action: 'compress_response',
+      action_parameters: { algorithms: [{ name: 'zstd' }, { name: 'auto' }] },
     },
   ],
 } satisfies Partial<Record<Phase, Partial<Rule>[]>>;

@@ -1,8 +1,9 @@
-// Generated from kinds/*.toml (sha256 f572c50ed480eb4e885a145cd426e0497eda603a1bc8d624d2de03616f547970) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 ca8bf8b706ada6afa5986ef10fb581ab2eb74bae9ff894b61843e5b697a28fd2) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod cache_rule;
 pub(crate) mod cloudflare_account;
+pub(crate) mod compression_rule;
 pub(crate) mod configuration_rule;
 pub(crate) mod d1_database;
 pub(crate) mod dns_record;
@@ -38,6 +39,7 @@ pub static KINDS: &[&Kind] = &[
     &worker_script::KIND,
     &zone::KIND,
     &cache_rule::KIND,
+    &compression_rule::KIND,
     &configuration_rule::KIND,
     &dns_record::KIND,
     &managed_ruleset::KIND,
@@ -63,6 +65,7 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
     include_str!("crds/cacherules.json"),
+    include_str!("crds/compressionrules.json"),
     include_str!("crds/configurationrules.json"),
     include_str!("crds/dnsrecords.json"),
     include_str!("crds/managedrulesets.json"),

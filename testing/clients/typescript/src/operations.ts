@@ -62,6 +62,7 @@ type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
 /** The rules that the sandbox simulates. Most rule types of `RulesetGetResponse` allow any action, and these do not. */
 type Rule =
   | Rules.BlockRule
+  | Rules.CompressResponseRule
   | Rules.ExecuteRule
   | Rules.LogRule
   | Rules.ManagedChallengeRule

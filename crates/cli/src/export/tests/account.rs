@@ -295,7 +295,10 @@ fn many_zones_take_one_list_per_product_within_the_rate_limit() {
         let of_zones: Vec<&str> =
             lines.iter().map(|line| line.path.as_str()).filter(|path| path.contains("/zones/")).collect();
         let distinct = std::collections::BTreeSet::from_iter(&of_zones).len();
-        assert_eq!((of_zones.len(), distinct as u64), (distinct, 13 * ZONES));
+        let kinds = plan::shape::inventory::children(kinds::kind("Zone").unwrap());
+        let lists =
+            kinds.flat_map(|kind| plan::shape::inventory::ObjectList::all(kind, "", "")).count() as u64;
+        assert_eq!((of_zones.len(), distinct as u64), (distinct, lists * ZONES));
         assert!(lines.iter().all(|line| line.status != 429));
     });
 }

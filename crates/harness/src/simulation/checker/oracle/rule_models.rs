@@ -230,6 +230,23 @@ pub(in crate::simulation) const RULE_MODELS: &[RuleModel] = &[
         ],
         ..PLAIN
     },
+    RuleModel {
+        kind: "CompressionRule",
+        phase: "http_response_compression",
+        variants: &[
+            Variant(
+                "free",
+                r#"{"algorithms": [{"name": "zstd"}, {"name": "gzip"}]}"#,
+                r#"{"action": "compress_response", "action_parameters": {"algorithms": [{"name": "zstd"}, {"name": "gzip"}]}}"#,
+            ),
+            Variant(
+                "free",
+                r#"{"algorithms": [{"name": "gzip"}, {"name": "zstd"}]}"#,
+                r#"{"action": "compress_response", "action_parameters": {"algorithms": [{"name": "gzip"}, {"name": "zstd"}]}}"#,
+            ),
+        ],
+        ..PLAIN
+    },
 ];
 
 const SET_HEADER: Variant = Variant(

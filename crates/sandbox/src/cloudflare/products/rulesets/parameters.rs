@@ -12,7 +12,7 @@ use crate::cloudflare::plan::Plan;
 use crate::cloudflare::products::shape::Shape::{
     AnyOf, Expression, Integer, List, Map, NonEmptyText, Object, OneOf, Refused, Text, True, Where, Word,
 };
-use crate::cloudflare::products::shape::{Field, Shape, count_of, ensure, flag, optional, required};
+use crate::cloudflare::products::shape::{Field, Shape, count_of, ensure, flag, items, optional, required};
 
 /// Bytes of a custom response in a WAF custom rule and in a rate limiting rule.
 const CUSTOM_RESPONSE_MAX: usize = 2048;
@@ -129,6 +129,14 @@ const ROUTE: Shape = AnyOf(&[
     optional("sni", Object(&[required("value", NonEmptyText)])).needs(Plan::Enterprise),
 ]);
 
+const ALGORITHM: Shape =
+    Object(&[required("name", Word(&["none", "auto", "default", "gzip", "brotli", "zstd"]))]);
+const ALGORITHMS: Shape = Where(&List(&ALGORITHM), |list| {
+    let is_fallback = |it: &Value| matches!(it["name"].as_str(), Some("none" | "auto" | "default"));
+    ensure(!items(list).iter().rev().skip(1).any(is_fallback), "none, auto and default must be last")
+});
+const COMPRESS: Shape = Object(&[required("algorithms", ALGORITHMS)]);
+
 const SET_CONFIG: Shape = AnyOf(&[
     flag("automatic_https_rewrites"),
     optional("autominify", Object(&[flag("html"), flag("css"), flag("js")])),
@@ -185,6 +193,7 @@ impl Validator<'_> {
             ("rewrite", _) => (&RESPONSE_HEADERS, NO_CODE),
             ("redirect", _) => (&REDIRECT, error::REDIRECT),
             ("route", _) => (&ROUTE, NO_CODE),
+            ("compress_response", _) => (&COMPRESS, NO_CODE),
             ("set_config", _) => (&SET_CONFIG, NO_CODE),
             ("set_cache_settings", _) => (&cache::SETTINGS, NO_CODE),
             _ => (&Object(&[]), NO_CODE),

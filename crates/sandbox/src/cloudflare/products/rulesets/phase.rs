@@ -13,7 +13,10 @@ const CACHE: &PermissionGroup =
     &PermissionGroup::zone("Cache Rules Read", "Cache Rules Edit", "cache_and_performance");
 const CONFIG: &PermissionGroup = &PermissionGroup::zone("Config Rules Read", "Config Rules Edit", RULES);
 const ORIGIN: &PermissionGroup = &PermissionGroup::zone("Origin Rules Read", "Origin Rules Edit", RULES);
-pub(super) const GROUPS: &[&PermissionGroup] = &[WAF, TRANSFORM, REDIRECT, CACHE, CONFIG, ORIGIN];
+const COMPRESSION: &PermissionGroup =
+    &PermissionGroup::zone("Response Compression Read", "Response Compression Edit", RULES);
+pub(super) const GROUPS: &[&PermissionGroup] =
+    &[WAF, TRANSFORM, REDIRECT, CACHE, CONFIG, ORIGIN, COMPRESSION];
 
 /// A stage of request processing. A zone has at most one entry point ruleset in each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,6 +31,7 @@ pub(super) enum Phase {
     RequestHeaders,
     Cache,
     ResponseHeaders,
+    Compression,
 }
 
 /// The name, permission and actions of each phase, in the order of [`Phase`].
@@ -52,6 +56,7 @@ const PHASES: &[(Phase, &str, &PermissionGroup, &[&str])] = &[
     (Phase::RequestHeaders, "http_request_late_transform", TRANSFORM, &["rewrite"]),
     (Phase::Cache, "http_request_cache_settings", CACHE, &["set_cache_settings"]),
     (Phase::ResponseHeaders, "http_response_headers_transform", TRANSFORM, &["rewrite"]),
+    (Phase::Compression, "http_response_compression", COMPRESSION, &["compress_response"]),
 ];
 
 impl Phase {
