@@ -55,6 +55,7 @@ rules:
     - r2buckets
     - tunnels
     - tunnelconfigurations
+    - turnstilewidgets
     - workerscripts
     - zones
     - cacherules
@@ -84,6 +85,7 @@ rules:
     - r2buckets/status
     - tunnels/status
     - tunnelconfigurations/status
+    - turnstilewidgets/status
     - workerscripts/status
     - zones/status
     - cacherules/status
@@ -111,6 +113,7 @@ rules:
     - r2buckets.kflare.dev
     - tunnels.kflare.dev
     - tunnelconfigurations.kflare.dev
+    - turnstilewidgets.kflare.dev
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - cacherules.kflare.dev
@@ -265,6 +268,7 @@ rules:
     - r2buckets
     - tunnels
     - tunnelconfigurations
+    - turnstilewidgets
     - workerscripts
     - zones
     - cacherules
@@ -306,6 +310,7 @@ rules:
     - r2buckets
     - tunnels
     - tunnelconfigurations
+    - turnstilewidgets
     - workerscripts
     - zones
     - cacherules

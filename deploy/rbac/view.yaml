@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 ca8bf8b706ada6afa5986ef10fb581ab2eb74bae9ff894b61843e5b697a28fd2) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 4e94c4096b10a46c6aac77a6507fa5f1f30171bc8767063e9295f2327b3c678e) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -8,5 +8,5 @@ metadata:
 rules:
 # Let users with the view role read kflare resources
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, workerscripts, zones, cacherules, compressionrules, configurationrules, dnsrecords, managedrulesets, managedtransforms, originrules, ratelimitrules, redirectrules, transformrules, wafcustomrules, workerroutes]
+  resources: [cloudflareaccounts, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, cacherules, compressionrules, configurationrules, dnsrecords, managedrulesets, managedtransforms, originrules, ratelimitrules, redirectrules, transformrules, wafcustomrules, workerroutes]
   verbs: [get, list, watch]

@@ -1,8 +1,8 @@
-# Generated from kinds/*.toml (sha256 ca8bf8b706ada6afa5986ef10fb581ab2eb74bae9ff894b61843e5b697a28fd2) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 4e94c4096b10a46c6aac77a6507fa5f1f30171bc8767063e9295f2327b3c678e) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
-STOCK_PATHS=('/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/workers/scripts[^"]*' '/workers/routes[^"]*')
+STOCK_PATHS=('/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
     edit_until d1database/orders '{"spec":{"readReplication":"auto"}}' product_has d1 '{"read_replication":{"mode":"auto"}}'
@@ -10,6 +10,7 @@ stock_edits() {
     edit_until kvnamespace/sessions '{"spec":{"title":"logins"}}' product_has kv '{"title":"logins"}'
     edit_until queue/jobs '{"spec":{"deliveryDelay":30}}' product_has queue '{"settings":{"delivery_delay":30}}'
     edit_until r2bucket/media '{"spec":{"storageClass":"InfrequentAccess"}}' product_has r2 '{"storage_class":"InfrequentAccess"}'
+    edit_until turnstilewidget/signup '{"spec":{"mode":"invisible"}}' product_has turnstile '{"mode":"invisible"}'
     edit_until workerscript/hello '{"spec":{"compatibilityDate":"2025-10-01"}}' product_has worker '{"compatibility_date":"2025-10-01"}'
     edit_until workerroute/hello '{"spec":{"pattern":"hello.example.com/v2/*"}}' product_has worker-route '{"pattern":"hello.example.com/v2/*"}'
 }
@@ -24,6 +25,8 @@ invalid_edits() {
     rejects r2bucket/media '{"spec":{"locationHint":null}}' 'locationHint'
     rejects tunnel/edge '{"spec":{"accountRef":{"name":"other"}}}' 'is immutable'
     rejects tunnelconfiguration/edge '{"spec":{"tunnelRef":{"name":"web"}}}' 'is immutable'
+    rejects turnstilewidget/signup '{"spec":{"domains":["https://example.com"]}}' 'spec.domains[0]'
+    rejects turnstilewidget/signup '{"spec":{"region":"china"}}' 'is immutable'
     rejects workerscript/counter '{"spec":{"script":"export default {}"}}' 'exactly one of script'
     rejects workerscript/hello '{"spec":{"bindings":[{"name":"A","plainText":"a","json":{}}]}}' 'exactly one of plainText'
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'

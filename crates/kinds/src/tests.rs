@@ -64,3 +64,11 @@ fn all_labels_are_ours_and_differ() {
     labels.sort_unstable();
     assert!(labels.windows(2).all(|pair| pair[0] != pair[1]), "{labels:?}");
 }
+
+#[test]
+fn a_put_repeats_unknown_members_but_none_that_is_managed_or_read_only() {
+    let mut body = json!({ "name": "new" });
+    let live = json!({ "name": "old", "region": "china", "later": [1], "sitekey": "0x4", "secret": "0x5" });
+    (crate::kind("TurnstileWidget").unwrap().hooks.preserve)(&mut body, &live);
+    assert_eq!(body, json!({ "name": "new", "region": "china", "later": [1] }));
+}

@@ -471,3 +471,19 @@
   flaw: unknown
   why: The dashboard's failure mode of a route is not documented.
   source: CrowdSec's Cloudflare Worker bouncer
+- operation: "*/challenges/widgets*"
+  side: request
+  at: [/body/region]
+  flaw: enum
+  got: '"china"'
+  facts: document
+  why: The region is newer than the document.
+  source: Cloudflare's SDK of 2026
+- operation: "*/challenges/widgets*"
+  side: answer
+  at: [/result/region, /result/*/region]
+  flaw: enum
+  got: '"china"'
+  facts: document
+  why: The region is newer than the document.
+  source: Cloudflare's SDK of 2026

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 ca8bf8b706ada6afa5986ef10fb581ab2eb74bae9ff894b61843e5b697a28fd2) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 4e94c4096b10a46c6aac77a6507fa5f1f30171bc8767063e9295f2327b3c678e) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod cache_rule;
@@ -19,6 +19,7 @@ pub(crate) mod redirect_rule;
 pub(crate) mod transform_rule;
 pub(crate) mod tunnel;
 pub(crate) mod tunnel_configuration;
+pub(crate) mod turnstile_widget;
 pub(crate) mod waf_custom_rule;
 pub(crate) mod worker_route;
 pub(crate) mod worker_script;
@@ -36,6 +37,7 @@ pub static KINDS: &[&Kind] = &[
     &r2_bucket::KIND,
     &tunnel::KIND,
     &tunnel_configuration::KIND,
+    &turnstile_widget::KIND,
     &worker_script::KIND,
     &zone::KIND,
     &cache_rule::KIND,
@@ -62,6 +64,7 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/r2buckets.json"),
     include_str!("crds/tunnels.json"),
     include_str!("crds/tunnelconfigurations.json"),
+    include_str!("crds/turnstilewidgets.json"),
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
     include_str!("crds/cacherules.json"),

@@ -17,6 +17,7 @@ import type * as Buckets from 'cloudflare/resources/r2/buckets/buckets';
 import type * as Rules from 'cloudflare/resources/rulesets/rules';
 import type * as Rulesets from 'cloudflare/resources/rulesets/rulesets';
 import type * as Shared from 'cloudflare/resources/shared';
+import type * as Widgets from 'cloudflare/resources/turnstile/widgets';
 import type * as User from 'cloudflare/resources/user/user';
 import type * as UserGroups from 'cloudflare/resources/user/tokens/permission-groups';
 import type * as UserTokens from 'cloudflare/resources/user/tokens/tokens';
@@ -249,6 +250,20 @@ export interface Operations {
     answer: Single<Transforms.ManagedTransformEditResponse>;
   };
   'DELETE /zones/{}/managed_headers': { answer: Single<null> };
+  'GET /accounts/{}/challenges/widgets': {
+    query: Without<Widgets.WidgetListParams, InAccount>;
+    answer: Page<Widgets.WidgetListResponse>;
+  };
+  'POST /accounts/{}/challenges/widgets': {
+    body: Without<Widgets.WidgetCreateParams, keyof Widgets.WidgetListParams>;
+    answer: Single<Widgets.Widget>;
+  };
+  'GET /accounts/{}/challenges/widgets/{}': { answer: Single<Widgets.Widget> };
+  'PUT /accounts/{}/challenges/widgets/{}': {
+    body: Without<Widgets.WidgetUpdateParams, InAccount>;
+    answer: Single<Widgets.Widget>;
+  };
+  'DELETE /accounts/{}/challenges/widgets/{}': { answer: Single<Widgets.Widget> };
   /** What every operation answers that refuses. */
   refusal: { answer: Refusal };
 }

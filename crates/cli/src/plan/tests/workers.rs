@@ -312,3 +312,23 @@ fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
         .assert_eq(&changes(world, Ask::apply(&list(1).to_string())).await);
     });
 }
+
+#[test]
+fn widgets_with_any_site_key_get_their_secret_and_no_plan_shows_it() {
+    in_world(Options::default(), async |world| {
+        let widgets = (0..12).map(|n| sample("turnstile_widget").replace("signup", &format!("form-{n}")));
+        let widgets = widgets.collect::<Vec<_>>().join("---\n");
+        assert_eq!(changes(world, Ask::apply(&widgets)).await.matches("to Secret").count(), 12);
+        deploy(world, &widgets).await;
+        assert!(!changes(world, Ask::apply(&widgets)).await.contains("Secret"));
+        assert!(world.cloudflare.objects_of("turnstile").iter().any(|it| it.id.ends_with(['-', '_'])));
+        world
+            .cloudflare
+            .set_object("turnstile", "form-0", &json!({ "secret": SECRET, "domains": [] }))
+            .unwrap();
+        let findings = ask(world, Ask::apply(&widgets)).await.unwrap();
+        let shown = format!("{}{}", json::render(&findings), text::changes(&findings, Style::default()));
+        assert!(shown.contains("write-secret") && shown.contains("localhost"), "{shown}");
+        assert!(!shown.contains(SECRET) && !shown.contains("ThatNoOutputMayEverShow"), "{shown}");
+    });
+}

@@ -14,6 +14,7 @@ mod r2;
 mod rulesets;
 mod shape;
 mod table;
+mod turnstile;
 mod worker_routes;
 mod workers;
 
@@ -44,6 +45,7 @@ pub(super) const ALL: &[Product] = &[
     rulesets::RULESET_PRODUCT,
     rulesets::RULE_PRODUCT,
     managed_transforms::PRODUCT,
+    product!(turnstile::WIDGETS),
 ];
 
 /// RFC 1035: characters of a DNS label.

@@ -10,6 +10,7 @@ mod model;
 mod rule;
 mod rule_models;
 mod storage;
+mod turnstile;
 mod worker;
 mod worker_route;
 
@@ -39,6 +40,7 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &worker::WORKER_SCRIPT,
     &worker_route::WORKER_ROUTE,
     &ip_list::IP_LIST,
+    &turnstile::TURNSTILE_WIDGET,
 ];
 
 /// A resource that is being checked, and the state around it.
