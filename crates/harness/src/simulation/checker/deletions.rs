@@ -158,18 +158,16 @@ fn depends_on(other: &Change, own: &Change) -> bool {
 
 /// Names the other resources that ask for the same data, and may use its account or look like a move.
 fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> Vec<String> {
-    if !matches!(
-        own.object,
-        ObjectKind::Zone | ObjectKind::Tunnel | ObjectKind::Product("kv" | "d1" | "r2" | "queue")
-    ) {
+    let kind = text(resource, "/kind");
+    let model = Model::of_kind(kind).unwrap_or(&Model::PLAIN);
+    let is_irreplaceable = model.holds_data || !model.issued.is_empty();
+    if !(is_irreplaceable || matches!(own.object, ObjectKind::Zone | ObjectKind::Tunnel)) {
         return Vec::new();
     }
-    let kind = text(resource, "/kind");
-    let name = |of: &Value| Model::of_kind(kind).unwrap_or(&Model::PLAIN).key(&of["spec"]);
+    let name = |of: &Value| model.key(&of["spec"]);
     let account = |of: &Value| facts.named("CloudflareAccount", "", text(of, "/spec/accountRef/name"), time);
     let account_id = |of: &Value| account(of).map(|it| &it["spec"]["accountID"]);
-    let is_move =
-        |other: &Value| matches!(own.object, ObjectKind::Product(_)) && key(other).1 == key(resource).1;
+    let is_move = |other: &Value| model.holds_data && key(other).1 == key(resource).1;
     let asks = |other: &&Value| {
         !is_going(other)
             && key(other) != key(resource)

@@ -28,11 +28,13 @@ pub(in crate::simulation) struct Model {
     pub(in crate::simulation) is_named: bool,
     /// Whether its parent is a Zone instead of a CloudflareAccount.
     pub(in crate::simulation) is_in_zone: bool,
+    /// Whether a new object would lack the data of the old one.
+    pub(in crate::simulation) holds_data: bool,
     /// The reason when another resource manages the object.
     pub(super) conflict: &'static str,
     pub(super) fields: &'static [Field],
     /// The keys of the Secret that is named after the resource, each with the object's member that it holds.
-    pub(super) issued: &'static [(&'static str, &'static str)],
+    pub(in crate::simulation) issued: &'static [(&'static str, &'static str)],
     /// Edits in the dashboard, as the arguments of `cf set PRODUCT KEY`.
     pub(in crate::simulation) drift: &'static [&'static str],
     /// Draws the part of the spec that `fields` does not describe.
@@ -116,6 +118,7 @@ impl Model {
         renames: false,
         is_named: false,
         is_in_zone: false,
+        holds_data: false,
         conflict: "NameConflict",
         fields: &[],
         issued: &[],

@@ -4,7 +4,7 @@ use super::Subject;
 use super::model::{Field, Model};
 use super::worker::{has_bound_worker, is_bound};
 
-const STORAGE: Model = Model { explains: waits_for_worker, ..Model::PLAIN };
+const STORAGE: Model = Model { holds_data: true, explains: waits_for_worker, ..Model::PLAIN };
 
 pub(super) const KV_NAMESPACE: Model = Model {
     kind: "KVNamespace",
