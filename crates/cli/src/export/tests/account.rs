@@ -250,13 +250,17 @@ fn a_product_that_the_token_may_not_read_is_listed_with_the_permission() {
         furnish(world);
         let permissions = [Permission::ZoneRead, Permission::DnsRead].into();
         world.cloudflare.set_token(TOKEN, Token { permissions, ..Token::all(ACCOUNT_ID) });
-        let output = export(world, "--kinds dnsrecord,cacherule,kvnamespace").await.unwrap();
+        let output = export(world, "--kinds dnsrecord,cacherule,kvnamespace,compressionrule,turnstilewidget")
+            .await
+            .unwrap();
         assert_eq!(output.names().len(), 5);
         expect![[r#"
             Could not be read:
               CacheRule in example.com, example.org: the token needs "Cache Rules: Read" on the zone (request is not authorized)
               CloudflareAccount: the token needs "Account Settings: Read" on the account (Authentication error (10000))
-              KVNamespace: the token needs "Workers KV Storage: Read" on the account (Authentication error (10000))"#]].assert_eq(output.summary.split("\n\n").nth(1).unwrap());
+              CompressionRule in example.com, example.org: the token needs "Response Compression: Read" on the zone (request is not authorized)
+              KVNamespace: the token needs "Workers KV Storage: Read" on the account (Authentication error (10000))
+              TurnstileWidget: the token needs "Turnstile Sites: Read" on the account (Authentication error (10000))"#]].assert_eq(output.summary.split("\n\n").nth(1).unwrap());
     });
 }
 
