@@ -90,9 +90,9 @@ fn pointed(api: &Cloudflare, at: &IdField, record: &RecordName) -> Result<Value,
 }
 
 fn id_patch(at: &IdField, id: &str) -> Value {
-    let (place, key) = match at {
-        IdField::Annotation(key) => ("annotations", key),
-        IdField::Label(key) => ("labels", key),
+    let (place, key, id) = match at {
+        IdField::Annotation(key) => ("annotations", key, id.to_owned()),
+        IdField::Label(key) => ("labels", key, kinds::names::id_to_label(id)),
     };
     json!({ "metadata": { place: { key: id } } })
 }

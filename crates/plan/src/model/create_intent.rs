@@ -24,6 +24,9 @@ const UNTIL: &str = " until ";
 /// The number of hexadecimal digits in a fingerprint.
 pub(crate) const FINGERPRINT_DIGITS: usize = 16;
 
+/// Replaces the fingerprint once the only create has been answered, so that no other object counts as its result.
+const ANSWERED: &str = "0000000000000000";
+
 /// The clock skew that is tolerated when comparing Cloudflare's `created_on` with local time. NTP keeps clocks within a
 /// second; five minutes is also the default tolerance of Kerberos.
 const CLOCKS_MAY_DIFFER: SignedDuration = SignedDuration::from_mins(5);
@@ -50,6 +53,15 @@ impl CreateIntent {
     #[must_use]
     pub fn renewed(&self, now: Timestamp) -> Self {
         Self { until: Some(later(now, limits::CREATE_INTENT_LIFETIME)), ..self.clone() }
+    }
+
+    /// Returns a copy that only remembers the key.
+    pub(crate) fn answered(self) -> Self {
+        Self { fingerprint: Some(ANSWERED.to_owned()), ..self }
+    }
+
+    fn is_answered(&self) -> bool {
+        self.fingerprint.as_deref() == Some(ANSWERED)
     }
 
     /// Parses the resource's creating annotation, if it has one.
@@ -84,7 +96,7 @@ impl CreateIntent {
     /// the create request.
     #[must_use]
     pub fn is_over(&self, began: Timestamp) -> bool {
-        self.until.is_none_or(|until| began > until)
+        self.is_answered() || self.until.is_none_or(|until| began > until)
     }
 
     /// The deadline for sending the create, chosen so that it cannot take effect after the annotation expires.
@@ -94,10 +106,10 @@ impl CreateIntent {
     }
 
     /// Returns true if the create cannot produce a duplicate of the desired object, even if it takes effect late. This
-    /// is the case if both have the same key and Cloudflare rejects duplicates of that key.
+    /// is the case if it was answered, or if both have the same key and Cloudflare rejects duplicates of that key.
     #[must_use]
     pub fn is_harmless(&self, desired: &Desired) -> bool {
-        desired.rejects_duplicates && self.names(desired) == desired.key
+        self.is_answered() || desired.rejects_duplicates && self.names(desired) == desired.key
     }
 
     /// The key of the object that was being created. The Go kflare used a different key format but always derived the

@@ -94,7 +94,7 @@ fn is_current(member: &Member, secret: &ExistingSecret) -> bool {
         && id(member).is_none_or(|id| secret.id.as_deref() == Some(id) || is_placeholder_id(id))
 }
 
-/// Returns the next step for the Secret once the Cloudflare object is in sync: write the token, then delete the
+/// Returns the next step for the Secret: write the token, then delete the
 /// previous Secret if the name changed.
 pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
     let (Some(row), Some(key)) = (member.kind.issued, wanted(member)) else { return Ok(None) };

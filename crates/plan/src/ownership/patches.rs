@@ -63,8 +63,12 @@ pub(crate) fn claim(member: &Member, desired: &Desired, external: &str) -> Step 
     let keeps_intent =
         may_duplicate || member.kind.identity.label.is_some() && awaits_status(member, external);
     let mut body = json!({"metadata": {}});
-    if CreateIntent::of(&member.object).is_some() && !keeps_intent {
-        body["metadata"]["annotations"][names::CREATING] = Value::Null;
+    match CreateIntent::of(&member.object) {
+        Some(_) if !keeps_intent => body["metadata"]["annotations"][names::CREATING] = Value::Null,
+        Some(intent) if !may_duplicate && !desired.rejects_duplicates => {
+            body["metadata"]["annotations"][names::CREATING] = json!(intent.answered().to_string());
+        }
+        _ => {}
     }
     // The status records an adoption, but the annotation was lost, for example when the manifest was replaced.
     if policy::is_still_adopted(member, external) && member.object.annotation(names::ADOPTED).is_none() {

@@ -56,7 +56,7 @@ impl Successors {
 
     /// Names the resources that ask for the object of a member that is being deleted, and could not recreate it.
     ///
-    /// A namespace that may not use the account counts only for storage, and only if the resource has the member's name.
+    /// A namespace that may not use the account counts only for what cannot be recreated, and only if the resource has the member's name.
     /// That is a move whose new namespace was not allowed first. A zone's names are too easy to guess.
     #[must_use]
     pub fn wanting(&self, member: &Member) -> Vec<String> {
@@ -71,8 +71,8 @@ impl Successors {
             is_irreplaceable(member.kind)
                 || other.lacks_parent && other.key.namespace != member.object.metadata.namespace
         });
-        let is_storage = member.kind.holds_data && !member.kind.is_shared();
-        let is_move = |other: &Successor| is_storage && other.key.name == member.object.metadata.name;
+        let is_private = is_irreplaceable(member.kind) && !member.kind.is_shared();
+        let is_move = |other: &Successor| is_private && other.key.name == member.object.metadata.name;
         let keys: BTreeSet<&Key> =
             all.filter(|other| !other.is_barred || is_move(other)).map(|other| &other.key).collect();
         keys.into_iter().map(|key| format!("{} {key}", member.kind.name)).collect()

@@ -33,9 +33,10 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     let compared = switches::compared(member.kind, desired, live)?;
     let applied = snapshot.memory.applied.get(id).map_or(&[][..], Vec::as_slice);
     let diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
-    if diffs.is_empty() {
-        let secret = if policy::is_observed(member) { None } else { issued_secret::step(member)? };
-        return Ok(secret.unwrap_or(Step::Done));
+    let secret = if policy::is_observed(member) { Ok(None) } else { issued_secret::step(member) };
+    // The Secret comes first, so that an update that keeps failing does not leave it missing or outdated.
+    if diffs.is_empty() || matches!(secret, Ok(Some(Step::Kubernetes(..)))) {
+        return Ok(secret?.unwrap_or(Step::Done));
     }
     sharing::ensure_specs_agree(id, member, &diffs)?;
     ensure_update_applied(member, &diffs)?;
