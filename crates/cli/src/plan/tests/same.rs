@@ -259,18 +259,20 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
     let sent = carried_out(world).await;
     // A plan cannot predict a rejected request. It also assumes that a new zone has its paid plan at once, whereas
     // Cloudflare waits until the zone is active.
-    let has_rejection =
-        world.cloudflare.log().lines()[before..].iter().any(|it| it.method != "GET" && it.status >= 400);
-    let is_unpredictable =
-        has_rejection || world.cloudflare.zones().iter().any(|zone| !zone["plan_pending"].is_null());
+    let mut rejections = world.cloudflare.log().lines().split_off(before);
+    rejections.retain(|line| line.method != "GET" && line.status >= 400);
+    let is_pending = world.cloudflare.zones().iter().any(|zone| !zone["plan_pending"].is_null());
     let is_rejected = |object: &&finding::Finding| {
         let MemberId { kind, key } = &object.member;
         let stored = world.kubernetes.get(kind, Some(&key.namespace), &key.name).unwrap_or_default();
         match &object.blocker {
             // The operator starts anew here, so it retries what the plan shows as rejected.
-            Some(blocker) => ["TerminalError", "APIError"].contains(&&*blocker.reason),
+            Some(blocker) => {
+                (!rejections.is_empty() || kinds::kind(kind).unwrap().traits().is_ordered)
+                    && ["TerminalError", "APIError"].contains(&&*blocker.reason)
+            }
             None => {
-                is_unpredictable
+                (!rejections.is_empty() || is_pending && stored["status"].to_string().contains("plan"))
                     && !object.actions.is_empty()
                     && stored["status"]["conditions"][0]["status"] == "False"
             }
@@ -282,7 +284,7 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
     compare_writes(world, &planned, &sent).await.map_err(|text| Mismatch {
         text,
         rejected,
-        has_race: has_rejection,
+        has_race: rejections.iter().any(|line| line.path.ends_with("/zones")),
     })
 }
 

@@ -100,3 +100,11 @@ impl Phase {
         self != other && self.permission() == TRANSFORM && other.permission() == TRANSFORM
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_table_has_the_order_of_the_enum() {
+        assert!(super::Phase::all().enumerate().all(|(row, phase)| row == phase as usize));
+    }
+}

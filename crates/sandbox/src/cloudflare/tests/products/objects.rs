@@ -32,7 +32,9 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
     for (product, json, edit) in &edits {
         let scope = if is_zone_scoped(product) { &scene.zone } else { ACCOUNT };
         let id = cloudflare.put_object(product, scope, json).unwrap();
-        if !collections().any(|it| it.name == *product && it.exists.is_none()) {
+        if ["kv", "d1", "queue", "route"].contains(product)
+            || collections().all(|it| it.name != *product || it.exists.is_some())
+        {
             assert!(cloudflare.put_object(product, scope, json).is_err(), "a second {product} with that key");
         }
         cloudflare.set_object(product, &id, edit).unwrap();
@@ -86,6 +88,10 @@ async fn a_dashboard_edit_of_a_worker_keeps_the_rest_and_moves_modified_on() {
 async fn each_product_needs_its_own_permission() {
     let scene = Scene::new(Plan::Free);
     let mut groups = vec![
+        ("Workers KV Storage", account("storage/kv/namespaces")),
+        ("D1", account("d1/database")),
+        ("Queues", account("queues")),
+        ("Workers Routes", format!("/zones/{}/workers/routes", scene.zone)),
         ("Workers R2 Storage", account("r2/buckets")),
         ("Workers Scripts", account("workers/scripts")),
         ("Account Filter Lists", account("rules/lists")),
