@@ -167,7 +167,7 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
     let name = |of: &Value| model.key(&of["spec"]);
     let account = |of: &Value| facts.named("CloudflareAccount", "", text(of, "/spec/accountRef/name"), time);
     let account_id = |of: &Value| account(of).map(|it| &it["spec"]["accountID"]);
-    let is_move = |other: &Value| model.holds_data && key(other).1 == key(resource).1;
+    let is_move = |other: &Value| own.object != ObjectKind::Zone && key(other).1 == key(resource).1;
     let asks = |other: &&Value| {
         !is_going(other)
             && key(other) != key(resource)

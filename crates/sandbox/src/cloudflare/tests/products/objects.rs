@@ -32,7 +32,7 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
     for (product, json, edit) in &edits {
         let scope = if is_zone_scoped(product) { &scene.zone } else { ACCOUNT };
         let id = cloudflare.put_object(product, scope, json).unwrap();
-        if ["kv", "d1", "queue", "route"].contains(product)
+        if ["kv", "d1", "queue", "worker-route"].contains(product)
             || collections().all(|it| it.name != *product || it.exists.is_some())
         {
             assert!(cloudflare.put_object(product, scope, json).is_err(), "a second {product} with that key");
