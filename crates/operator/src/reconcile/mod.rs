@@ -347,6 +347,9 @@ pub(crate) fn note(context: &Context, act: &Act, outcome: &Outcome, expected: Op
         (plan::model::act::Target::Secret, Outcome::Done(Reply::Kubernetes(object))) => {
             context.credentials.forget(&patch.key);
             context.shared.lock().wrote_secret(&patch.key, &object.metadata.resource_version);
+            if patch.value.is_some() {
+                context.shared.lock().wake_secret_readers(&patch.key);
+            }
         }
         // The patch may still be applied, so keep expecting its watch event.
         (_, Outcome::Unknown(_)) => {}

@@ -222,6 +222,12 @@ impl State {
         self.ingress_token_changed(key);
     }
 
+    /// Enqueues the resources that upload a Secret's data, such as a Worker that reads a widget's keys.
+    pub fn wake_secret_readers(&mut self, key: &Key) {
+        let reads = |user: &&MemberId| kinds::kind(user.kind).is_some_and(|kind| !kind.inputs.is_empty());
+        self.wake_all(self.cache.users_of_secret(key).filter(reads).cloned().collect());
+    }
+
     /// Records the resourceVersion of a Secret that kflare wrote, so that the resulting watch event triggers no
     /// reconcile.
     pub fn wrote_secret(&mut self, key: &Key, version: &str) {

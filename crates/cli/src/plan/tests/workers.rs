@@ -332,3 +332,12 @@ fn widgets_with_any_site_key_get_their_secret_and_no_plan_shows_it() {
         assert!(!shown.contains(SECRET) && !shown.contains("ThatNoOutputMayEverShow"), "{shown}");
     });
 }
+
+#[test]
+fn a_worker_that_reads_a_new_widgets_secret_is_not_blocked() {
+    in_world(Options::default(), async |world| {
+        let both = include_str!("../../../../../scenarios/turnstile/worker.yaml");
+        let counts = ask(world, Ask::apply(both)).await.unwrap().counts();
+        assert_eq!((counts.create, counts.held), (2, 0));
+    });
+}
