@@ -424,7 +424,7 @@ fn known(planned: &Findings, world: &World, mut line: String) -> String {
         if let Some(id) =
             kind.external_id(&resource).filter(|_| made && kind.identity.format != IdFormat::Name)
         {
-            line = line.replace(id, &placeholder_id(member));
+            line = line.replace(&kinds::names::id_to_label(id), id).replace(id, &placeholder_id(member));
         }
     }
     for ingress in world.kubernetes.list("Ingress") {
