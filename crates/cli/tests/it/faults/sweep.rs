@@ -55,7 +55,8 @@ const INGRESSES: [&str; 8] = [
     "/apis/networking.k8s.io/v1/namespaces/{namespace}/ingresses/{name}/status",
     "/apis/apps/v1/namespaces/{namespace}/deployments",
 ];
-const READS: [&str; 5] = [
+const READS: [&str; 6] = [
+    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/{name}",
     "/user/tokens/verify",
     "/accounts/{account_id}",
     "/zones",
@@ -109,6 +110,8 @@ fn thinned(injected_faults: &[(InjectedFault, String)]) -> Vec<&(InjectedFault, 
 fn shown<'g>(turn: usize, moments: &[&'g (InjectedFault, String)]) -> Vec<&'g (InjectedFault, String)> {
     let count = if moments[0].1 == WATCHES { WATCH_MOMENTS.min(moments.len()) } else { 1 };
     let step = moments.len() / count;
+    // Only an event can be late, and most of the early moments open a watch.
+    let turn = if moments[0].0.fault == Fault::WatchLate { moments.len() - 1 } else { turn };
     (0..count).map(|nth| moments[(turn + nth * step) % moments.len()]).collect()
 }
 
