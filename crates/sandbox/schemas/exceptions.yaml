@@ -323,17 +323,72 @@
   got: '"standard"'
   why: The usage model is newer than the document.
   source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "*/workers/scripts*"
+  side: answer
+  at: [
+    /result/cache_options, /result/*/cache_options, /result/exports, /result/*/exports, /result/migration_tag,
+    /result/*/migration_tag, /result/named_handlers, /result/*/named_handlers, /result/streaming_tail_consumers,
+    /result/*/streaming_tail_consumers, /result/annotations, /result/entry_point, /result/limits/subrequests,
+    /result/placement/*, /result/bindings/*/part, /result/bindings/*/props, /result/bindings/*/delivery_delay,
+    /result/bindings/*/dispatch_namespace, /result/bindings/*/outbound/worker/entrypoint,
+    ]
+  flaw: unknown
+  why: These settings and members of bindings are newer than the document too.
+  source: Cloudflare's SDK of 2026; Wrangler
+- operation: "*/workers/scripts*"
+  side: answer
+  at: [/result/tail_consumers, /result/*/tail_consumers, /result/resources/script/handlers]
+  flaw: "null"
+  why: An empty list reads null, except in the settings.
+  source: The recordings of chenhunghan/flare-operator
 - operation: "GET */workers/scripts/{}/settings"
   side: answer
-  at: [/result/bindings/*/type]
+  at: [/result/bindings/*/outbound/params/*]
+  flaw: type
+  why: A parameter of an outbound Worker has become an object.
+  source: Cloudflare's SDK of 2026; Wrangler
+- operation: "GET */workers/scripts/{}/versions*"
+  side: answer
+  at: [
+    /result/items/*/annotations, /result/items/*/metadata/has_preview, /result/metadata/has_preview,
+    /result/resources/script/placement, /result/resources/script_runtime/assets,
+    /result/resources/script_runtime/containers, /result/resources/script_runtime/limits/subrequests,
+    ]
+  flaw: unknown
+  why: A version has more members than the SDK's type.
+  source: The recordings of chenhunghan/flare-operator; Wrangler
+- operation: "GET */workers/scripts/{}/versions/{}"
+  side: answer
+  at: [/result/resources/bindings]
+  flaw: type
+  why: The bindings are an array.
+  source: Wrangler
+- operation: "GET */workers/scripts/{}/bindings"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Cloudflare's Go SDK v0, which calls it
+- operation: "*/queues/{}*"
+  side: answer
+  at: [
+    /result/script, /result/*/script, /result/queue_id, /result/*/queue_id, /result/consumers/*/script,
+    /result/consumers/*/queue_id,
+    ]
+  flaw: unknown
+  why: A consumer is read with its queue's ID, and with script in place of script_name.
+  source: The recordings of cf-terraforming; Wrangler
+- operation: "GET */workers/scripts/{}/settings"
+  side: answer
+  at: [/result/bindings/*/type, /result/placement/mode]
   flaw: enum
-  why: The document lacks the binding types for text, secrets and JSON, and the newer ones.
+  why: The document lacks the binding types for text, secrets and JSON, the newer ones, and targeted placement.
   source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "GET */workers/scripts/{}/settings"
   side: answer
-  at: [/result/bindings/*/binding]
+  at: [/result/bindings/*/binding, /result/bindings/*/certificate]
   flaw: missing
-  why: The document requires a field that it does not define. A binding has a name.
+  why: The document requires fields that it does not define. They are called name and certificate_id.
   source: Cloudflare's SDK and OpenAPI document of 2026
 - operation: "GET */workers/scripts/{}/*"
   side: answer
@@ -379,12 +434,6 @@
   flaw: unheard
   why: The operation is not in the document.
   source: Wrangler, which calls it
-- operation: "GET */workers/subdomain"
-  side: answer
-  at: [/result/subdomain]
-  flaw: unknown
-  why: The document calls the field name.
-  source: Wrangler, which reads subdomain
 - operation: "*/workers/routes*"
   side: answer
   at: [/result/script, /result/*/script]

@@ -57,6 +57,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("list-operation-fails", text) => switches.list_operation_error = Some(text.to_owned()),
         ("list-operations-exclusive", "on" | "off") => switches.list_operations_exclusive = on,
         ("upload-keeps-secrets", "on" | "off") => switches.upload_keeps_secrets = on,
+        ("workers-subdomain", "on" | "off") => switches.workers_subdomain_missing = !on,
         ("lag", seconds) => {
             let lag = seconds_of(name, seconds)?;
             switches.lag.list_after_create = lag;
@@ -72,7 +73,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
                  rate-limit-header=counting|constant, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
                  lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, rule-quota=N, \
                  list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
-                 tunnel-unconfigured=version-0|version-1, \
+                 workers-subdomain=on|off, tunnel-unconfigured=version-0|version-1, \
                  tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
                  tunnel-origin-request, tunnel-lists-deleted, \
                  tunnel-tells-connections and tunnel-connections-linger (on, off)"

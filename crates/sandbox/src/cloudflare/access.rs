@@ -12,6 +12,7 @@ use jiff::Timestamp;
 use super::call::Actor;
 use super::envelope::ApiErrors;
 use super::gateway::{BadHeader, Gateway, bad_header};
+use super::products;
 use super::route::Row;
 use super::state::{Credential, World, digest_of};
 use super::switches::VerifyInactive;
@@ -70,6 +71,9 @@ pub(super) fn authenticate(
         return Err(Gateway::NoAccountToken.into());
     }
     let secret = bearer(headers)?;
+    if row.is_some_and(|row| row.template == products::ASSET_UPLOAD) {
+        return Ok(products::asset_uploader(world, secret).ok_or(Gateway::UnknownToken)?);
+    }
     let unknown = || if verifies { Gateway::InvalidToken } else { Gateway::UnknownToken };
     let credential = world.credentials.get(&key_of(secret)).ok_or_else(unknown)?;
     let tells = verifies && world.switches.verify_inactive == VerifyInactive::TellStatus;

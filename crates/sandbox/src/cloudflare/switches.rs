@@ -227,6 +227,9 @@ pub struct Switches {
     /// Uploading a Worker with PUT keeps the secrets that the upload omits, as Wrangler expects. Users of other clients
     /// report that they are removed.
     pub upload_keeps_secrets: bool,
+    /// Accounts have no workers.dev subdomain, as new ones do not. Setting cron triggers is then refused with 10063.
+    #[serde(default)]
+    pub workers_subdomain_missing: bool,
     /// How many lists of one kind an account may have, else 10019. The Free plan allows one.
     pub list_quota: usize,
     /// The next bulk operation on a list fails with this text. That operation resets the switch.
@@ -285,6 +288,7 @@ impl Default for Switches {
             route_after_upload: Duration::ZERO,
             worker_size_max: WORKER_SIZE_MAX,
             upload_keeps_secrets: true,
+            workers_subdomain_missing: false,
             list_quota: LIST_QUOTA,
             list_operation_error: None,
             list_operations_exclusive: false,

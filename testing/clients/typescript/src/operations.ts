@@ -10,8 +10,10 @@ import type * as Databases from 'cloudflare/resources/d1/database/database';
 import type * as Records from 'cloudflare/resources/dns/records';
 import type * as AccountUsage from 'cloudflare/resources/dns/usage/account';
 import type * as ZoneUsage from 'cloudflare/resources/dns/usage/zone';
+import type * as Namespaces from 'cloudflare/resources/durable-objects/namespaces/namespaces';
 import type * as Transforms from 'cloudflare/resources/managed-transforms/managed-transforms';
 import type * as Memberships from 'cloudflare/resources/memberships/memberships';
+import type * as Consumers from 'cloudflare/resources/queues/consumers';
 import type * as Queues from 'cloudflare/resources/queues/queues';
 import type * as Buckets from 'cloudflare/resources/r2/buckets/buckets';
 import type * as Rules from 'cloudflare/resources/rulesets/rules';
@@ -21,8 +23,15 @@ import type * as Widgets from 'cloudflare/resources/turnstile/widgets';
 import type * as User from 'cloudflare/resources/user/user';
 import type * as UserGroups from 'cloudflare/resources/user/tokens/permission-groups';
 import type * as UserTokens from 'cloudflare/resources/user/tokens/tokens';
+import type * as Assets from 'cloudflare/resources/workers/assets/upload';
+import type * as AssetSessions from 'cloudflare/resources/workers/scripts/assets/upload';
+import type * as Deployments from 'cloudflare/resources/workers/scripts/deployments';
+import type * as Scripts from 'cloudflare/resources/workers/scripts/scripts';
 import type * as Secrets from 'cloudflare/resources/workers/scripts/secrets';
 import type * as Subdomain from 'cloudflare/resources/workers/scripts/subdomain';
+import type * as Versions from 'cloudflare/resources/workers/scripts/versions';
+import type * as Subdomains from 'cloudflare/resources/workers/subdomains';
+import type * as Workflows from 'cloudflare/resources/workflows/workflows';
 import type * as Activation from 'cloudflare/resources/zones/activation-check';
 import type * as Holds from 'cloudflare/resources/zones/holds';
 import type * as Subscriptions from 'cloudflare/resources/zones/subscriptions';
@@ -43,9 +52,10 @@ interface Single<Result> {
   messages: Shared.ResponseInfo[];
   result: Result;
 }
-interface Many<Item> extends Single<Item[]> {
+interface Listing<Result> extends Single<Result> {
   result_info?: object;
 }
+type Many<Item> = Listing<Item[]>;
 interface Page<Item> extends Single<Item[]> {
   result_info: V4PagePaginationArrayResponse.ResultInfo;
 }
@@ -58,6 +68,7 @@ interface Refusal {
 
 type InZone = 'zone_id';
 type InAccount = 'account_id';
+type ConsumerBody = Without<Consumers.ConsumerCreateParams, InAccount>;
 type NotInRulesetBody = InZone | InAccount | 'ruleset_id' | 'dry_run';
 type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
 /** The rules that the sandbox simulates. Most rule types of `RulesetGetResponse` allow any action, and these do not. */
@@ -221,7 +232,32 @@ export interface Operations {
   };
   'DELETE /accounts/{}/workers/scripts/{}/secrets/{}': { answer: Single<Secrets.SecretDeleteResponse> };
   'GET /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainGetResponse> };
-  'POST /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainCreateResponse> };
+  'GET /accounts/{}/queues/{}/consumers': { answer: Many<Consumers.Consumer> };
+  'POST /accounts/{}/queues/{}/consumers': { body: ConsumerBody; answer: Single<Consumers.Consumer> };
+  'GET /accounts/{}/queues/{}/consumers/{}': { answer: Single<Consumers.Consumer> };
+  'PUT /accounts/{}/queues/{}/consumers/{}': { body: ConsumerBody; answer: Single<Consumers.Consumer> };
+  'DELETE /accounts/{}/queues/{}/consumers/{}': { answer: Single<null> };
+  'GET /accounts/{}/workers/subdomain': { answer: Single<Subdomains.SubdomainGetResponse> };
+  'GET /accounts/{}/workers/durable_objects/namespaces': {
+    query: Without<Namespaces.NamespaceListParams, InAccount>;
+    answer: Many<Namespaces.Namespace>;
+  };
+  'POST /accounts/{}/workers/assets/upload': { answer: Single<Assets.UploadCreateResponse> };
+  'POST /accounts/{}/workers/scripts/{}/assets-upload-session': { answer: Single<AssetSessions.UploadCreateResponse> };
+  'GET /accounts/{}/workers/scripts/{}/script-settings': { answer: Single<Scripts.ScriptSetting> };
+  'GET /accounts/{}/workers/scripts/{}/versions': {
+    query: Without<Versions.VersionListParams, InAccount>;
+    answer: Listing<{ items: Versions.VersionListResponse[] }>;
+  };
+  'GET /accounts/{}/workers/scripts/{}/versions/{}': { answer: Single<Versions.VersionGetResponse> };
+  'GET /accounts/{}/workers/scripts/{}/deployments': { answer: Listing<Deployments.DeploymentListResponse> };
+  'POST /accounts/{}/workers/scripts/{}/deployments': { answer: Single<Deployments.Deployment> };
+  'POST /accounts/{}/workers/scripts/{}/subdomain': {
+    body: Without<Subdomain.SubdomainCreateParams, InAccount>;
+    answer: Single<Subdomain.SubdomainCreateResponse>;
+  };
+  'DELETE /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainDeleteResponse> };
+  'PUT /accounts/{}/workflows/{}': { answer: Single<Partial<Workflows.WorkflowUpdateResponse>> };
   'GET /zones/{}/rulesets': { answer: Many<Rulesets.RulesetListResponse> };
   'POST /zones/{}/rulesets': {
     query: DryRun;

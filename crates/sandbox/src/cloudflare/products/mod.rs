@@ -9,6 +9,7 @@ mod d1;
 mod kv;
 mod lists;
 mod managed_transforms;
+mod queue_consumers;
 mod queues;
 mod r2;
 mod rulesets;
@@ -25,6 +26,7 @@ use serde_json::Value;
 
 use self::collection::{Collection, product};
 use self::table::Table;
+pub(super) use self::workers::assets::{UPLOAD as ASSET_UPLOAD, uploader as asset_uploader};
 use super::account;
 use super::call::{Actor, Call};
 use super::envelope::{ApiErrors, Reply};
@@ -40,6 +42,7 @@ pub(super) const ALL: &[Product] = &[
     product!(d1::DATABASES),
     product!(queues::QUEUES),
     workers::PRODUCT,
+    queue_consumers::PRODUCT,
     product!(worker_routes::ROUTES),
     lists::PRODUCT,
     rulesets::RULESET_PRODUCT,
@@ -58,6 +61,8 @@ pub(super) struct Tables {
     collections: BTreeMap<&'static str, Table<collection_calls::Stored>>,
     buckets: Table<r2::Bucket>,
     scripts: Table<workers::Script>,
+    asset_sessions: Table<workers::assets::Session>,
+    consumers: Table<queue_consumers::Consumer>,
     lists: Table<lists::List>,
     list_operations: lists::Operations,
     rulesets: rulesets::Rulesets,

@@ -1,10 +1,10 @@
-//! Queues and their settings. Producers are the Workers that bind a queue. Consumers and messages are not simulated.
+//! Queues and their settings. Producers are the Workers that bind a queue. Messages are not simulated.
 
 use serde_json::{Value, json};
 
 use super::collection::{Collection, Error, Field, Use};
 use super::shape::Shape::{Bool, Integer, TextThat, Word};
-use super::{is_dns_label, workers};
+use super::{is_dns_label, queue_consumers, workers};
 use crate::cloudflare::query::PageBounds;
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
@@ -48,17 +48,26 @@ pub(super) const QUEUES: &Collection = &Collection {
         (Value::Null | Value::Object(_), _) | (_, Some("POST")) => Ok(()),
         _ => Err(BAD_SETTING.about("settings")),
     },
-    updated: workers::rename_queue,
+    updated: |world, account, old, new| {
+        workers::rename_queue(world, account, old, new);
+        queue_consumers::rename_queue(world, account, old, new);
+    },
     related: |world, account, json| {
         let producers = producers(world, account, json);
         json["producers_total_count"] = producers.len().into();
         json["producers"] = producers.into();
-        json["consumers_total_count"] = 0.into();
-        json["consumers"] = json!([]);
+        let consumer = queue_consumers::with(world, account, "queue_id", QUEUES.id_of(json));
+        json["consumers_total_count"] = consumer.as_slice().len().into();
+        json["consumers"] = json!(consumer.as_slice());
     },
-    deleting: |world, account, json| match producers(world, account, json).is_empty() {
-        true => Ok(Value::Null),
-        false => Err(BOUND.about(QUEUES.key_of(json))),
+    deleting: |world, account, json| {
+        let name = QUEUES.key_of(json);
+        let is_named = |member| queue_consumers::with(world, account, member, name).is_some();
+        let is_consumed = is_named("queue_name") || is_named("dead_letter_queue");
+        if is_consumed || !producers(world, account, json).is_empty() {
+            return Err(BOUND.about(name));
+        }
+        Ok(Value::Null)
     },
     example: r#"{"queue_name": "mails", "settings": {"delivery_delay": 5}}"#,
     edit: r#"{"queue_name": "renamed", "settings": {"delivery_delay": 9}}"#,

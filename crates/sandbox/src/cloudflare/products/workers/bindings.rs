@@ -2,7 +2,9 @@
 
 use serde_json::Value;
 
+use super::durable_objects;
 use super::error::{WorkerError, invalid};
+use super::script::Script;
 use crate::cloudflare::products::{d1, kv, one_of, queues, r2};
 use crate::cloudflare::state::World;
 
@@ -11,38 +13,56 @@ const VARIABLE_BYTES_MAX: usize = 5 * 1024;
 const VARIABLES_MAX: usize = 128;
 pub(super) const SECRET_TYPES: [&str; 2] = ["secret_text", "secret_key"];
 const R2_JURISDICTIONS: [&str; 4] = ["eu", "us", "fedramp", "fedramp-high"];
-/// Binding types that are stored as they are sent, because their products are not simulated.
-const UNCHECKED: [&str; 23] = [
-    "ai",
-    "ai_search",
-    "analytics_engine",
-    "assets",
-    "browser",
-    "data_blob",
-    "dispatch_namespace",
-    "durable_object_namespace",
-    "hyperdrive",
-    "images",
-    "mtls_certificate",
-    "pipelines",
-    "ratelimit",
-    "secret_key",
-    "secrets_store_secret",
-    "send_email",
-    "text_blob",
-    "vectorize",
-    "version_metadata",
-    "vpc_network",
-    "vpc_service",
-    "wasm_module",
-    "workflow",
+/// The types of the SDK and of Wrangler whose products are not simulated, with their required members.
+const OTHER_TYPES: &[(&str, &[&str])] = &[
+    ("ai", &[]),
+    ("ai_search", &["instance_name"]),
+    ("ai_search_namespace", &["namespace"]),
+    ("analytics_engine", &[]),
+    ("artifacts", &["namespace"]),
+    ("assets", &[]),
+    ("browser", &[]),
+    ("data_blob", &["part"]),
+    ("dispatch_namespace", &["namespace"]),
+    ("flagship", &["app_id"]),
+    ("hyperdrive", &["id"]),
+    ("images", &[]),
+    ("k2", &["stream"]),
+    ("logfwdr", &["destination"]),
+    ("media", &[]),
+    ("messaging", &["namespace"]),
+    ("mtls_certificate", &["certificate_id"]),
+    ("pipelines", &["pipeline"]),
+    ("ratelimit", &["namespace_id", "simple"]),
+    ("secret_key", &["algorithm", "format", "usages"]),
+    ("secrets_store_secret", &["secret_name", "store_id"]),
+    ("send_email", &[]),
+    ("stream", &[]),
+    ("text_blob", &["part"]),
+    ("unsafe_hello_world", &[]),
+    ("vectorize", &["index_name"]),
+    ("version_metadata", &[]),
+    ("vpc_network", &[]),
+    ("vpc_service", &["service_id"]),
+    ("wasm_module", &["part"]),
+    ("worker_loader", &[]),
+    ("workflow", &["workflow_name"]),
 ];
 
 /// The Worker that bindings are validated for.
 pub(super) struct Target<'a> {
     pub(super) world: &'a World,
     pub(super) account: &'a str,
-    pub(super) script: &'a str,
+    pub(super) script: &'a Script,
+    /// The upload is a dashboard edit.
+    pub(super) is_edit: bool,
+}
+
+impl Target<'_> {
+    /// A dashboard edit can bind what the sandbox does not know, and a later upload can keep that binding.
+    pub(super) fn trusts(&self, binding: &Value) -> bool {
+        self.is_edit || self.script.latest().bindings.contains(binding)
+    }
 }
 
 pub(super) fn is_secret(binding: &Value) -> bool {
@@ -62,9 +82,9 @@ pub(super) fn redacted(binding: &Value) -> Value {
 pub(super) fn resolve(
     target: &Target<'_>,
     metadata: &Value,
-    previous: &[Value],
     is_strict: bool,
 ) -> Result<Vec<Value>, WorkerError> {
+    let previous = &target.script.latest().bindings;
     let mut bindings: Vec<Value> = Vec::new();
     for given in array(metadata, "bindings")? {
         let name = field(given, "name")?;
@@ -76,7 +96,11 @@ pub(super) fn resolve(
             continue;
         }
         let old_name = given["old_name"].as_str().unwrap_or(name);
-        match previous.iter().find(|old| old["name"] == old_name).cloned() {
+        let source = match given["version_id"].as_str() {
+            None | Some("latest") => previous,
+            Some(id) => &target.script.version_with(id)?.bindings,
+        };
+        match source.iter().find(|old| old["name"] == old_name).cloned() {
             Some(mut inherited) => {
                 inherited["name"] = name.into();
                 bindings.push(inherited);
@@ -92,7 +116,13 @@ pub(super) fn resolve(
         }
     }
     check_count(&bindings)?;
+    sort(&mut bindings);
     bindings.into_iter().map(|binding| checked(target, binding)).collect()
+}
+
+/// The API does not keep the order of the upload.
+pub(super) fn sort(bindings: &mut [Value]) {
+    bindings.sort_by(|a, b| a["name"].as_str().cmp(&b["name"].as_str()));
 }
 
 pub(super) fn check_count(bindings: &[Value]) -> Result<(), WorkerError> {
@@ -105,7 +135,7 @@ pub(super) fn check_count(bindings: &[Value]) -> Result<(), WorkerError> {
 
 /// Checks that a binding is complete and that what it names exists.
 pub(super) fn checked(target: &Target<'_>, mut binding: Value) -> Result<Value, WorkerError> {
-    let Target { world, account, script } = *target;
+    let Target { world, account, script, .. } = *target;
     let (tables, name) = (&world.tables, field(&binding, "name")?.to_owned());
     match field(&binding, "type")? {
         "plain_text" | "secret_text" => {
@@ -143,14 +173,21 @@ pub(super) fn checked(target: &Target<'_>, mut binding: Value) -> Result<Value, 
         }
         "service" => {
             let service = field(&binding, "service")?;
-            let exists = service == script || tables.scripts.get(account, service).is_some();
+            let exists = service == script.name || tables.scripts.get(account, service).is_some();
             require(exists, WorkerError::NoBoundService, service)?;
             if binding["environment"].is_null() {
                 binding["environment"] = "production".into();
             }
         }
-        other if UNCHECKED.contains(&other) => {}
-        other => return Err(invalid(format!("The binding '{name}' has the unknown type '{other}'."))),
+        durable_objects::BINDING => durable_objects::bind(target, &mut binding)?,
+        _ if target.trusts(&binding) => {}
+        other => {
+            let unknown = || invalid(format!("The binding '{name}' has the unknown type '{other}'."));
+            let (_, required) = OTHER_TYPES.iter().find(|(kind, _)| *kind == other).ok_or_else(unknown)?;
+            if let Some(missing) = required.iter().find(|member| binding[member].is_null()) {
+                return Err(incomplete(&binding, missing));
+            }
+        }
     }
     Ok(binding)
 }

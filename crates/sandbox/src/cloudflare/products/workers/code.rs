@@ -15,13 +15,14 @@ pub(super) const ES_MODULE: &str = "application/javascript+module";
 pub(super) const SCRIPT: &str = "application/javascript";
 const ES_MODULE_TYPES: [&str; 2] = [ES_MODULE, "text/javascript+module"];
 const PYTHON: &str = "text/x-python";
+const SOURCE_MAP: &str = "application/source-map";
 const OTHER_TYPES: [&str; 9] = [
     SCRIPT,
     "text/javascript",
     "application/wasm",
     "application/octet-stream",
     "application/json",
-    "application/source-map",
+    SOURCE_MAP,
     "text/plain",
     PYTHON,
     "text/x-python-requirement",
@@ -29,12 +30,14 @@ const OTHER_TYPES: [&str; 9] = [
 /// The content type of a download. Its boundary is random enough not to occur in a module.
 const MULTIPART: &str = "multipart/form-data; boundary=5c1f0e9b7a3d48e2b6f4a81d93c7e0526fd1b8a4";
 
+/// The default is the code of a Worker that has only static assets.
+#[derive(Default)]
 pub(super) struct Code {
     /// An ES module Worker, as opposed to a service worker.
     pub(super) is_module: bool,
     pub(super) entry: String,
     pub(super) modules: BTreeMap<String, Part>,
-    pub(super) handlers: Vec<&'static str>,
+    pub(super) handlers: Option<Vec<&'static str>>,
     /// Covers the code alone, not the bindings or settings.
     pub(super) etag: String,
 }
@@ -55,7 +58,8 @@ impl Code {
         if let Some(part) = modules.values().find(|part| !is_known(&part.content_type)) {
             return Err(WorkerError::ContentType(part.content_type.clone()));
         }
-        if modules.values().map(|part| part.content.len()).sum::<usize>() > size_max {
+        let loaded = modules.values().filter(|part| part.content_type != SOURCE_MAP);
+        if loaded.map(|part| part.content.len()).sum::<usize>() > size_max {
             return Err(WorkerError::TooLarge(size_max));
         }
         let main = modules.get(entry).ok_or_else(|| no_such_module(entry))?;
@@ -80,7 +84,7 @@ impl Code {
             }
             check_imports(entry, &modules)?;
         }
-        let handlers = outline.handlers;
+        let handlers = Some(outline.handlers);
         let mut hashed: Vec<&[u8]> = vec![entry.as_bytes()];
         for (name, part) in &modules {
             hashed.extend([
@@ -95,6 +99,13 @@ impl Code {
         Ok(Self { is_module, entry: entry.to_owned(), etag: digest_of(&hashed), modules, handlers })
     }
 
+    /// Whether a module has this identifier. It stands in for starting the Worker to see what it exports.
+    pub(super) fn mentions(&self, name: &str) -> bool {
+        let is_separator = |it: char| !it.is_alphanumeric() && !"_$".contains(it);
+        let mut loaded = self.modules.values().filter(|part| part.content_type != SOURCE_MAP);
+        loaded.any(|part| String::from_utf8_lossy(&part.content).split(is_separator).any(|word| word == name))
+    }
+
     /// The metadata field that names the entry point.
     pub(super) fn entry_field(&self) -> &'static str {
         if self.is_module { "main_module" } else { "body_part" }
@@ -102,6 +113,9 @@ impl Code {
 
     /// The JavaScript of a service worker, or the modules as a form.
     pub(super) fn download(&self) -> Reply {
+        if self.modules.is_empty() {
+            return Reply::NoContent;
+        }
         if let Some(script) = self.modules.get(&self.entry).filter(|_| !self.is_module) {
             return Reply::Raw { content_type: SCRIPT, headers: Vec::new(), body: script.content.clone() };
         }

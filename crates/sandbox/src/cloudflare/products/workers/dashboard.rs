@@ -1,8 +1,8 @@
 //! Creates and edits a Worker from its generic view, as a person in the dashboard does. Every edit is an upload.
 //!
 //! A merge patch replaces a whole array, so three write-only shorthands are accepted beside the view's fields:
-//! `secrets` and `vars` map names to texts and add or replace single bindings, and `content` replaces the entry point's
-//! text.
+//! `secrets` and `vars` map names to values and add or replace single bindings, and `content` replaces the entry point's
+//! text. An edit is not checked against the classes and handlers that its code exports.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,11 @@ use serde_json::{Value, json};
 use super::bindings::array;
 use super::code::{ES_MODULE, SCRIPT};
 use super::error::{WorkerError, invalid};
+use super::script::Script;
 use super::upload::Upload;
-use super::{find, schedules, syntax};
+use super::{find, schedules, store, syntax};
 use crate::cloudflare::multipart::Part;
-use crate::cloudflare::products::{Context, Outcome, table};
+use crate::cloudflare::products::{Context, Outcome};
 use crate::cloudflare::state::World;
 
 /// The code of a Worker that is created without any.
@@ -38,7 +39,13 @@ pub(super) fn put(world: &mut World, context: &Context<'_>, json: &Value) -> Out
     if find(world, context, name).is_ok() {
         return Err(invalid(format!("A Worker called '{name}' already exists.")).into());
     }
-    deploy(world, context, name, json)?;
+    if json["has_versions"] == false {
+        let mut script = Script::new(name, context.now)?;
+        script.tag = world.ids.next();
+        store(world, context, script);
+    } else {
+        deploy(world, context, name, json)?;
+    }
     Ok(name.to_owned())
 }
 
@@ -49,13 +56,22 @@ pub(super) fn deploy(world: &mut World, context: &Context<'_>, name: &str, json:
     let mut metadata = json.clone();
     let modules = modules(&mut metadata)?;
     metadata["bindings"] = bindings(json)?.into();
-    if json["has_assets"] == true {
+    let had_assets = find(world, context, name).is_ok_and(|script| !script.version.assets.is_null());
+    let binds_assets = array(json, "bindings")?.iter().any(|binding| binding["type"] == "assets");
+    if had_assets && json["has_assets"] != true {
+        metadata["assets"] = Value::Null;
+    } else if json["assets"].is_null() && (json["has_assets"] == true || binds_assets) {
         metadata["assets"] = json!({});
     }
     let upload = Upload { metadata, modules, is_strict: true, source: "quick_editor" };
     let mut script = upload.deployed(world, context, name)?;
     script.schedules = schedules::replaced(&script.schedules, array(json, "schedules")?.iter(), context.now)?;
-    table::store(world, context, script);
+    script.is_on_workers_dev = json["subdomain"]["enabled"] == true;
+    script.has_previews = json["subdomain"]["previews_enabled"] == true;
+    if let Some(tag) = json["migration_tag"].as_str().filter(|_| json["migrations"].is_null()) {
+        tag.clone_into(&mut script.migration_tag);
+    }
+    store(world, context, script);
     Ok(())
 }
 
@@ -64,7 +80,10 @@ fn bindings(json: &Value) -> Result<Vec<Value>, WorkerError> {
     for (shorthand, kind) in [("vars", "plain_text"), ("secrets", "secret_text")] {
         for (name, text) in json[shorthand].as_object().into_iter().flatten() {
             bindings.retain(|binding| binding["name"] != *name);
-            bindings.push(json!({ "type": kind, "name": name, "text": text }));
+            bindings.push(match text.is_string() || shorthand == "secrets" {
+                true => json!({ "type": kind, "name": name, "text": text }),
+                false => json!({ "type": "json", "name": name, "json": text }),
+            });
         }
     }
     Ok(bindings)
@@ -72,6 +91,10 @@ fn bindings(json: &Value) -> Result<Vec<Value>, WorkerError> {
 
 /// The modules of a view. If the view names no entry point, one is added to `metadata`.
 fn modules(metadata: &mut Value) -> Result<BTreeMap<String, Part>, WorkerError> {
+    let has_assets = metadata["has_assets"] == true || metadata["assets"].is_object();
+    if has_assets && metadata["modules"] == json!({}) && metadata["content"].is_null() {
+        return Ok(BTreeMap::new());
+    }
     let mut given = metadata["modules"].as_object().cloned().unwrap_or_default();
     let content = metadata["content"].as_str().or(given.is_empty().then_some(STARTER)).map(str::to_owned);
     if metadata["main_module"].is_null() && metadata["body_part"].is_null() {

@@ -60,6 +60,9 @@ pub(super) fn get(world: &mut World, context: &Context<'_>, call: &Call) -> Outc
 /// Replaces all schedules. The Worker's `modified_on` does not move.
 pub(super) fn put(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let (mut script, body) = (find(world, context, call.id(1))?.clone(), call.json()?);
+    if world.switches.workers_subdomain_missing {
+        return Err(WorkerError::SubdomainRequired.into());
+    }
     let given = body.as_array().ok_or_else(|| invalid("The body must be an array of schedules."))?;
     script.schedules =
         replaced(&script.schedules, given.iter().map(|schedule| &schedule["cron"]), context.now)?;

@@ -9,9 +9,10 @@ use super::bindings::{self, Target, array};
 use super::code::Code;
 use super::error::{WorkerError, invalid};
 use super::script::{Script, Version};
+use super::{assets, durable_objects, settings};
 use crate::cloudflare::call::Call;
 use crate::cloudflare::multipart::{self, Part};
-use crate::cloudflare::products::{Context, one_of};
+use crate::cloudflare::products::{Context, queue_consumers};
 use crate::cloudflare::state::World;
 use crate::cloudflare::tunnel::uuid_of;
 
@@ -26,12 +27,23 @@ pub(super) struct Upload {
 
 impl Upload {
     pub(super) fn of(call: &Call) -> Result<Self, WorkerError> {
-        if !call.content_type.to_lowercase().starts_with("multipart/form-data") {
-            return Err(WorkerError::ContentType(call.content_type.clone()));
-        }
-        let parts = multipart::typed_parts(&call.content_type, &call.body);
-        let mut modules = parts.ok_or_else(|| invalid("The body is not a valid multipart form."))?;
-        let metadata = modules.remove("metadata").and_then(|part| serde_json::from_slice(&part.content).ok());
+        let content_type = call.content_type.split(';').next().unwrap_or_default().trim().to_lowercase();
+        let (metadata, modules) = match content_type.as_str() {
+            "multipart/form-data" => {
+                let parts = multipart::typed_parts(&call.content_type, &call.body);
+                let mut modules = parts.ok_or_else(|| invalid("The body is not a valid multipart form."))?;
+                (
+                    modules.remove("metadata").and_then(|part| serde_json::from_slice(&part.content).ok()),
+                    modules,
+                )
+            }
+            // A service worker without bindings or settings.
+            "application/javascript" | "text/javascript" => {
+                let part = Part { content_type, content: call.body.clone() };
+                (Some(json!({ "body_part": "script" })), BTreeMap::from([("script".to_owned(), part)]))
+            }
+            _ => return Err(WorkerError::ContentType(call.content_type.clone())),
+        };
         let metadata = metadata.filter(Value::is_object);
         let is_wrangler = call.header("user-agent").is_some_and(|agent| agent.starts_with("wrangler"));
         Ok(Self {
@@ -50,27 +62,47 @@ impl Upload {
         Ok(self)
     }
 
-    /// The version that this upload makes of the Worker `name`.
+    /// The version that this upload makes of a Worker. `script` is a copy, whose classes are changed.
     pub(super) fn version(
         &self,
         world: &mut World,
-        account: &str,
-        name: &str,
+        context: &Context<'_>,
+        script: &mut Script,
     ) -> Result<Version, WorkerError> {
-        let metadata = &self.metadata;
-        let previous = world.tables.scripts.get(account, name).map(|script| &script.version);
-        let code = Code::new(metadata, self.modules.clone(), world.switches.worker_size_max)?;
-        let target = Target { world, account, script: name };
-        let old_bindings = previous.map(|version| version.bindings.as_slice()).unwrap_or_default();
-        let bindings = bindings::resolve(&target, metadata, old_bindings, self.is_strict)?;
-        let keeps_assets =
-            metadata["keep_assets"] == true && previous.is_some_and(|version| version.has_assets);
+        let (metadata, account, is_edit) = (&self.metadata, context.scope, context.actor.token.is_none());
+        let session = world.tables.asset_sessions.get(account, &script.name);
+        let assets = assets::resolve(session, metadata, &script.latest().assets)?;
+        let has_entry = !metadata["main_module"].is_null() || !metadata["body_part"].is_null();
+        let code = match has_entry || !self.modules.is_empty() || assets.is_null() {
+            true => Code::new(metadata, self.modules.clone(), world.switches.worker_size_max)?,
+            false => Code::default(),
+        };
+        durable_objects::reconcile(world, script, metadata)?;
+        if !metadata["migrations"].is_null() {
+            durable_objects::migrate(world, account, script, &metadata["migrations"])?;
+        } else if is_edit {
+            durable_objects::imply(world, script, metadata);
+        }
+        let target = Target { world, account, script, is_edit };
+        let bindings = bindings::resolve(&target, metadata, self.is_strict)?;
+        if !is_edit {
+            durable_objects::check(&target, &code)?;
+            let is_consumer = queue_consumers::with(world, account, "script", &script.name).is_some();
+            if is_consumer && script.version.code.mentions("queue") && !code.mentions("queue") {
+                return Err(WorkerError::NoQueueHandler);
+            }
+            if assets.is_null() && bindings.iter().any(|binding| binding["type"] == "assets") {
+                return Err(invalid("A Worker without assets cannot have an assets binding."));
+            }
+        }
         Ok(Version {
-            runtime: runtime(metadata)?,
+            runtime: settings::versioned(metadata)?,
             id: uuid_of(&world.ids.next()),
+            number: script.latest().number + 1,
+            created: context.now,
             code: Arc::new(code),
             bindings,
-            has_assets: keeps_assets || metadata["assets"].is_object(),
+            assets,
             source: self.source,
         })
     }
@@ -82,93 +114,21 @@ impl Upload {
         context: &Context<'_>,
         name: &str,
     ) -> Result<Script, WorkerError> {
-        let is_allowed = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_' | b'-');
-        if name.is_empty() || name.starts_with('-') || !name.bytes().all(is_allowed) {
-            return Err(WorkerError::Name);
+        let existing = world.tables.scripts.get(context.scope, name).cloned();
+        let is_new = existing.is_none();
+        let mut script = existing.map_or_else(|| Script::new(name, context.now), Ok)?;
+        let version = self.version(world, context, &mut script)?;
+        script.deploy(version);
+        if is_new {
+            script.tag = world.ids.next();
+        } else {
+            script.touch(context.now);
         }
-        let version = self.version(world, context.scope, name)?;
-        let mut script = match world.tables.scripts.get(context.scope, name).cloned() {
-            Some(mut script) => {
-                script.touch(context.now);
-                Script { version, undeployed: None, ..script }
-            }
-            None => Script {
-                name: name.to_owned(),
-                tag: world.ids.next(),
-                version,
-                undeployed: None,
-                settings: json!({ "logpush": false, "tags": [], "tail_consumers": [] }),
-                schedules: Vec::new(),
-                is_on_workers_dev: false,
-                has_previews: false,
-                created: context.now,
-                modified: context.now,
-            },
-        };
         // An upload that does not mention observability turns it off.
         if let Some(settings) = script.settings.as_object_mut() {
             settings.remove("observability");
         }
-        apply_settings(&mut script.settings, &self.metadata)?;
+        settings::apply(&mut script.settings, &self.metadata)?;
         Ok(script)
     }
-}
-
-fn texts(metadata: &Value, name: &str) -> Result<Value, WorkerError> {
-    let items = array(metadata, name)?;
-    if items.iter().all(Value::is_string) {
-        Ok(items.into())
-    } else {
-        Err(invalid(format!("{name} must hold strings.")))
-    }
-}
-
-fn runtime(metadata: &Value) -> Result<Value, WorkerError> {
-    let models = ["standard", "bundled", "unbound"];
-    let usage_model = one_of(&metadata["usage_model"], &models, invalid("usage_model is not valid."))?;
-    let mut runtime = json!({
-        "compatibility_flags": texts(metadata, "compatibility_flags")?,
-        "usage_model": usage_model.unwrap_or("standard"),
-    });
-    let date = &metadata["compatibility_date"];
-    let is_date = |text: &str| text.parse::<jiff::civil::Date>().is_ok_and(|date| date.to_string() == text);
-    if !date.is_null() && !date.as_str().is_some_and(is_date) {
-        return Err(invalid(format!("Invalid compatibility date: {date}")));
-    }
-    for name in ["compatibility_date", "placement", "limits"] {
-        if !metadata[name].is_null() {
-            runtime[name] = metadata[name].clone();
-        }
-    }
-    Ok(runtime)
-}
-
-/// Applies the unversioned settings that `given` has, and keeps the others.
-pub(super) fn apply_settings(settings: &mut Value, given: &Value) -> Result<(), WorkerError> {
-    if !given["logpush"].is_null() {
-        settings["logpush"] =
-            given["logpush"].as_bool().ok_or_else(|| invalid("logpush must be a boolean."))?.into();
-    }
-    if given.get("tags").is_some() {
-        settings["tags"] = texts(given, "tags")?;
-    }
-    if given.get("tail_consumers").is_some() {
-        settings["tail_consumers"] = array(given, "tail_consumers")?.into();
-    }
-    let mut observability = given["observability"].clone();
-    if observability.is_null() {
-        return Ok(());
-    }
-    if !observability["enabled"].is_boolean() {
-        return Err(invalid("observability.enabled must be a boolean."));
-    }
-    let rate = &mut observability["head_sampling_rate"];
-    if rate.is_null() {
-        *rate = 1.into();
-    }
-    if !rate.as_f64().is_some_and(|rate| (0.0..=1.0).contains(&rate)) {
-        return Err(invalid("observability.head_sampling_rate must be between 0 and 1."));
-    }
-    settings["observability"] = observability;
-    Ok(())
 }

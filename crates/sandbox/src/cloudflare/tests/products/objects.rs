@@ -17,6 +17,12 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
     let edits = [
         ("r2", json!({ "name": "aaa" }), "storage_class", json!("InfrequentAccess")),
         ("worker", json!({ "name": "a" }), "schedules", json!(["0 * * * *"])),
+        (
+            "queue-consumer",
+            json!({ "queue_name": "renamed", "script": "a" }),
+            "settings",
+            json!({ "batch_size": 5 }),
+        ),
         ("list", json!({ "name": "a" }), "description", json!("b")),
         ("ruleset", json!({ "phase": rulesets::CUSTOM }), "description", json!("b")),
         ("rule", json!({ "ref": "a" }), "expression", json!("ssl")),

@@ -5,7 +5,8 @@ use std::time::Duration;
 use super::*;
 
 /// The operations that neither the OpenAPI document nor the extracted SDK types describe.
-pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 1] = ["GET /accounts/{}/workers/services/{}"];
+pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 2] =
+    ["GET /accounts/{}/workers/scripts/{}/bindings", "GET /accounts/{}/workers/services/{}"];
 
 /// The operations that kflare may call.
 pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
@@ -150,4 +151,30 @@ pub(in crate::cloudflare::tests) async fn as_wrangler(scene: &Scene) {
     assert_eq!(scene.view("worker", "app")["main_module"], "new.js");
     let settings = json!({ "observability": { "enabled": false }, "tags": null });
     scene.ask("PATCH", &format!("{script}/script-settings"), settings).await.ok();
+    large_project(scene, &script).await;
+}
+
+async fn large_project(scene: &Scene, script: &str) {
+    let outbound = json!({ "params": [{ "name": "customer" }] });
+    let metadata = json!({
+        "assets": { "jwt": scene.upload_assets().await },
+        "migrations": { "new_tag": "v1", "new_sqlite_classes": ["Room"] },
+        "containers": [{ "class_name": "Room" }],
+        "bindings": [{ "type": "dispatch_namespace", "name": "D", "namespace": "d", "outbound": outbound }],
+    });
+    scene.upload_full("app", metadata).await.ok();
+    scene.latest_version().await;
+    for part in ["bindings", "settings", "script-settings"] {
+        scene.get(&format!("{script}/{part}")).await.ok();
+    }
+    scene.delete(&format!("{script}/subdomain")).await.ok();
+    scene.get(&account("workers/durable_objects/namespaces")).await.ok();
+    scene
+        .ask("PUT", &account("workflows/a"), json!({ "script_name": "app", "class_name": "Hall" }))
+        .await
+        .ok();
+    let path =
+        account(&format!("queues/{}/consumers", scene.put("queue", json!({ "queue_name": "events" }))));
+    let consumer = json!({ "type": "worker", "script_name": "app" });
+    life_cycle(scene, &path, "consumer_id", consumer, &[("PUT", json!({ "type": "http_pull" }))]).await;
 }

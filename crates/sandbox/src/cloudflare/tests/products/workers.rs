@@ -80,6 +80,7 @@ async fn a_binding_needs_its_target() {
         (json!({ "type": "queue", "queue_name": "x" }), 11000),
         (json!({ "type": "inherit" }), 10057),
         (json!({ "type": "plain_text" }), 10021),
+        (json!({ "type": "hyperdrive" }), 10021),
         (json!({ "type": "r2_bucket", "bucket_name": "media", "jurisdiction": "eu" }), 0),
     ] {
         binding["name"] = json!("B");
@@ -108,7 +109,7 @@ async fn an_upload_keeps_only_what_it_asks_for_and_secrets_are_never_returned() 
     let view = scene.view("worker", "app");
     assert_eq!((&view["bindings"], &view["has_assets"]), (&json!([a, secret]), &json!(true)));
     let listed = scene.get(&format!("{script}/settings")).await.ok();
-    assert_eq!(listed["bindings"], json!([{ "type": "secret_text", "name": "S" }, a]));
+    assert_eq!(listed["bindings"], json!([a, { "type": "secret_text", "name": "S" }]));
     let secrets = scene.get(&format!("{script}/secrets")).await.text;
     assert!(
         !format!("{secrets}{:?}{:?}", scene.cloudflare.history(), scene.cloudflare.log().lines())
