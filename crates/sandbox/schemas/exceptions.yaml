@@ -508,6 +508,42 @@
   facts: document
   why: Managed transforms are part of the Rulesets API, many of whose errors have no code.
   source: Observed on the live API, for rulesets, by the authors of the Go kflare
+- operation: "*/domains/records*"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Wrangler, which calls it
+- operation: "POST */domains/changeset"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Wrangler, which calls it
+- operation: "PUT */workers/scripts/{}/routes"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: The operation is not in the document.
+  source: Wrangler, which calls it
+- operation: "PUT */workers/domains"
+  side: request
+  at: [/body/override_existing_origin, /body/environment, /body/enabled, /body/previews_enabled]
+  flaw: unknown
+  why: The SDK lacks the option that moves a domain to another Worker, and the settings of a domain.
+  source: The message of error 100116; Alchemy, Cloudflare's Terraform provider and Wrangler, which send them
+- operation: "*/workers/domains*"
+  side: answer
+  at: [/result/enabled, /result/previews_enabled, /result/*/enabled, /result/*/previews_enabled]
+  flaw: unknown
+  why: The SDK lacks the settings of a domain.
+  source: Wrangler, which reads them
+- operation: "*/dns_records*"
+  side: answer
+  at: [/result/meta/read_only, /result/meta/origin_worker_id, /result/*/meta/read_only, /result/*/meta/origin_worker_id]
+  flaw: unknown
+  why: The record of a Worker's custom domain is marked in its metadata.
+  source: Users' scripts that read it
 - operation: "*/workers/routes*"
   side: request
   at: [/body/request_limit_fail_open]

@@ -62,6 +62,7 @@ fn details(CloudObject { product, id, json, .. }: &CloudObject) -> String {
             labelled("enabled", entries("enabled").iter().filter_map(Value::as_str)).unwrap_or_default()
         }
         "worker-route" => format!("Worker: {}", json["script"].as_str().unwrap_or("none")),
+        "worker-domain" => format!("Worker: {}", text("service")),
         "worker" => {
             let modules = json["modules"].as_object().into_iter().flatten().map(|(name, _)| name.as_str());
             let parts = [

@@ -58,7 +58,9 @@ fn scope(api: &Cloudflare, selector: &ObjectSelector) -> Result<Option<String>, 
 /// The account or zone of a new object for which the scenario names none.
 fn default_scope(api: &Cloudflare, product: &str, json: &Value) -> Result<String, String> {
     match product {
-        "worker-route" => zone_of_pattern(api, json["pattern"].as_str().unwrap_or_default()),
+        "worker-route" | "worker-domain" => {
+            zone_of_pattern(api, json[key_field(product)].as_str().unwrap_or_default())
+        }
         "managed-transforms" => zone_or_only(api, json["name"].as_str()),
         _ if is_zone_scoped(product) => zone_or_only(api, None),
         _ => Ok(ACCOUNT_ID.to_owned()),

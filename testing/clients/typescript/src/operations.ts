@@ -27,6 +27,7 @@ import type * as Assets from 'cloudflare/resources/workers/assets/upload';
 import type * as AssetSessions from 'cloudflare/resources/workers/scripts/assets/upload';
 import type * as Deployments from 'cloudflare/resources/workers/scripts/deployments';
 import type * as Scripts from 'cloudflare/resources/workers/scripts/scripts';
+import type * as Domains from 'cloudflare/resources/workers/domains';
 import type * as Secrets from 'cloudflare/resources/workers/scripts/secrets';
 import type * as Subdomain from 'cloudflare/resources/workers/scripts/subdomain';
 import type * as Versions from 'cloudflare/resources/workers/scripts/versions';
@@ -300,6 +301,16 @@ export interface Operations {
     answer: Single<Widgets.Widget>;
   };
   'DELETE /accounts/{}/challenges/widgets/{}': { answer: Single<Widgets.Widget> };
+  'GET /accounts/{}/workers/domains': {
+    query: Without<Domains.DomainListParams, InAccount>;
+    answer: Many<Domains.DomainListResponse>;
+  };
+  'PUT /accounts/{}/workers/domains': {
+    body: Without<Domains.DomainUpdateParams, InAccount>;
+    answer: Single<Domains.DomainUpdateResponse>;
+  };
+  'GET /accounts/{}/workers/domains/{}': { answer: Single<Domains.DomainGetResponse> };
+  'DELETE /accounts/{}/workers/domains/{}': { answer: Domains.DomainDeleteResponse };
   /** What every operation answers that refuses. */
   refusal: { answer: Refusal };
 }

@@ -21,6 +21,10 @@ pub(in crate::cloudflare) enum DnsRefusal {
     ExistsOld,
     #[error("An identical record already exists.")]
     Identical,
+    #[error("A DNS record managed by Workers already exists on that host.")]
+    WorkerTaken,
+    #[error("Unable to edit this record as this has been configured as read only.")]
+    ReadOnly,
     #[error("The combined content length for this name exceeds {max} characters.")]
     CombinedLength { max: usize },
     #[error("DNS name is invalid.")]
@@ -92,6 +96,8 @@ impl Coded for DnsRefusal {
             Self::NsTaken => 81056,
             Self::ExistsOld => 81057,
             Self::Identical => 81058,
+            Self::WorkerTaken => 81062,
+            Self::ReadOnly => 1043,
             Self::CombinedLength { .. } => 83011,
             Self::Name => 9000,
             Self::PrivateProxied { .. } => 9003,

@@ -71,6 +71,7 @@ pub(super) fn of_body(
         tags: tags(body, base, setting.plan)?,
         settings,
         private_routing,
+        domain: None,
     })
 }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 use serde::Serialize;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::kind::RecordType;
 use crate::cloudflare::state::stamp;
@@ -41,6 +41,8 @@ pub(in crate::cloudflare) struct Fields {
     pub(super) tags: Vec<String>,
     pub(super) settings: Settings,
     pub(super) private_routing: bool,
+    /// The ID of the Worker custom domain that owns the record, which makes it read-only.
+    pub(super) domain: Option<Box<str>>,
 }
 
 /// A record.
@@ -66,7 +68,7 @@ struct Shown<'a> {
     proxied: bool,
     ttl: u64,
     settings: &'a Settings,
-    meta: Empty,
+    meta: Value,
     comment: Option<&'a str>,
     tags: &'a [String],
     created_on: String,
@@ -82,9 +84,6 @@ struct Shown<'a> {
     #[serde(skip_serializing_if = "is_false")]
     private_routing: bool,
 }
-
-#[derive(Serialize)]
-struct Empty {}
 
 impl Record {
     /// A new record, or the new version of `before`.
@@ -118,7 +117,10 @@ impl Record {
             proxied: fields.proxied,
             ttl: fields.ttl,
             settings: &fields.settings,
-            meta: Empty {},
+            meta: fields
+                .domain
+                .as_ref()
+                .map_or(json!({}), |id| json!({ "origin_worker_id": id, "read_only": true })),
             comment: fields.comment.as_deref(),
             tags: &fields.tags,
             created_on: stamp(self.created_on),

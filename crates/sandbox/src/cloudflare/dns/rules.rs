@@ -33,6 +33,9 @@ pub(super) fn check(
     if fields.kind == RecordType::Cname && fields.content.eq_ignore_ascii_case(&fields.name) {
         return Err(DnsRefusal::SelfReference);
     }
+    if fields.kind.can_be_proxied() && records.of_domain(&fields.name).is_some() {
+        return Err(DnsRefusal::WorkerTaken);
+    }
     identical_and_combined(records, fields, own_id, switches)?;
     coexistence(records, fields, own_id, zone, switches)
 }

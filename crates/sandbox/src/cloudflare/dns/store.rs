@@ -60,6 +60,16 @@ impl Records {
             .filter_map(|id| self.by_id.get(id))
     }
 
+    /// The record of the Worker custom domain with this name.
+    pub(super) fn of_domain(&self, name: &str) -> Option<&Arc<Record>> {
+        self.of_type(name, RecordType::Aaaa).find(|record| record.fields.domain.is_some())
+    }
+
+    /// Whether the name has an A, AAAA or CNAME record.
+    pub(in crate::cloudflare) fn resolves(&self, name: &str) -> bool {
+        self.types_at(name).any(RecordType::can_be_proxied)
+    }
+
     /// How many records have a name and type that `counts` says yes to.
     pub(super) fn count_where(&self, counts: impl Fn(&str, RecordType) -> bool) -> usize {
         let types = self.by_name.iter().flat_map(|(name, types)| types.iter().map(move |row| (name, row)));

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::super::call::Actor;
 use super::super::envelope::ApiErrors;
@@ -14,7 +14,7 @@ use super::super::switches::Switches;
 use super::super::zone::Zone;
 use super::error::DnsRefusal;
 use super::fields::{self, Setting};
-use super::record::Record;
+use super::record::{Fields, Record};
 use super::rules;
 use crate::cloudflare::state::{Ids, ObjectKind, Recorded, World};
 
@@ -36,7 +36,30 @@ pub(in crate::cloudflare) struct Desk<'a> {
 
 impl Desk<'_> {
     pub(in crate::cloudflare) fn create(&mut self, body: &Value) -> Result<Arc<Record>, DnsRefusal> {
-        let fields = fields::of_body(body, None, None, self.setting())?;
+        self.insert(fields::of_body(body, None, None, self.setting())?)
+    }
+
+    /// Creates the read-only record of the Worker custom domain with this ID.
+    pub(in crate::cloudflare) fn create_for_domain(
+        &mut self,
+        name: &str,
+        id: &str,
+    ) -> Result<Arc<Record>, DnsRefusal> {
+        let body = json!({ "type": "AAAA", "name": name, "content": "100::", "proxied": true });
+        self.insert(Fields { domain: Some(id.into()), ..fields::of_body(&body, None, None, self.setting())? })
+    }
+
+    pub(in crate::cloudflare) fn remove_for_domain(&mut self, name: &str) -> Result<Arc<Record>, DnsRefusal> {
+        let record = self.zone.records.of_domain(name).cloned().ok_or(DnsRefusal::NoRecord)?;
+        self.discard(&record.id)
+    }
+
+    fn editable(&self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
+        let record = self.zone.records.get(id).ok_or(DnsRefusal::NoRecord)?;
+        if record.fields.domain.is_some() { Err(DnsRefusal::ReadOnly) } else { Ok(record.clone()) }
+    }
+
+    fn insert(&mut self, fields: Fields) -> Result<Arc<Record>, DnsRefusal> {
         rules::check(&self.zone.records, &fields, None, &self.zone.name, self.switches)?;
         if self.zone.records.len() >= self.switches.record_quota(self.zone.plan) {
             return Err(DnsRefusal::Quota);
@@ -57,7 +80,7 @@ impl Desk<'_> {
     }
 
     fn change(&mut self, id: &str, body: &Value, merge: bool) -> Result<Arc<Record>, DnsRefusal> {
-        let before = self.zone.records.get(id).cloned().ok_or(DnsRefusal::NoRecord)?;
+        let before = self.editable(id)?;
         let base = merge.then_some(&before.fields);
         let fields = fields::of_body(body, Some(before.fields.kind), base, self.setting())?;
         rules::check(&self.zone.records, &fields, Some(id), &self.zone.name, self.switches)?;
@@ -67,6 +90,11 @@ impl Desk<'_> {
     }
 
     pub(in crate::cloudflare) fn remove(&mut self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
+        self.editable(id)?;
+        self.discard(id)
+    }
+
+    fn discard(&mut self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
         let record = self.zone.records.remove(id).ok_or(DnsRefusal::NoRecord)?;
         self.steps.push(Step { id: id.to_owned(), before: Some(record.clone()), after: None });
         Ok(record)

@@ -16,6 +16,7 @@ mod rulesets;
 mod shape;
 mod table;
 mod turnstile;
+mod worker_domains;
 mod worker_routes;
 mod workers;
 
@@ -44,6 +45,7 @@ pub(super) const ALL: &[Product] = &[
     workers::PRODUCT,
     queue_consumers::PRODUCT,
     product!(worker_routes::ROUTES),
+    worker_domains::PRODUCT,
     lists::PRODUCT,
     rulesets::RULESET_PRODUCT,
     rulesets::RULE_PRODUCT,
@@ -63,6 +65,7 @@ pub(super) struct Tables {
     scripts: Table<workers::Script>,
     asset_sessions: Table<workers::assets::Session>,
     consumers: Table<queue_consumers::Consumer>,
+    domains: Table<worker_domains::Domain>,
     lists: Table<lists::List>,
     list_operations: lists::Operations,
     rulesets: rulesets::Rulesets,

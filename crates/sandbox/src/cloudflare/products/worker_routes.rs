@@ -5,10 +5,16 @@ use serde_json::{Value, json};
 use super::collection::{Collection, Error, Field, Use, Write};
 use super::shape::Shape::Text;
 use super::{Context, Outcome};
+use crate::cloudflare::call::Call;
+use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::state::World;
-use crate::cloudflare::token::PermissionGroup;
-use crate::cloudflare::zone::is_younger;
+use crate::cloudflare::token::{Permission, PermissionGroup};
+use crate::cloudflare::zone::{Zone, is_younger};
 
+pub(super) const OF_SCRIPT: &str = "/accounts/{account_id}/workers/scripts/{script_name}/routes";
+
+const EXISTS: Error = Error(409, 10020, "A route with the same pattern already exists");
+const INVALID: Error = Error(400, 10022, "Invalid route pattern: {}");
 const NO_SCRIPT: Error = Error(400, 10019, "Cannot configure a route for a Worker which does not exist");
 
 pub(super) const ROUTES: &Collection = &Collection {
@@ -23,7 +29,7 @@ pub(super) const ROUTES: &Collection = &Collection {
         Field("/script", Use::Optional, Text, NO_SCRIPT),
     ],
     not_found: Error(404, 10009, "Route not found"),
-    exists: Some(Error(409, 10020, "A route with the same pattern already exists")),
+    exists: Some(EXISTS),
     prepare,
     deleting: |_, _, json| Ok(json!({ "id": json["id"] })),
     example: r#"{"pattern": "example.com/images/*"}"#,
@@ -42,19 +48,53 @@ pub(super) fn to_script<'a>(
     })
 }
 
-/// Deletes the routes to a Worker of the account in `context`.
-pub(super) fn remove_to_script(world: &mut World, context: &Context<'_>, script: &str) {
+/// Deletes the routes to a Worker of the account in `context`, except for `kept`.
+pub(super) fn remove_to_script(world: &mut World, context: &Context<'_>, script: &str, kept: &[Value]) {
     let routes = to_script(world, context.scope, script)
+        .filter(|(_, route)| !kept.contains(route))
         .map(|(zone, route)| (zone.clone(), ROUTES.id_of(route).to_owned()));
     for (zone, id) in routes.collect::<Vec<_>>() {
         ROUTES.replace(world, &Context { scope: &zone, ..*context }, &id, None);
     }
 }
 
+/// Sets the routes of a Worker, as `wrangler deploy` does. Its other routes are deleted.
+pub(super) fn replace(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+    call.actor.require(Permission::Edit(&ROUTES.permission))?;
+    let (script, mut kept) = (call.id(1), Vec::new());
+    for route in call.json()?.as_array().into_iter().flatten() {
+        let pattern = ROUTES.key_of(route);
+        let holds = |zone: &&Zone| {
+            zone.account_id == context.scope
+                && route["zone_id"].as_str().is_none_or(|id| id == zone.id)
+                && route["zone_name"].as_str().is_none_or(|name| *name == *zone.name)
+                && check_pattern(pattern, &zone.name).is_ok()
+        };
+        let zone = world.zones.values().filter(holds).max_by_key(|zone| zone.name.len());
+        let scope = &zone.ok_or_else(|| INVALID.about("it fits no zone of the account"))?.id.clone();
+        let body = json!({ "pattern": pattern, "script": script });
+        kept.push(match ROUTES.by_key(world, scope, pattern) {
+            Some(old) if old.json["script"] == script => old.json.clone(),
+            _ => ROUTES.write(world, &Context { scope, ..*context }, Some("POST"), None, &body)?,
+        });
+    }
+    remove_to_script(world, context, script, &kept);
+    Ok(Reply::value(&kept.into()))
+}
+
+/// Only the path of a pattern is case-sensitive.
+fn is_same(one: &str, other: &str) -> bool {
+    let path =
+        |pattern: &str| pattern.replacen("://", "", 1).split_once('/').map(|(_, path)| path.to_owned());
+    one.eq_ignore_ascii_case(other) && path(one) == path(other)
+}
+
 fn check_pattern(pattern: &str, zone_name: &str) -> Outcome<()> {
     let lower = pattern.to_lowercase();
     let rest = lower.strip_prefix("https://").or(lower.strip_prefix("http://")).unwrap_or(&lower);
     let (host, path) = rest.split_once('/').unwrap_or((rest, ""));
+    // Cloudflare for SaaS documents `*/*` for every hostname that the zone serves.
+    let host = if host == "*" { zone_name } else { host };
     let host = host.strip_prefix("*.").or(host.strip_prefix('*')).unwrap_or(host);
     let is_label = |label: &str| {
         !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
@@ -72,7 +112,7 @@ fn check_pattern(pattern: &str, zone_name: &str) -> Outcome<()> {
     } else {
         return Ok(());
     };
-    Err(Error(400, 10022, "Invalid route pattern: {}").about(problem))
+    Err(INVALID.about(problem))
 }
 
 fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()> {
@@ -83,6 +123,10 @@ fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()
         let (found, lag) =
             (world.tables.scripts.get(&zone.account_id, name), world.switches.route_after_upload);
         found.filter(|script| !is_younger(script.created, now, lag, actor)).ok_or(NO_SCRIPT)?;
+    }
+    let mut others = ROUTES.table(world).in_scope(scope).filter(|other| other.json["id"] != json["id"]);
+    if others.any(|other| is_same(ROUTES.key_of(&other.json), ROUTES.key_of(json))) {
+        return Err(EXISTS.into());
     }
     // This member is undocumented. A PUT without it resets it.
     let fails_open = write.body["request_limit_fail_open"].as_bool();

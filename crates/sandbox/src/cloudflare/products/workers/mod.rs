@@ -21,14 +21,14 @@ use self::error::WorkerError;
 pub(super) use self::script::Script;
 use self::upload::Upload;
 use super::table::{self, Object};
-use super::{Context, Outcome, Product, queue_consumers, route, worker_routes};
+use super::{Context, Outcome, Product, queue_consumers, route, worker_domains, worker_routes};
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::route::{BodyKind, Row};
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
-const GROUP: &PermissionGroup =
+pub(super) const GROUP: &PermissionGroup =
     &PermissionGroup::account("Workers Scripts Read", "Workers Scripts Edit", "developer_platform");
 const SCRIPTS: &str = "/accounts/{account_id}/workers/scripts";
 const SCRIPT: &str = "/accounts/{account_id}/workers/scripts/{script_name}";
@@ -71,6 +71,7 @@ pub(super) const PRODUCT: Product = Product {
                 find_deployed(world, context, call.id(1))?.settings.clone(),
             )))
         }),
+        route(GROUP, "PUT", worker_routes::OF_SCRIPT, worker_routes::replace),
         route(GROUP, "GET", SECRETS, secrets::list),
         route(GROUP, "PUT", SECRETS, secrets::put),
         route(GROUP, "DELETE", SECRET, secrets::delete),
@@ -180,7 +181,7 @@ fn download(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     Ok(find_deployed(world, context, call.id(1))?.version.code.download())
 }
 
-/// Deletes a Worker and its routes.
+/// Deletes a Worker with its routes and custom domains.
 fn delete(world: &mut World, context: &Context<'_>, name: &str, is_forced: bool) -> Outcome<()> {
     let namespaces = find(world, context, name)?.classes.values().map(|it| ("namespace_id", it.id.as_str()));
     if queue_consumers::with(world, context.scope, "script", name).is_some() {
@@ -190,7 +191,8 @@ fn delete(world: &mut World, context: &Context<'_>, name: &str, is_forced: bool)
     if !is_forced && let Some(other) = namespaces.chain([("service", name)]).find_map(user) {
         return Err(WorkerError::Referenced(other.to_owned()).into());
     }
-    worker_routes::remove_to_script(world, context, name);
+    worker_routes::remove_to_script(world, context, name, &[]);
+    worker_domains::remove_of_script(world, context, name, &[]);
     table::remove::<Script>(world, context, name);
     Ok(())
 }

@@ -7,6 +7,7 @@ mod rule_validation;
 mod rulesets;
 mod storage;
 pub(super) mod tour;
+mod worker_domains;
 mod worker_features;
 mod workers;
 

@@ -23,6 +23,7 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
             "settings",
             json!({ "batch_size": 5 }),
         ),
+        ("worker-domain", json!({ "hostname": "a.example.com", "service": "a" }), "enabled", json!(false)),
         ("list", json!({ "name": "a" }), "description", json!("b")),
         ("ruleset", json!({ "phase": rulesets::CUSTOM }), "description", json!("b")),
         ("rule", json!({ "ref": "a" }), "expression", json!("ssl")),
@@ -49,7 +50,8 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         assert_eq!(cloudflare.objects_of(product)[0].json, edited);
         assert!(cloudflare.set_object(product, &id, &json!("not an object")).is_err(), "{product}");
     }
-    let objects = cloudflare.objects();
+    let mut objects = cloudflare.objects();
+    objects.retain(|object| object.json["meta"]["read_only"] != true);
     assert_eq!(objects.iter().map(|object| object.product).collect::<Vec<_>>(), PRODUCTS);
     let kept =
         objects.iter().rev().filter_map(|object| cloudflare.delete_object(object.product, &object.key).err());

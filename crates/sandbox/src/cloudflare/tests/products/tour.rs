@@ -5,8 +5,15 @@ use std::time::Duration;
 use super::*;
 
 /// The operations that neither the OpenAPI document nor the extracted SDK types describe.
-pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 2] =
-    ["GET /accounts/{}/workers/scripts/{}/bindings", "GET /accounts/{}/workers/services/{}"];
+pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 7] = [
+    "GET /accounts/{}/workers/scripts/{}/bindings",
+    "GET /accounts/{}/workers/services/{}",
+    "GET /accounts/{}/workers/domains/records",
+    "GET /accounts/{}/workers/domains/records/{}",
+    "POST /accounts/{}/workers/scripts/{}/domains/changeset",
+    "PUT /accounts/{}/workers/scripts/{}/domains/records",
+    "PUT /accounts/{}/workers/scripts/{}/routes",
+];
 
 /// The operations that kflare may call.
 pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
@@ -25,6 +32,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
         .await;
     items(scene).await;
     worker(scene).await;
+    worker_domains::life_cycle(scene).await;
     rules(scene).await;
     scene.set_transform("add_true_client_ip_headers", true).await.ok();
     scene.get(&scene.managed_headers()).await.ok();
@@ -133,6 +141,7 @@ async fn worker(scene: &Scene) {
 
 /// The calls of a first and a second `wrangler deploy`.
 pub(in crate::cloudflare::tests) async fn as_wrangler(scene: &Scene) {
+    worker_domains::deploy(scene).await;
     let (script, service) = (account("workers/scripts/app"), account("workers/services/app"));
     assert_eq!(scene.get(&service).await.refusal(), (404, 10090));
     assert_eq!(scene.get(&format!("{script}/deployments")).await.refusal(), (404, 10007));
