@@ -1,10 +1,10 @@
-# Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 3434f80adca6b97e3da1591b9eb49e7fc9b45698d0fa1c07452362f310c230f4) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 3434f80adca6b97e3da1591b9eb49e7fc9b45698d0fa1c07452362f310c230f4) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: queues.kflare.dev
 spec:
@@ -45,7 +45,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A Queue holds messages that Workers send and consume. kflare manages the queue and its settings, but not its consumers. `Ready` is true when the queue exists and has the settings in the spec.
+        description: A Queue holds messages that Workers send and consume. kflare manages the queue and its settings, and a WorkerScript its consumer. `Ready` is true when the queue exists and has the settings in the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

@@ -1,10 +1,10 @@
-# Generated from kinds/worker_script.toml (sha256 3a1704daef870aeb0a0718cfd11b1957589558c241b18643ad23ed6135cf3af1) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 459d2d82161c13a46db74e01a7cc42d4d292c9e00808af7129e706722c34c98f) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 3a1704daef870aeb0a0718cfd11b1957589558c241b18643ad23ed6135cf3af1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 459d2d82161c13a46db74e01a7cc42d4d292c9e00808af7129e706722c34c98f) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:
@@ -73,7 +73,7 @@ spec:
                 - name
                 type: object
               bindings:
-                description: The values and services that the code can use. Each has a name and exactly one source. An upload removes every other binding, except secrets and static assets that were added outside kflare.
+                description: The values and services that the code can use. Each has a name and exactly one source. A binding that you remove from this list is removed from the Worker. One that was added outside kflare is kept.
                 items:
                   properties:
                     d1DatabaseID:
@@ -92,10 +92,27 @@ spec:
                       required:
                       - name
                       type: object
-                    json:
-                      description: Binds a JSON object.
+                    durableObject:
+                      description: Binds a Durable Object class. A class of this Worker is created by `migrations`.
+                      properties:
+                        className:
+                          description: Name of the exported class.
+                          minLength: 1
+                          type: string
+                        scriptName:
+                          description: The Worker that has the class, if it is another one.
+                          maxLength: 255
+                          minLength: 1
+                          type: string
+                      required:
+                      - className
                       type: object
+                    json:
+                      description: Binds a JSON value of any type. For one that is or contains `null`, which `kubectl apply` removes, use `jsonText`.
                       x-kubernetes-preserve-unknown-fields: true
+                    jsonText:
+                      description: Binds the JSON value that this text encodes.
+                      type: string
                     kvNamespaceID:
                       description: Binds the KV namespace with this Cloudflare ID.
                       maxLength: 256
@@ -114,15 +131,10 @@ spec:
                       type: object
                     name:
                       description: The name under which the code sees the binding, such as `env.NAME`.
-                      maxLength: 256
-                      pattern: "^[A-Za-z_$][A-Za-z0-9_$]*$"
-                      type: string
-                      x-kubernetes-validations:
-                      - message: "name: must be a JavaScript identifier, such as API_KEY"
-                        rule: self.matches("^[A-Za-z_$][A-Za-z0-9_$]*$")
-                    plainText:
-                      description: Binds a string.
                       minLength: 1
+                      type: string
+                    plainText:
+                      description: Binds a string, which may be empty.
                       type: string
                     queueName:
                       description: Binds the queue with this name in Cloudflare, to send messages to it.
@@ -165,6 +177,10 @@ spec:
                       - fedramp
                       - fedramp-high
                       type: string
+                    raw:
+                      description: "Any other binding, as Cloudflare's API writes it, such as `{type: vectorize, index_name: docs}`. It must not contain a secret. For the type `secret_key`, add a `secretKeyRef` with the key in base64."
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     secretKeyRef:
                       description: Binds a value from a Secret in the same namespace. kflare uploads the Worker again when the value changes.
                       properties:
@@ -192,7 +208,7 @@ spec:
                           type: string
                         name:
                           description: Name of the Worker in Cloudflare.
-                          maxLength: 63
+                          maxLength: 255
                           minLength: 1
                           type: string
                       required:
@@ -202,17 +218,17 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: "bindings: set exactly one of plainText, json, secretKeyRef, kvNamespaceRef, kvNamespaceID, r2BucketRef, r2BucketName, d1DatabaseRef, d1DatabaseID, queueRef, queueName and service"
-                    rule: "(has(self.plainText) ? 1 : 0) + (has(self.json) ? 1 : 0) + (has(self.secretKeyRef) ? 1 : 0) + (has(self.kvNamespaceRef) ? 1 : 0) + (has(self.kvNamespaceID) ? 1 : 0) + (has(self.r2BucketRef) ? 1 : 0) + (has(self.r2BucketName) ? 1 : 0) + (has(self.d1DatabaseRef) ? 1 : 0) + (has(self.d1DatabaseID) ? 1 : 0) + (has(self.queueRef) ? 1 : 0) + (has(self.queueName) ? 1 : 0) + (has(self.service) ? 1 : 0) == 1"
+                  - message: "bindings: set exactly one of plainText, json, secretKeyRef, kvNamespaceRef, kvNamespaceID, r2BucketRef, r2BucketName, d1DatabaseRef, d1DatabaseID, queueRef, queueName, service, durableObject, raw and jsonText, which can hold null"
+                    rule: "size(dyn(self)) == 2 + (has(self.r2Jurisdiction) ? 1 : 0) + (has(self.raw) && has(self.secretKeyRef) ? 1 : 0)"
                   - message: "r2Jurisdiction: applies only to r2BucketName; remove it"
                     rule: "!has(self.r2Jurisdiction) || has(self.r2BucketName)"
-                maxItems: 64
+                maxItems: 10000
                 type: array
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
               compatibilityDate:
-                description: The version of the Workers runtime's behaviour, as YYYY-MM-DD. If unset, Cloudflare uses the oldest.
+                description: The version of the Workers runtime's behaviour, as YYYY-MM-DD. A new Worker without one gets the oldest.
                 maxLength: 10
                 pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
                 type: string
@@ -225,28 +241,108 @@ spec:
                   maxLength: 256
                   minLength: 1
                   type: string
-                maxItems: 64
                 type: array
                 x-kubernetes-list-type: atomic
               crons:
-                description: Cron triggers in UTC, such as `*/5 * * * *`. They call the Worker's `scheduled` handler. An empty list removes all triggers.
+                description: "Cron triggers in UTC, such as `*/5 * * * *`. They call the Worker's `scheduled` handler. An empty list removes all triggers. Write weekdays as names, such as `MON-FRI`: unlike in a CronJob, 1 is Sunday, 7 is Saturday, and 0 is refused."
                 items:
-                  maxLength: 256
-                  pattern: "^\\S+( \\S+){4}$"
+                  maxLength: 1024
+                  pattern: "^ *\\S+( +\\S+){4} *$"
                   type: string
                   x-kubernetes-validations:
-                  - message: "crons: must be five fields separated by single spaces, such as 0 0 * * *"
-                    rule: self.matches("^\\S+( \\S+){4}$")
-                maxItems: 250
+                  - message: "crons: must be five fields separated by spaces, such as 0 0 * * *"
+                    rule: self.matches("^ *\\S+( +\\S+){4} *$")
+                maxItems: 1000
                 type: array
                 x-kubernetes-list-type: set
               format:
                 default: module
-                description: "`module` for code with `export default`, or `serviceWorker` for code with `addEventListener`."
+                description: "`module` for code with `export default`, `serviceWorker` for code with `addEventListener`, or `assets` for an adopted Worker that has static assets and no code."
                 enum:
                 - module
                 - serviceWorker
+                - assets
                 type: string
+              mainModule:
+                description: The path of the main module, which ends in `.py` for Python. Defaults to its key if there are `modules`, and otherwise to `worker.js`.
+                minLength: 1
+                type: string
+              migrations:
+                description: Durable Object migrations, oldest first, as in Wrangler's configuration. An upload applies those after the Worker's current tag, which must be in the list. If unset, the Worker keeps its classes.
+                items:
+                  properties:
+                    deletedClasses:
+                      description: The classes to delete. **This destroys the data of all their objects.**
+                      items:
+                        minLength: 1
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    newClasses:
+                      description: The classes to create with key-value storage.
+                      items:
+                        minLength: 1
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    newSqliteClasses:
+                      description: The classes to create with SQLite storage.
+                      items:
+                        minLength: 1
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    renamedClasses:
+                      description: The classes to rename, which keep their data.
+                      items:
+                        properties:
+                          from:
+                            description: The old name.
+                            minLength: 1
+                            type: string
+                          to:
+                            description: The new name.
+                            minLength: 1
+                            type: string
+                        required:
+                        - from
+                        - to
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    tag:
+                      description: A unique name for the migration, such as `v1`.
+                      minLength: 1
+                      type: string
+                    transferredClasses:
+                      description: The classes to take from other Workers, with their data.
+                      items:
+                        properties:
+                          from:
+                            description: The name of the class there.
+                            minLength: 1
+                            type: string
+                          fromScript:
+                            description: The other Worker. No other namespace may manage it.
+                            maxLength: 255
+                            pattern: "^[a-z0-9_][a-z0-9_-]*$"
+                            type: string
+                          to:
+                            description: Its name in this Worker.
+                            minLength: 1
+                            type: string
+                        required:
+                        - from
+                        - fromScript
+                        - to
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - tag
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               modules:
                 description: Further modules that the code imports, from the `data` or `binaryData` of the same ConfigMap.
                 items:
@@ -258,8 +354,7 @@ spec:
                       type: string
                     name:
                       description: The path under which the module is imported, such as `lib/math.js`. Defaults to the key.
-                      maxLength: 253
-                      pattern: "^[-._a-zA-Z0-9@]+(/[-._a-zA-Z0-9@]+)*$"
+                      minLength: 1
                       type: string
                     type:
                       description: "Defaults by extension: `esm` for `.js` and `.mjs`, `commonjs` for `.cjs`, `wasm` for `.wasm`, `data` for `.bin`, and otherwise `text`."
@@ -269,33 +364,36 @@ spec:
                       - wasm
                       - text
                       - data
+                      - sourceMap
+                      - python
+                      - pythonRequirement
                       type: string
                   required:
                   - key
                   type: object
-                maxItems: 256
+                maxItems: 10000
                 type: array
                 x-kubernetes-list-map-keys:
                 - key
                 x-kubernetes-list-type: map
               name:
                 description: "Name of the Worker, unique in the account: lowercase letters, digits, `_` and `-`."
-                maxLength: 63
-                pattern: "^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$"
+                maxLength: 255
+                pattern: "^[a-z0-9_][a-z0-9_-]*$"
                 type: string
                 x-kubernetes-validations:
                 - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
-                - message: "name: must be lowercase letters, digits, _ and -, starting and ending with a letter or digit"
-                  rule: self.matches("^[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?$")
+                - message: "name: must be lowercase letters, digits, _ and -, not starting with -"
+                  rule: self.matches("^[a-z0-9_][a-z0-9_-]*$")
               observability:
-                description: Settings of Workers Logs. If unset, kflare keeps the settings that the Worker has.
+                description: Settings of Workers Logs. The Worker keeps those that are not set here, such as its traces.
                 properties:
                   enabled:
                     description: Whether Cloudflare stores the Worker's logs.
                     type: boolean
                   samplingPercent:
-                    description: The percentage of requests that are logged. Defaults to 100.
+                    description: The percentage of requests that are logged. A new Worker logs all.
                     format: int32
                     maximum: 100
                     minimum: 0
@@ -303,6 +401,69 @@ spec:
                 required:
                 - enabled
                 type: object
+              queueConsumers:
+                description: All queues whose messages go to the Worker's `queue` handler. If this has never been set, kflare leaves the Worker's consumers alone. A setting that an entry omits keeps its value.
+                items:
+                  properties:
+                    batchSize:
+                      description: The most messages in one batch.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    deadLetterQueue:
+                      description: The same by its name in Cloudflare. If it is empty, such messages are discarded.
+                      type: string
+                    deadLetterQueueRef:
+                      description: The Queue for messages that keep failing.
+                      properties:
+                        name:
+                          description: Name of the Queue.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxConcurrency:
+                      description: The most concurrent invocations. With 0, Cloudflare chooses.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    maxRetries:
+                      description: How often a failed message is retried.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    maxWaitTimeMs:
+                      description: The milliseconds to wait for a batch to fill.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    queueRef:
+                      description: The Queue in the same namespace.
+                      properties:
+                        name:
+                          description: Name of the Queue.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    retryDelay:
+                      description: The seconds before a retry.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                  required:
+                  - queueRef
+                  type: object
+                  x-kubernetes-validations:
+                  - message: "deadLetterQueue: set only one of deadLetterQueue and deadLetterQueueRef"
+                    rule: "!has(self.deadLetterQueueRef) || !has(self.deadLetterQueue)"
+                maxItems: 10000
+                type: array
+                x-kubernetes-list-type: atomic
               script:
                 description: The Worker's JavaScript code. kflare does not bundle or compile it.
                 minLength: 1
@@ -324,15 +485,20 @@ spec:
                 - key
                 - name
                 type: object
+              workersDev:
+                description: Whether the Worker is public at its `workers.dev` address. If unset, kflare leaves that alone. Preview URLs keep their setting.
+                type: boolean
             required:
             - accountRef
             - name
             type: object
             x-kubernetes-validations:
             - message: "script: set exactly one of script and scriptConfigMapRef"
-              rule: has(self.script) != has(self.scriptConfigMapRef)
+              rule: self.format == 'assets' || has(self.script) != has(self.scriptConfigMapRef)
+            - message: "format: assets is for a Worker without code; remove it, which keeps the static assets"
+              rule: self.format != 'assets' || !(has(self.script) || has(self.scriptConfigMapRef))
             - message: "modules: are read from the script's ConfigMap; set scriptConfigMapRef and use the format module"
-              rule: "!has(self.modules) || size(self.modules) == 0 || (has(self.scriptConfigMapRef) && self.format == 'module')"
+              rule: "!has(self.modules) || size(self.modules) == 0 || (has(self.scriptConfigMapRef) && (self.format == 'module' || self.modules.all(m, has(m.type) && m.type in ['sourceMap', 'wasm', 'text', 'data'])))"
           status:
             default:
               observedGeneration: -1

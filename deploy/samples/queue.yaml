@@ -1,4 +1,4 @@
-# Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 3434f80adca6b97e3da1591b9eb49e7fc9b45698d0fa1c07452362f310c230f4) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Queue
 metadata:

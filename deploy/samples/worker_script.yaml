@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 3a1704daef870aeb0a0718cfd11b1957589558c241b18643ad23ed6135cf3af1) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 459d2d82161c13a46db74e01a7cc42d4d292c9e00808af7129e706722c34c98f) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

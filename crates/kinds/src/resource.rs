@@ -112,7 +112,9 @@ impl Resource {
     /// The Cloudflare ID in a label.
     #[must_use]
     pub fn label(&self, key: &str) -> Option<&str> {
-        self.metadata.labels.get(key).map(|value| names::id_from_label(value))
+        let value = self.metadata.labels.get(key)?;
+        let name = value.starts_with(names::HASHED_LABEL).then(|| self.spec_str("/name")).flatten();
+        Some(name.filter(|name| names::id_to_label(name) == *value).unwrap_or(names::id_from_label(value)))
     }
 
     /// An annotation's value; an empty one counts as absent.

@@ -1,11 +1,12 @@
 //! The data types of an upload: the ConfigMaps and Secrets that it is built from, and its metadata and files.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
+use crate::Resource;
 use crate::hooks::worker_script::short_hash;
 use crate::table::Source;
 
@@ -64,6 +65,10 @@ pub struct Upload {
     pub secrets: Vec<(String, String)>,
     /// The files.
     pub files: Vec<File>,
+    /// The query parameter of the request.
+    pub query: Option<(&'static str, &'static str)>,
+    /// What the spec names, for `status.appliedFields`. A later upload may remove only these. It is never empty.
+    pub fields: BTreeSet<String>,
     /// The status fields to store after the upload. They contain no secret, and differ whenever the content differs.
     pub receipt: Map<String, Value>,
     /// The status field and value that the Go kflare stored after the same upload, if it could make it.
@@ -88,6 +93,21 @@ impl fmt::Debug for Upload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Upload").field("metadata", &self.metadata).finish_non_exhaustive()
     }
+}
+
+/// What is known about the object that an upload replaces. Its JSON values are null before a create.
+#[derive(Clone, Copy, Debug)]
+pub struct Existing<'e> {
+    /// The resource, whose status describes kflare's last upload.
+    pub resource: &'e Resource,
+    /// Whether the object is still as that upload left it.
+    pub is_unmodified: bool,
+    /// The object, as a list shows it.
+    pub wire: &'e Value,
+    /// Its settings.
+    pub settings: &'e Value,
+    /// Its latest version, if that was needed.
+    pub version: &'e Value,
 }
 
 /// A change that an upload makes, as (spec field, old value, new value).

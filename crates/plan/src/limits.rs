@@ -172,3 +172,6 @@ pub const TUNNEL_TOKEN_TTL: Duration = Duration::from_secs(300);
 /// The longest time for which the rules of a removed host are kept while its replacement is set up. It equals two
 /// maximum back-offs. The limit ensures that a removed host stops serving even if the replacement never works.
 pub const HANDOVER_MAX: Duration = Duration::from_secs(600);
+
+/// The delay before an upload that would lose something is checked again. No watch event signals a fix in the dashboard.
+pub(crate) const REFUSED_UPLOAD_RECHECK: Duration = Duration::from_secs(300);

@@ -291,7 +291,8 @@ fn refusal(kind: &Kind, fault: &ReadFault) -> anyhow::Result<String> {
         }
         ReadFault::Api(error) if error.may_lack_permission() && !error.has_code(NOT_ENABLED) => {
             let name = permission.name.replace(": Edit", ": Read");
-            Ok(format!("the token needs {name:?} on the {} ({why})", permission.on))
+            let role = permission.roles().map(|[role, _]| format!(" or {role}")).unwrap_or_default();
+            Ok(format!("the token needs {name:?} on the {}{role} ({why})", permission.on))
         }
         ReadFault::Api(error) if error.class() == Class::Unauthorized => Err(rejected(error)),
         _ => Ok(format!("Cloudflare refused the read: {why}")),
@@ -341,11 +342,16 @@ async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> 
     for field in kind.fields {
         let Some((call, read)) = field.own_call.and_then(|call| Some((call, call.read?))) else { continue };
         let request = list.get(call.path, &id).ok_or_else(unexpected_response)?;
-        let entries = match read.page_size {
-            Some(size) => Some(reader.list(&request, Paging::Cursor(size)).await?.iter().collect()),
+        let value = match read.paging {
+            Some(paging) => match reader.list(&request, paging).await {
+                // A field of another product stays unmanaged if the token may not read that product.
+                Err(fault) if call.permission != kind.permissions.read && !is_temporary(&fault) => continue,
+                items => Some(items?.iter().flat_map(|item| (kind.hooks.entries)(item, &id)).collect()),
+            },
             None => reader.one(&request).await?.pointer(read.at).cloned(),
         };
-        put(&mut object.wire, field.wire, entries.filter(Value::is_array).ok_or_else(unexpected_response)?);
+        let value = value.filter(|value| value.is_array() == field.is_separate_set());
+        put(&mut object.wire, field.wire, value.ok_or_else(unexpected_response)?);
     }
     if let Some(route) = kind.content_routes() {
         object.download = Some(download(reader, &list, route, &id).await?);

@@ -34,7 +34,7 @@ pub(super) struct Finding {
     /// The name, title or pattern of the Cloudflare object.
     pub(super) name: Option<String>,
     pub(super) actions: Vec<Action>,
-    /// What Cloudflare deletes together with the object.
+    /// What Cloudflare deletes together with the object, or in its update.
     pub(super) losses: Losses,
     pub(super) blocker: Option<Blocker>,
     /// The condition message, if the resource is paused. A paused resource does not count as blocked.
@@ -116,10 +116,15 @@ impl Finding {
         Some(format!("Deleting it {}.", kinds::kind(self.member.kind)?.deletion_warning?))
     }
 
-    /// Whether the resource counts as changed. A new object does not, even if some fields need a second request.
+    /// Says that the update of the Cloudflare object destroys data, if it does.
+    pub(super) fn change_warning(&self) -> Option<&'static str> {
+        (self.is_changed() && self.losses.count() > 0).then_some("This change destroys data.")
+    }
+
+    /// Whether the resource counts as changed. A new or deleted object does not, even if some fields need their own request.
     fn is_changed(&self) -> bool {
         let changed = self.has(|deed| matches!(deed, Action::Change(_)));
-        changed && !self.has(|deed| matches!(deed, Action::Create(..)))
+        changed && !self.has(|deed| matches!(deed, Action::Create(..) | Action::Delete(_)))
     }
 
     /// Whether only Kubernetes metadata changes, on the resource or on its token Secret.
@@ -194,8 +199,12 @@ impl Findings {
         counts
     }
 
-    /// Fails the plan, with a note, for each deletion that destroys data or more than its own object.
+    /// Fails the plan, with a note, for each write that destroys data or more than its own object.
     pub(super) fn refuse_data_loss(&mut self) {
+        for object in self.objects.iter().filter(|object| object.change_warning().is_some()) {
+            self.is_refused = true;
+            self.notes.push(format!("--fail-on-data-loss: the change of {} destroys data", object.member));
+        }
         for object in self.objects.iter().filter(|object| object.has(|it| matches!(it, Action::Delete(_)))) {
             if kinds::kind(object.member.kind).is_some_and(|kind| kind.holds_data)
                 || object.losses != Losses::default()

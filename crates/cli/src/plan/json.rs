@@ -98,7 +98,14 @@ fn action(deed: &Action, object: &Finding) -> Value {
             let more = (!more.is_empty()).then(|| fields(more));
             with(json!({ "action": "create", "object": shown_value(body) }), "fields", more)
         }
-        Action::Change(diffs) => json!({ "action": "change", "fields": fields(diffs) }),
+        Action::Change(diffs) => {
+            let mut action = json!({ "action": "change", "fields": fields(diffs) });
+            if let Some(warning) = object.change_warning() {
+                action["warning"] = json!(warning);
+                object.losses.add_to(&mut action);
+            }
+            action
+        }
         Action::Delete(id) => {
             let mut action =
                 with(with_id("delete", id), "warning", object.deletion_warning().map(Value::from));

@@ -56,6 +56,7 @@ pub(super) fn render(findings: &Findings, verbose: bool) -> String {
 /// The index in [`SECTIONS`].
 fn section_of(object: &Finding) -> usize {
     match object {
+        _ if object.change_warning().is_some() => 0,
         _ if object.has(|deed| matches!(deed, Action::Delete(_) | Action::DeleteEntryPoint(_))) => 0,
         _ if object.blocker.is_some() => 1,
         _ if object.paused.is_some()

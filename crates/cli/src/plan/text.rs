@@ -138,7 +138,14 @@ fn lines(deed: &Action, object: &Finding, style: Style) -> Vec<String> {
         Action::Create(body, more) => std::iter::once(format!("will be {} in Cloudflare", traits.created))
             .chain(fields::created(kind, body, more))
             .collect(),
-        Action::Change(diffs) => diffs.iter().flat_map(|diff| fields::changed(kind, diff)).collect(),
+        Action::Change(diffs) => {
+            let mut lines: Vec<String> = diffs.iter().flat_map(|diff| fields::changed(kind, diff)).collect();
+            if let Some(warning) = object.change_warning() {
+                lines.push(warning.to_owned());
+                lines.extend(object.losses.lines(style.verbose));
+            }
+            lines
+        }
         Action::Delete(id) => std::iter::once(format!("will {}", (traits.deletion)(&title(id))))
             .chain(object.deletion_warning())
             .chain(object.losses.lines(style.verbose))

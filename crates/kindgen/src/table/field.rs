@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use super::{Rule, yes};
+use super::{List, Rule, yes};
 
 /// The type of a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -155,8 +155,13 @@ impl Field {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OwnCall {
-    /// Path template; the method is PUT.
+    /// Path template.
     pub path: String,
+    /// The method of the write.
+    #[serde(default)]
+    pub method: OwnMethod,
+    /// Set if each entry of the list is written by itself.
+    pub entries: Option<Entries>,
     /// Where the value stands in the body.
     pub body: String,
     /// The name of one of the table's permissions.
@@ -166,10 +171,35 @@ pub struct OwnCall {
     /// Whether the first change from `initial` is a POST.
     #[serde(default)]
     pub first_by_post: bool,
-    /// Set if the field is a list that is read from the same path.
+    /// Set if the field is read from the same path.
     pub read: Option<OwnRead>,
     /// Set if the write is asynchronous.
     pub operation: Option<Operation>,
+}
+
+/// The method of a field's own write.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum OwnMethod {
+    /// PUT.
+    #[default]
+    Put,
+    /// POST.
+    Post,
+    /// PATCH.
+    Patch,
+}
+
+/// The routes that write single entries of a list.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Entries {
+    /// Path template for creating an entry.
+    pub collection: String,
+    /// Path template for updating and deleting an entry.
+    pub item: String,
+    /// The members of an entry that are not sent.
+    pub read_only: Vec<String>,
 }
 
 /// The requests that can set a field.
@@ -185,12 +215,14 @@ pub enum Sent {
     Update,
 }
 
-/// The read of a list that has its own endpoint.
+/// The read of a field that has its own endpoint.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OwnRead {
-    /// The page size, if the response is a list with cursors.
+    /// The page size, if the response is a list with several pages.
     pub page_size: Option<u32>,
+    /// The paging, if it does not use cursors.
+    pub list: Option<List>,
     /// JSON pointer to the list in the response.
     #[serde(default)]
     pub at: String,

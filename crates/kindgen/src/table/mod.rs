@@ -9,7 +9,7 @@ mod routes;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-pub use self::field::{Field, ListType, Operation, OwnCall, OwnRead, Sent, Type, Unset};
+pub use self::field::{Entries, Field, ListType, Operation, OwnCall, OwnMethod, OwnRead, Sent, Type, Unset};
 pub use self::manager::{AccessRule, Alone, Manager, SharedReasons};
 pub use self::routes::{
     ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ReadBy, Routes, Ruleset, Singleton, Update, Upload,

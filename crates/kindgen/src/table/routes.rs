@@ -172,6 +172,12 @@ pub struct Upload {
     pub content: String,
     /// Path template for deleting one of its secrets.
     pub secret: String,
+    /// Path template of its versions.
+    pub versions: String,
+    /// Path template of one version.
+    pub version: String,
+    /// The error code of its settings while it has no version.
+    pub no_version: i64,
     /// JSON pointer to its modification time.
     pub modified: String,
 }
@@ -238,9 +244,10 @@ impl super::Table {
         let Routes { list, read, whole, upload, .. } = &self.routes;
         let has_objects = self.lifecycle == super::Lifecycle::Managed && whole.is_none();
         let is_switches = whole.as_ref().is_some_and(|whole| whole.switches);
-        let requests = upload
-            .iter()
-            .flat_map(|it| [("GET", &it.settings), ("GET", &it.content), ("DELETE", &it.secret)]);
+        let requests = upload.iter().flat_map(|it| {
+            let reads = [&it.settings, &it.content, &it.versions, &it.version].map(|path| ("GET", path));
+            reads.into_iter().chain([("DELETE", &it.secret)])
+        });
         ApiUse {
             lists: *list != List::None && !self.is_rule() && whole.is_none(),
             creates: has_objects && upload.is_none(),

@@ -132,10 +132,12 @@ pub(crate) static KIND: Kind = Kind {
             own_call: Some(OwnCall {
                 path: "/accounts/{parent}/rules/lists/{id}/items",
                 body: "",
+                method: OwnMethod::Put,
+                entries: None,
                 permission: Permission { name: "Account Filter Lists: Edit", on: GrantedOn::Account },
                 initial: "[]",
                 first_by_post: false,
-                read: Some(OwnRead { page_size: Some(500), at: "", count: Some("/num_items") }),
+                read: Some(OwnRead { paging: Some(Paging::Cursor(500)), at: "", count: Some("/num_items") }),
                 operation: Some(Operation {
                     path: "/accounts/{parent}/rules/lists/bulk_operations/{id}",
                     status: "/cloudflareMetadata/operationID",

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 4e94c4096b10a46c6aac77a6507fa5f1f30171bc8767063e9295f2327b3c678e) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 464d670f940b90f01f2f3f6ec3c616e2a5d245a88c3ce3d170382f6da3b39344) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod cache_rule;

@@ -1,4 +1,4 @@
-// Generated from kinds/queue.toml (sha256 5173caeb8274670362586c01d7c91427eff120f6b1b41b4cd67f9192919db0dc) by kindgen, do not edit.
+// Generated from kinds/queue.toml (sha256 3434f80adca6b97e3da1591b9eb49e7fc9b45698d0fa1c07452362f310c230f4) by kindgen, do not edit.
 //! The metadata of Queue.
 
 use crate::Reason;
@@ -73,7 +73,7 @@ pub(crate) static KIND: Kind = Kind {
             status: None,
             code: Some(11005),
             reason: Reason::InUse,
-            advice: Some("remove the Workers' bindings to the queue, or annotate the resource with kflare.dev/deletion-policy: retain to keep it"),
+            advice: Some("remove the Workers' bindings to the queue and the consumers that use it, or annotate the resource with kflare.dev/deletion-policy: retain to keep it"),
             recheck: None,
         },
     ],

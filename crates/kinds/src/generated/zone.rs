@@ -93,6 +93,8 @@ pub(crate) static KIND: Kind = Kind {
             own_call: Some(OwnCall {
                 path: "/zones/{id}/subscription",
                 body: "/rate_plan/id",
+                method: OwnMethod::Put,
+                entries: None,
                 permission: Permission { name: "Billing: Edit", on: GrantedOn::Account },
                 initial: "\"free\"",
                 first_by_post: true,

@@ -110,13 +110,24 @@ pub const LEASE: &str = "a634e97e.kflare.dev";
 /// Follows an ID that ends in `-` or `_`, as a label's value must not. No ID contains a dot.
 const ID_LABEL_END: &str = ".id";
 
+/// Kubernetes' limit on the value of a label.
+const LABEL_BYTES_MAX: usize = 63;
+
+/// Starts the label of a name that no label can hold. A hash of the name follows.
+pub(crate) const HASHED_LABEL: &str = "hash.";
+
 /// The value of the label that stores a Cloudflare ID.
 #[must_use]
 pub fn id_to_label(id: &str) -> String {
-    format!("{id}{}", if id.ends_with(['-', '_']) { ID_LABEL_END } else { "" })
+    let label = format!("{id}{}", if id.ends_with(['-', '_']) { ID_LABEL_END } else { "" });
+    // The placeholders of a dry run contain `~`, and are never stored.
+    if id.contains('~') || label.len() <= LABEL_BYTES_MAX && !id.starts_with('_') {
+        return label;
+    }
+    format!("{HASHED_LABEL}{}", crate::hooks::worker_script::short_hash([id.as_bytes()]))
 }
 
-/// The inverse of [`id_to_label`].
+/// The inverse of [`id_to_label`], except for a hash.
 #[must_use]
 pub fn id_from_label(value: &str) -> &str {
     value.strip_suffix(ID_LABEL_END).filter(|id| id.ends_with(['-', '_'])).unwrap_or(value)

@@ -1,6 +1,6 @@
 //! The parts of a kind table that map spec and status fields to Cloudflare's JSON.
 
-use super::Permission;
+use super::{Paging, Permission};
 use crate::Reason;
 
 /// The meaning of omitting a field from the spec.
@@ -93,7 +93,13 @@ impl Field {
     /// difference shows only the entries that differ.
     #[must_use]
     pub fn is_separate_set(&self) -> bool {
-        self.own_call.is_some_and(|call| call.read.is_some())
+        self.separate_call().is_some_and(|call| call.initial.starts_with('['))
+    }
+
+    /// Returns the field's own request if the object does not show the field, so that it is also read separately.
+    #[must_use]
+    pub fn separate_call(&self) -> Option<OwnCall> {
+        self.own_call.filter(|call| call.read.is_some())
     }
 }
 
@@ -111,8 +117,12 @@ pub enum Sent {
 /// A separate API request that writes one field, such as a zone's plan.
 #[derive(Clone, Copy, Debug)]
 pub struct OwnCall {
-    /// Path template with `{id}`; the method is PUT.
+    /// Path template with `{id}`.
     pub path: &'static str,
+    /// The method of the write.
+    pub method: OwnMethod,
+    /// Set if each entry of the list is written by itself. `path` is then only read.
+    pub entries: Option<Entries>,
     /// JSON pointer of the value in the body.
     pub body: &'static str,
     /// The permission that the request requires.
@@ -121,18 +131,41 @@ pub struct OwnCall {
     pub initial: &'static str,
     /// Whether the first change from `initial` creates something, such as a subscription, and is therefore a POST.
     pub first_by_post: bool,
-    /// Set if the field is a list that the object does not show, and that a GET of `path` returns.
+    /// Set if the object does not show the field, and a GET of `path` returns it.
     pub read: Option<OwnRead>,
     /// Set if the write is asynchronous.
     pub operation: Option<Operation>,
 }
 
-/// The read of a list that has its own endpoint, such as the items of an IP list.
+/// The method of a field's own write.
+#[derive(Clone, Copy, Debug)]
+pub enum OwnMethod {
+    /// PUT.
+    Put,
+    /// POST.
+    Post,
+    /// PATCH.
+    Patch,
+}
+
+/// The routes that write single entries of a list. A placeholder other than `{account}`, `{parent}` and `{id}` names a
+/// member of the entry.
+#[derive(Clone, Copy, Debug)]
+pub struct Entries {
+    /// Path template of the POST that creates an entry.
+    pub collection: &'static str,
+    /// Path template for updating and deleting an entry. An entry that cannot fill it is new.
+    pub item: &'static str,
+    /// The members of an entry that are not sent.
+    pub read_only: &'static [&'static str],
+}
+
+/// The read of a field that has its own endpoint, such as the items of an IP list.
 #[derive(Clone, Copy, Debug)]
 pub struct OwnRead {
-    /// The page size, if the response is a list with cursors.
-    pub page_size: Option<u32>,
-    /// JSON pointer to the list in the response's `result`.
+    /// The paging, if the response is a list with several pages.
+    pub paging: Option<Paging>,
+    /// JSON pointer to the value in the response's `result`.
     pub at: &'static str,
     /// JSON pointer in Cloudflare's object to replace with the length of the list.
     pub count: Option<&'static str>,

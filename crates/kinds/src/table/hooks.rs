@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::Resource;
 use crate::export::{Export, Exported};
-use crate::upload::{Change, Inputs, Upload};
+use crate::upload::{Change, Existing, Inputs, Upload};
 
 /// A spec validation error that the CRD's own validation cannot detect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,8 +91,16 @@ pub struct Hooks {
     /// For a kind with [`super::Shape::Upload`]: builds the upload that creates the object.
     pub upload: fn(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError>,
     /// For a kind with [`super::Shape::Upload`]: adds what must be preserved of an existing object to the upload, and
-    /// returns what the upload changes. The result is never empty and contains no secret.
-    pub replace: fn(upload: &mut Upload, resource: &Resource, wire: &Value, settings: &Value) -> Vec<Change>,
+    /// returns what the upload changes. The result is never empty and contains no secret. Fails if something would be lost.
+    pub replace: fn(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<Change>, String>,
+    /// For a kind with [`super::Shape::Upload`]: whether `replace` needs the object's latest version.
+    pub needs_version: fn(wire: &Value, settings: &Value) -> bool,
+    /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
+    pub destroys: fn(body: &Value) -> Vec<(&'static str, String)>,
+    /// Returns the IDs of the other objects of the kind from which the spec would move data into this object.
+    pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
+    /// Returns the entries of the object `id` in one item of a separate list that has pages.
+    pub entries: fn(item: Value, id: &str) -> Vec<Value>,
     /// For a kind with [`super::Shape::Upload`]: returns the secrets that an earlier upload set and this one omits. If
     /// `settings` are given, only those that the object still has.
     pub leftovers: fn(upload: &Upload, resource: &Resource, settings: Option<&Value>) -> Vec<String>,
@@ -127,7 +135,11 @@ impl Hooks {
         title: |_| None,
         export: crate::hooks::derived::export,
         upload: |_, _, _| Ok(Upload::default()),
-        replace: |_, _, _, _| Vec::new(),
+        replace: |_, _| Ok(Vec::new()),
+        needs_version: |_, _| false,
+        destroys: |_| Vec::new(),
+        takes_from: |_, _| Vec::new(),
+        entries: |item, _| vec![item],
         leftovers: |_, _, _| Vec::new(),
     };
 }

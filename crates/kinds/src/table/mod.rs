@@ -12,7 +12,8 @@ use std::fmt;
 use serde_json::Value;
 
 pub use self::field::{
-    Field, Form, JsonType, Member, Operation, OwnCall, OwnRead, Sent, StatusField, WhenUnset,
+    Entries, Field, Form, JsonType, Member, Operation, OwnCall, OwnMethod, OwnRead, Sent, StatusField,
+    WhenUnset,
 };
 pub use self::hooks::{Hooks, Parents, SpecError};
 pub use self::references::{Input, IssuedSecret, Reference, SecretReference, Source};
@@ -102,9 +103,20 @@ pub struct Permission {
     pub on: GrantedOn,
 }
 
+impl Permission {
+    /// Returns the roles for reading and for writing with which Cloudflare is replacing this permission.
+    #[must_use]
+    pub fn roles(&self) -> Option<[&'static str; 2]> {
+        self.name
+            .starts_with("Workers Scripts:")
+            .then_some(["the Workers role Content Read-Only", "the Workers role Admin"])
+    }
+}
+
 impl fmt::Display for Permission {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:?} on the {}", self.name, self.on)
+        write!(f, "{:?} on the {}", self.name, self.on)?;
+        self.roles().map_or(Ok(()), |[_, role]| write!(f, " or {role}"))
     }
 }
 

@@ -171,6 +171,12 @@ pub struct UploadRoute {
     pub content: &'static str,
     /// Path template of the DELETE request for a secret. Its placeholders are the parent, the ID and the secret's name.
     pub secret: &'static str,
+    /// Path template of the GET request for the versions, whose `items` start with the newest.
+    pub versions: &'static str,
+    /// Path template of the GET request for one version. Its placeholders are the parent, the ID and the version's ID.
+    pub version: &'static str,
+    /// The error code with which `settings` answers for an object that has never been uploaded.
+    pub no_version: i64,
     /// JSON pointer to the modification time in Cloudflare's object. A status field must copy it.
     pub modified: &'static str,
 }

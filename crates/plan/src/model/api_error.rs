@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 
 use cf_api::error::{ApiError, Class};
 use kinds::Reason;
-use kinds::table::{Call, ErrorRule, Permission, Traits};
+use kinds::table::{Call, ErrorRule, Field, Permission, Traits};
 
 use crate::limits;
 use crate::model::act::{Part, Write};
@@ -38,6 +38,12 @@ pub(crate) fn hold_from_fault(member: &Member, fault: &ReadFault, doing: &str) -
     from_fault(member, fault, &FailedCall { call: Some(Call::Read), doing, needs, advice })
 }
 
+/// Builds the hold for the failed read of a field that has its own endpoint and permission.
+pub(crate) fn hold_from_own_read(member: &Member, fault: &ReadFault, field: &Field) -> Hold {
+    let (doing, needs) = (&format!("read the {}", field.name), field.own_call.map(|call| call.permission));
+    from_fault(member, fault, &FailedCall { call: Some(Call::Read), doing, needs, advice: None })
+}
+
 /// Builds the hold for a failed token verification, which requires no permission.
 pub(crate) fn hold_from_verifying(member: &Member, fault: &ReadFault) -> Hold {
     let tried = FailedCall { call: None, doing: "verify the token", needs: None, advice: None };
@@ -60,8 +66,11 @@ pub(crate) fn hold_from_rejected_write(
     error: &ApiError,
     advice: Option<&str>,
 ) -> Hold {
-    let list =
-        part.why.first().and_then(|diff| member.kind.field(diff.field)).filter(|it| it.is_separate_set());
+    let list = part
+        .why
+        .first()
+        .and_then(|diff| member.kind.field(diff.field))
+        .filter(|it| it.separate_call().is_some());
     let doing = list.map_or_else(|| doing(member, &part.write), |list| format!("update the {}", list.name));
     let call = call_of(&part.write);
     from_error(member, error, &FailedCall { call, doing: &doing, needs: needed(member, part), advice })

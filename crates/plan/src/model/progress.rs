@@ -117,7 +117,7 @@ pub(crate) struct RuleProgress {
 /// State that only `shape::upload` uses.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct UploadProgress {
-    /// This reconcile uploaded the member's object.
+    /// This reconcile uploaded the member's object, or changed its modification time while it matched the upload.
     pub(crate) done: bool,
     /// The secrets that this reconcile removed from the uploaded object.
     pub(crate) removed_secrets: BTreeSet<String>,

@@ -70,7 +70,8 @@ fn mirror_object(member: &Member, status: &mut Value) {
 /// Records which optional fields the spec sets.
 fn record_applied_fields(member: &Member, status: &mut Value) {
     if member.kind.lifecycle == Lifecycle::Managed && member.live.seen().is_some() {
-        let set = set_fields(member.kind, &member.object);
+        let mut set = upload::applied_fields(member);
+        set.extend(set_fields(member.kind, &member.object));
         match set.is_empty() {
             true => drop(remove(status, "/appliedFields")),
             false => put(status, "/appliedFields", json!(set)),

@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 
 use cf_api::request::{File, Form, Method, Request as Call};
-use kinds::table::UploadRoute;
-use kinds::upload::{APPLIED_REFERENCES, Upload};
+use kinds::table::{Field, UploadRoute};
+use kinds::upload::{APPLIED_REFERENCES, Existing, Upload};
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
@@ -15,13 +15,14 @@ use crate::model::act::Part;
 use crate::model::api_error::hold_from_fault;
 use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
+use crate::model::difference::{ensure_update_applied, set_fields};
 use crate::model::policy::{self, Adoption};
 use crate::model::request::{request, unusable_id};
 use crate::model::step::{ApplyTask, Step};
 use crate::ownership::claim::{is_newer_than_status, proof_of, time};
 use crate::shape::Driver;
 use crate::shape::object::read::Need;
-use crate::shape::object::{self, update};
+use crate::shape::object::{self, entries, update};
 use crate::{FieldDiff, Hold, Member, Observed, Proof, Write};
 
 pub(super) const DRIVER: Driver = Driver { update, record: record_receipt, ..object::DRIVER };
@@ -35,10 +36,29 @@ fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(
     let status = &member.object.status;
     let is_same = upload.receipt.iter().all(|(field, value)| status[field] == *value)
         || upload.go_receipt.as_ref().is_some_and(|(field, value)| status[field] == *value);
+    // The hash is the same for a default that the spec names and one that it leaves alone.
+    let recorded = recorded_fields(member);
+    let is_same = is_same && (recorded.is_empty() || recorded.iter().eq(&upload.fields));
     let is_current = member.progress.upload.done
         || is_same && !is_modified(member, &route, live)
         || is_as_exported(member, live);
     (!is_current).then_some((route, upload))
+}
+
+/// Returns the entries of `status.appliedFields` that describe an upload.
+fn recorded_fields(member: &Member) -> Vec<&str> {
+    member.object.applied_fields().into_iter().filter(|name| member.kind.field(name).is_none()).collect()
+}
+
+/// Returns those entries for an object that matches its upload. A status from an earlier version, which has none, stays
+/// as it is until the next upload.
+pub(crate) fn applied_fields(member: &Member) -> Vec<&str> {
+    let is_new = member.progress.upload.done || member.kind.uploaded_at(&member.object).is_none();
+    match member.upload() {
+        Some(upload) if is_new => upload.fields.iter().map(String::as_str).collect(),
+        Some(_) => recorded_fields(member),
+        None => Vec::new(),
+    }
 }
 
 /// Whether the status records no upload yet, and neither the spec nor the object has changed since `kflare export`
@@ -75,20 +95,57 @@ pub(crate) fn is_replaced(member: &Member, live: &Value) -> bool {
         && !is_adopted()
 }
 
-/// Returns the read of the object's settings if an upload or the check after it needs them, and nothing once they are
-/// known. Returns `None` if neither is due.
+/// Returns the next read that an upload or the check after it needs, and nothing once all are made. Returns `None` if
+/// neither is due.
 pub(crate) fn need(member: &Member, desired: &Desired, live: &Value, external: &str) -> Option<Need> {
     let route = member.kind.content_routes()?;
-    let is_due = outdated(member, desired, live).is_some() || !leftovers(member).is_empty();
-    is_due.then(|| match member.detail(route.settings) {
-        Observed::Unread => Need::Detail(route.settings, external.to_owned(), None),
-        _ => Need::Nothing,
-    })
+    let is_outdated = outdated(member, desired, live).is_some();
+    let is_unread = |path| *member.detail(path) == Observed::Unread;
+    let detail = |path| is_unread(path).then(|| Need::Detail(path, external.to_owned(), None));
+    if !is_outdated {
+        return (!leftovers(member).is_empty()).then(|| detail(route.settings).unwrap_or(Need::Nothing));
+    }
+    let version = || {
+        member.detail(route.settings).seen().filter(|it| (member.kind.hooks.needs_version)(live, it))?;
+        let latest =
+            member.detail(route.versions).seen().and_then(latest).filter(|_| is_unread(route.version));
+        detail(route.versions)
+            .or(latest.map(|id| Need::Nested(route.version, [external, id].map(str::to_owned))))
+    };
+    Some(
+        detail(route.settings)
+            .or_else(version)
+            .or_else(|| entries::need(member, external))
+            .unwrap_or(Need::Nothing),
+    )
 }
 
-/// Returns the object's settings, or `None` if they must be read first.
-fn settings<'m>(member: &'m Member, route: &UploadRoute) -> Result<Option<&'m Value>, Hold> {
-    match member.detail(route.settings) {
+fn latest(versions: &Value) -> Option<&str> {
+    versions["items"][0]["id"].as_str()
+}
+
+/// Returns what an upload replaces, or `None` if some of it must be read first.
+fn existing<'m>(
+    member: &'m Member,
+    route: &UploadRoute,
+    wire: &'m Value,
+) -> Result<Option<Existing<'m>>, Hold> {
+    let Some(settings) = detail(member, route.settings)? else { return Ok(None) };
+    let mut version = Some(&Value::Null);
+    if (member.kind.hooks.needs_version)(wire, settings) {
+        let Some(versions) = detail(member, route.versions)? else { return Ok(None) };
+        latest(versions)
+            .ok_or_else(|| Hold::new(Reason::APIError, "Cloudflare lists no version of the object"))?;
+        version = detail(member, route.version)?;
+    }
+    let is_unmodified =
+        member.kind.uploaded_at(&member.object).is_some() && !is_modified(member, route, wire);
+    Ok(version.map(|version| Existing { resource: &member.object, is_unmodified, wire, settings, version }))
+}
+
+/// Returns the settings at this path, or `None` if they must be read first.
+fn detail<'m>(member: &'m Member, path: &str) -> Result<Option<&'m Value>, Hold> {
+    match member.detail(path) {
         Observed::Unread => Ok(None),
         Observed::Seen(settings, _) => Ok(Some(settings)),
         Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the object's settings")),
@@ -109,6 +166,15 @@ pub(crate) fn written(member: &mut Member, part: &Part) {
                 .details
                 .retain(|path, _| member.kind.content_routes().is_none_or(|route| route.settings != *path));
         }
+    }
+}
+
+/// Applies the write of a separate field. A single setting, such as `workersDev`, changes the modification time, which
+/// must be read and recorded so that it does not count as drift.
+pub(crate) fn field_written(member: &mut Member, field: &Field) {
+    if member.kind.content_routes().is_some() && !field.is_separate_set() {
+        member.progress.upload.done = true;
+        member.live = Observed::Unread;
     }
 }
 
@@ -135,8 +201,12 @@ fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Ho
     let ApplyTask { member, context, desired, .. } = *task;
     let proof = proof_of(member, external);
     if let Some((route, upload)) = outdated(member, desired, live) {
-        let Some(settings) = settings(member, &route)? else { return Ok(Step::Reading) };
-        let (call, why) = prepare(task, external, upload, &member.object, [live, settings])?;
+        let Some(existing) = existing(member, &route, live)? else { return Ok(Step::Reading) };
+        let (call, why) = prepare(task, external, upload, &existing)?;
+        if let Some(step) = entries::removal(member, context, external, Some(desired))? {
+            return Ok(step);
+        }
+        ensure_update_applied(member, &[])?;
         let write = Write::Update(external.to_owned(), call.body.clone().unwrap_or_default());
         return Ok(Step::call(context, write, call, why, proof));
     }
@@ -145,11 +215,12 @@ fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Ho
     let Some((route, name)) = member.kind.content_routes().zip(leftovers(member).pop()) else {
         return update::step(task, live, external);
     };
-    if settings(member, &route)?.is_none() {
+    if detail(member, route.settings)?.is_none() {
         return Ok(Step::Reading);
     }
     let call = Call::new(Method::Delete, route.secret, &[context.parent, external, &name])
         .map_err(|_| unusable_id(&name))?;
+    let call = if call.path.contains('%') { call.query("url_encoded", "true") } else { call };
     let why = vec![FieldDiff { field: LEFTOVER, from: json!(name), to: Value::Null }];
     Ok(Step::call(context, Write::Update(external.to_owned(), Value::Null), call, why, proof))
 }
@@ -157,7 +228,9 @@ fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Ho
 /// Plans the upload that creates the object described by `body`.
 pub(crate) fn create(task: &ApplyTask<'_>, upload: &Upload, body: Value) -> Result<Step, Hold> {
     let name = task.member.kind.id_of(&body).unwrap_or_default();
-    let (call, why) = prepare(task, name, upload, &Resource::default(), [&Value::Null; 2])?;
+    let (resource, null) = (&Resource::default(), &Value::Null);
+    let nothing = Existing { resource, is_unmodified: false, wire: null, settings: null, version: null };
+    let (call, why) = prepare(task, name, upload, &nothing)?;
     Ok(Step::call(task.context, Write::Create(body), call, why, Proof::NotNeeded))
 }
 
@@ -166,17 +239,40 @@ fn prepare(
     task: &ApplyTask<'_>,
     name: &str,
     upload: &Upload,
-    resource: &Resource,
-    [live, settings]: [&Value; 2],
+    existing: &Existing<'_>,
 ) -> Result<(Call, Vec<FieldDiff>), Hold> {
     let (kind, mut upload) = (task.member.kind, upload.clone());
-    let changes = (kind.hooks.replace)(&mut upload, resource, live, settings);
+    ensure_nothing_is_taken(task, existing.wire)?;
+    let changes = (kind.hooks.replace)(&mut upload, existing).map_err(refusal)?;
     let why = changes.into_iter().map(|(field, from, to)| FieldDiff { field, from, to }).collect();
     let files = upload.files.into_iter();
     let files =
         files.map(|file| File { name: file.name, content_type: file.content_type, bytes: file.bytes });
     let call = request(Method::Put, kind.routes.item, task.context, name).ok_or_else(|| unusable_id(name))?;
+    let call = upload.query.into_iter().fold(call, |call, (name, value)| call.query(name, value));
     Ok((call.body(upload.metadata).form(Form::new(files.collect(), upload.secrets)), why))
+}
+
+/// Fails if an upload would move data out of an object that another namespace manages.
+pub(crate) fn ensure_nothing_is_taken(task: &ApplyTask<'_>, live: &Value) -> Result<(), Hold> {
+    let ApplyTask { snapshot, id, member, .. } = *task;
+    let is_foreign = |source: &&str| {
+        snapshot.other_holder(id, source).is_some_and(|it| it.key.namespace != id.key.namespace)
+    };
+    let sources = (member.kind.hooks.takes_from)(&member.object.spec, live);
+    let Some(source) = sources.into_iter().find(is_foreign) else { return Ok(()) };
+    Err(refusal(format!(
+        "the spec transfers data from {source}, which a {} in another namespace manages; remove the transfer, or move \
+         that resource to this namespace",
+        member.kind.name
+    )))
+}
+
+fn refusal(message: String) -> Hold {
+    Hold {
+        retry_after: Some(crate::limits::REFUSED_UPLOAD_RECHECK),
+        ..Hold::new(Reason::TerminalError, message)
+    }
 }
 
 /// Stores the receipt and the references of an upload in the status. Call it only if the object matches the upload.
@@ -189,6 +285,12 @@ fn record_receipt(member: &Member, status: &mut Value) {
     }
     let references = if references.is_empty() { Value::Null } else { json!(references) };
     let mut receipt = upload.receipt.clone();
+    // The separate fields may not be written yet, so none of them is forgotten here.
+    let mut separate = member.object.applied_fields();
+    separate.retain(|name| member.kind.field(name).is_some());
+    separate.extend(set_fields(member.kind, &member.object));
+    let fields = Vec::from_iter(applied_fields(member).into_iter().chain(separate));
+    receipt.insert("appliedFields".to_owned(), json!(Some(fields).filter(|it| !it.is_empty())));
     // The Go kflare's hash stays until the next upload, so that it uploads nothing after a rollback.
     if let Some((field, hash)) = &upload.go_receipt
         && !member.progress.upload.done

@@ -95,13 +95,19 @@ impl Comparison<'_> {
         for field in &table.spec {
             let Some(call) = &field.own_call else { continue };
             let place = format!("spec.{}.own_call", field.name);
-            let write = self.route(&place, "PUT", &call.path)?;
+            let method = format!("{:?}", call.method).to_uppercase();
+            if let Some(entries) = &call.entries {
+                self.route(&place, "POST", &entries.collection)?;
+                self.route(&place, "DELETE", &entries.item)?;
+            }
+            let write =
+                self.route(&place, &method, call.entries.as_ref().map_or(&call.path, |it| &it.item))?;
             if write.is_some_and(|write| write.body.at(&call.body).is_none()) {
                 self.report.differ(&place, format!("the request has no {}", call.body));
             }
             if let Some(own) = &call.read
                 && let Some(read) = self.route(&place, "GET", &call.path)?
-                && let Some(size) = own.page_size
+                && let Some(size) = own.page_size.filter(|_| own.list.is_none())
             {
                 self.paging(&place, &read, "cursor", size);
             }

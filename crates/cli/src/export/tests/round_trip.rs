@@ -149,3 +149,49 @@ fn what_is_deleted_in_the_dashboard_is_recreated_unless_it_held_data() {
         assert_eq!((world.cloudflare.record_count(&zone), counts), (2, [1, 1, 1, 0]));
     });
 }
+
+#[test]
+fn workers_from_wrangler_are_adopted_without_a_write_and_lose_only_what_the_spec_drops() {
+    in_world(Options::default(), async |world| {
+        let bindings = json!([
+            {"name": "AI", "type": "ai"},
+            {"name": "EMPTY", "type": "plain_text", "text": ""},
+            {"name": "HOSTS", "type": "json", "json": ["a", 600, false]},
+            {"name": "NONE", "type": "json", "json": null},
+            {"name": "ROOM", "type": "durable_object_namespace", "class_name": "Room"},
+        ]);
+        let api = json!({
+            "name": "api", "main_module": "src/index.js", "bindings": bindings, "subdomain": {"enabled": true},
+            "modules": {
+                "src/index.js": {"content": "export class Room {}; export default { queue() {} }"},
+                "src/[id].js.map": {"type": "application/source-map", "content": "{}"},
+            },
+            "migrations": {"new_tag": "v1", "new_sqlite_classes": ["Room"]},
+        });
+        put(world, "worker", ACCOUNT_ID, api);
+        put(world, "worker", ACCOUNT_ID, json!({"name": "site", "has_assets": true, "modules": {}}));
+        put(world, "queue", ACCOUNT_ID, json!({"queue_name": "jobs"}));
+        put(world, "queue-consumer", ACCOUNT_ID, json!({"queue_name": "jobs", "script": "api"}));
+        let text = export(world, "").await.unwrap().text();
+        for part in ["queueConsumers", "workersDev", "tag: v1", "format: assets", "sourceMap"] {
+            assert!(text.contains(part), "{part}: {text}");
+        }
+        apply(world, &text);
+        run(world).await;
+        assert_eq!(world.cloudflare.log().writes(), 0);
+        let mut before = world.cloudflare.objects_of("worker");
+        for name in ["api", "site"] {
+            let spec = json!({"compatibilityDate": "2025-10-01", "bindings": null});
+            world.kubernetes.patch("WorkerScript", None, name, json!({"spec": spec})).unwrap();
+        }
+        run(world).await;
+        for (before, after) in before.iter_mut().zip(world.cloudflare.objects_of("worker")) {
+            (before.json["bindings"], before.json["compatibility_date"]) = (json!([]), json!("2025-10-01"));
+            let kept =
+                ["main_module", "modules", "has_assets", "migration_tag", "durable_objects", "subdomain"];
+            for field in kept.into_iter().chain(["bindings", "compatibility_date"]) {
+                assert_eq!(after.json[field], before.json[field], "{field}");
+            }
+        }
+    });
+}

@@ -341,3 +341,37 @@ fn a_worker_that_reads_a_new_widgets_secret_is_not_blocked() {
         assert_eq!((counts.create, counts.held), (2, 0));
     });
 }
+
+#[test]
+fn consumers_and_the_workers_dev_switch_are_planned_as_they_are_written() {
+    in_world(Options::default(), async |world| {
+        let first = include_str!("../../../../../scenarios/worker/consumer.yaml");
+        let second = first.replace("Size: 5", "Size: 6").replace("Dev: true", "Dev: false");
+        for (manifests, calls) in [(first, 6), (&second, 2), (&second, 0)] {
+            let counts = ask(world, Ask::apply(manifests)).await.unwrap().counts();
+            let before = world.cloudflare.log().writes();
+            deploy(world, manifests).await;
+            assert_eq!((counts.calls, counts.held), (calls, 0));
+            assert_eq!(world.cloudflare.log().writes() - before, calls as u64);
+        }
+        let counts = ask(world, Ask::delete(first)).await.unwrap().counts();
+        assert_eq!((counts.delete, counts.change, counts.calls), (Some(3), 0, 5));
+    });
+}
+
+#[test]
+fn a_pending_migration_that_deletes_a_class_is_a_loss_of_data() {
+    in_world(Options::default(), async |world| {
+        let api = include_str!("../../../../../scenarios/worker/api.yaml");
+        let first = format!("{api}  migrations:\n  - {{tag: v1, newSqliteClasses: [Room]}}\n");
+        let second = format!("{first}  - {{tag: v2, deletedClasses: [Room]}}\n  crons: [0 9 * * 1-5]\n");
+        deploy(world, &first.replace("export", "export class Room {}; export")).await;
+        let mut findings = ask(world, Ask::apply(&second)).await.unwrap();
+        findings.refuse_data_loss();
+        expect![[""]].assert_eq(&text::changes(&findings, Style::default()));
+        assert!(findings.is_refused && action(&findings, "api")[0]["lost"][0]["name"] == "Room");
+        deploy(world, &second).await;
+        let later = changes(world, Ask::apply(&second.replace("fetch()", "fetch(request)"))).await;
+        assert!(later.contains("1 to change") && !later.contains("Room"), "{later}");
+    });
+}

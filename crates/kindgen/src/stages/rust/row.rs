@@ -128,7 +128,7 @@ fn shape(routes: &Routes) -> Code {
         Routes { whole: Some(it), .. } => Code::Wrapped("Shape::Singleton(", singleton(it).into()),
         Routes { upload: Some(it), .. } => Code::Wrapped(
             "Shape::Upload(",
-            literal!(it => UploadRoute { settings, content, secret, modified }).into(),
+            literal!(it => UploadRoute { settings, content, secret, versions, version, no_version, modified }).into(),
         ),
         _ => Code::atom("Shape::Object"),
     }
@@ -213,13 +213,19 @@ fn field(table: &Table, field: &Field) -> Option<Code> {
 fn own_call(table: &Table, call: &OwnCall) -> Code {
     // The table's validation ensures that the permission exists.
     let named = table.permissions.iter().find(|it| it.name == call.permission).map(permission);
-    let read =
-        call.read.as_ref().map(|it| literal!(it => OwnRead { page_size: number(it.page_size), at, count }));
+    let read = call.read.as_ref().map(|it| {
+        let style = if it.list == Some(List::Pages) { "Pages" } else { "Cursor" };
+        let paging = it.page_size.map(|size| Code::atom(format!("Paging::{style}({size})")));
+        literal!(it => OwnRead { paging: Code::option(paging), at, count })
+    });
+    let entries = call.entries.as_ref().map(|it| literal!(it => Entries { collection, item, read_only }));
     let operation = call.operation.as_ref().map(|operation| {
         literal!(operation => Operation { path, status, generation, reason: reason(&operation.reason) })
     });
     literal!(call => OwnCall {
         path, body,
+        method: variant("OwnMethod", call.method),
+        entries: Code::option(entries),
         permission: named.unwrap_or_else(|| Code::atom("None")),
         initial: Code::text(&call.initial.to_string()),
         first_by_post,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::{APPLIED_SECRETS, short_hash};
+use super::{APPLIED_SECRETS, migrations, short_hash, without};
 use crate::Resource;
 use crate::hooks::json_field::{invalid, items, present, text};
 use crate::table::{Parents, Source, SpecError};
@@ -12,6 +12,28 @@ use crate::upload::{HIDDEN, Inputs};
 
 /// The binding type of a secret.
 pub(super) const SECRET: &str = "secret_text";
+
+/// The binding type of a key for Web Crypto.
+const KEY: &str = "secret_key";
+
+pub(super) fn is_secret(binding: &Value) -> bool {
+    [SECRET, KEY].contains(&text(binding, "type"))
+}
+
+/// Returns a binding without the members that Cloudflare derives from the others.
+pub(super) fn writable(live: &Value) -> Value {
+    match text(live, "type") {
+        "d1" => {
+            with(without(live, &["id"]), "database_id", live["database_id"].as_str().or(live["id"].as_str()))
+        }
+        "durable_object_namespace" if live["class_name"].is_string() => without(live, &["namespace_id"]),
+        "service" if matches!(text(live, "environment"), "" | "production") => {
+            without(live, &["environment"])
+        }
+        "ai" => without(live, &["project"]),
+        _ => live.clone(),
+    }
+}
 
 /// The bindings of one upload.
 #[derive(Default)]
@@ -30,21 +52,53 @@ pub(super) fn of(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result
     let mut bound = Bound::default();
     for (position, binding) in sorted {
         let (name, place) = (text(binding, "name"), format!("bindings[{position}]"));
-        let mut wire = match present(binding, "secretKeyRef") {
-            Some(selector) => {
-                let (value, hash) = secret(selector, inputs, &place)?;
-                bound.secrets.push((format!("/bindings/{}/text", bound.bindings.len()), value));
-                bound.hashes.insert(name.to_owned(), hash);
-                json!({ "type": SECRET, "text": HIDDEN })
-            }
-            None => {
-                public(binding, parents, &place).ok_or_else(|| invalid(&place, "has no value; set one"))?
-            }
-        };
+        let (raw, selector) = (raw(binding, &place)?, present(binding, "secretKeyRef"));
+        let mut wire = raw
+            .or(encoded(binding, &place)?)
+            .or_else(|| selector.map(|_| json!({ "type": SECRET })))
+            .or_else(|| public(binding, parents, &place))
+            .ok_or_else(|| invalid(&place, "has no value; set one"))?;
+        if let Some(selector) = selector {
+            let (value, hash) = secret(selector, inputs, &place)?;
+            let member = if wire["type"] == KEY { "key_base64" } else { "text" };
+            bound.secrets.push((format!("/bindings/{}/{member}", bound.bindings.len()), value));
+            bound.hashes.insert(name.to_owned(), hash);
+            wire[member] = json!(HIDDEN);
+        }
         wire["name"] = json!(name);
         bound.bindings.push(wire);
     }
     Ok(bound)
+}
+
+fn encoded(binding: &Value, place: &str) -> Result<Option<Value>, SpecError> {
+    let value = binding["jsonText"].as_str().map(serde_json::from_str::<Value>).transpose();
+    let error = |error| {
+        invalid(&format!("{place}.jsonText"), format!("is not JSON ({error}); correct it, or use plainText"))
+    };
+    Ok(value.map_err(error)?.map(|value| json!({ "type": "json", "json": value })))
+}
+
+/// Returns a binding that is given in Cloudflare's format. Plans and logs show it, so it must hold no secret.
+fn raw(binding: &Value, place: &str) -> Result<Option<Value>, SpecError> {
+    let Some(raw) = present(binding, "raw") else { return Ok(None) };
+    let has_selector = present(binding, "secretKeyRef").is_some();
+    let has_value = ["text", "key_base64", "key_jwk"].iter().any(|name| raw.get(name).is_some());
+    let problem = match text(raw, "type") {
+        "" => "has no type; set one, such as type: ai",
+        "inherit" => "cannot have the type inherit; kflare keeps the bindings that the spec has never named",
+        SECRET | KEY if has_value || !has_selector => {
+            "must not hold a secret; put the value in a Secret and set secretKeyRef"
+        }
+        _ if has_selector && !is_secret(raw) => {
+            "takes a secretKeyRef only with the type secret_key; remove one of them"
+        }
+        _ if raw.get("name").is_some_and(|name| *name != binding["name"]) => {
+            "has another name than its binding; remove it"
+        }
+        _ => return Ok(Some(raw.clone())),
+    };
+    Err(invalid(&format!("{place}.raw"), problem))
 }
 
 /// Returns a Secret's value and its hash. The hash is keyed with the Secret's random UID, so that someone who can read
@@ -88,6 +142,10 @@ fn public(binding: &Value, parents: &Parents<'_>, place: &str) -> Option<Value> 
         let wire = json!({ "type": "r2_bucket", "bucket_name": bucket });
         return Some(with(wire, "jurisdiction", jurisdiction.filter(|it| *it != "default")));
     }
+    if let Some(object) = present(binding, "durableObject") {
+        let wire = json!({ "type": "durable_object_namespace", "class_name": object["className"] });
+        return Some(with(wire, "script_name", object["scriptName"].as_str()));
+    }
     let service = present(binding, "service")?;
     let wire = json!({ "type": "service", "service": text(service, "name") });
     Some(with(wire, "entrypoint", service.get("entrypoint").and_then(Value::as_str)))
@@ -114,7 +172,7 @@ pub(super) fn unmanaged(resource: &Resource, settings: &Value) -> Vec<(&'static 
             || items(&resource.spec, "bindings").iter().any(|own| own["name"] == name)
     };
     let part = |binding: &Value| match (text(binding, "type"), text(binding, "name")) {
-        (SECRET | "secret_key", name) if !is_own(name) => Some(("secret", name.to_owned())),
+        (SECRET | KEY, name) if !is_own(name) => Some(("secret", name.to_owned())),
         ("durable_object_namespace", name)
             if ["", text(&resource.spec, "name")].contains(&text(binding, "script_name")) =>
         {
@@ -122,7 +180,11 @@ pub(super) fn unmanaged(resource: &Resource, settings: &Value) -> Vec<(&'static 
         }
         _ => None,
     };
-    items(settings, "bindings").iter().filter_map(part).collect()
+    let mut parts: Vec<_> = items(settings, "bindings").iter().filter_map(part).collect();
+    if parts.iter().all(|(word, _)| *word == "secret") {
+        parts.extend(migrations::unbound_classes(&resource.spec, settings));
+    }
+    parts
 }
 
 fn with(mut wire: Value, field: &str, value: Option<&str>) -> Value {

@@ -11,7 +11,8 @@ use crate::upload::{File, Inputs};
 
 /// Returns the hash, or `None` if the spec uses something that the Go kflare cannot upload.
 pub(super) fn of(spec: &Value, files: &[File], metadata: &Value, inputs: &Inputs) -> Option<String> {
-    let ([script], None) = (files, present(spec, "observability")) else { return None };
+    let newer = ["observability", "migrations", "mainModule"].iter().find_map(|name| present(spec, name));
+    let ([script], None) = (files, newer) else { return None };
     let flags = items(spec, "compatibilityFlags").iter().filter_map(Value::as_str);
     let mut lines = format!(
         "script={}\nformat={}\ncompatibilityDate={}\ncompatibilityFlags=[{}]\n",
@@ -23,6 +24,7 @@ pub(super) fn of(spec: &Value, files: &[File], metadata: &Value, inputs: &Inputs
     for binding in items(spec, "bindings") {
         let sent = items(metadata, "bindings").iter().find(|sent| sent["name"] == binding["name"])?;
         let (kind, value) = match text(sent, "type") {
+            _ if binding.get("raw").is_some() => return None,
             "plain_text" => ("plainText", text(sent, "text").to_owned()),
             "kv_namespace" => ("kvNamespace", text(sent, "namespace_id").to_owned()),
             "r2_bucket" if sent.get("jurisdiction").is_none() => {

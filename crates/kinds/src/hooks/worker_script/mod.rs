@@ -1,11 +1,15 @@
-//! Hooks for WorkerScript. The name and the cron triggers are compared like any other fields. The code, bindings and
+//! Hooks for WorkerScript. The name and the triggers are compared like any other fields. The code, bindings and
 //! settings are sent in one upload, whose hash is stored in the status because Cloudflare does not return secrets.
 
+mod applied;
 mod bindings;
+mod consumers;
 mod export;
 mod go_hash;
+mod migrations;
 mod modules;
 mod replace;
+mod settings;
 #[cfg(test)]
 mod tests;
 
@@ -18,7 +22,7 @@ use self::bindings::{binds, unmanaged};
 use self::export::export;
 use self::replace::{leftovers, replace};
 use super::derived::derived_hooks;
-use super::json_field::{items, present, text};
+use super::json_field::{invalid, items, present, text};
 use crate::generated::worker_route;
 use crate::generated::worker_script::KIND;
 use crate::table::{Hooks, Parents, SpecError};
@@ -35,6 +39,13 @@ pub static HOOKS: Hooks = Hooks {
     attached,
     unmanaged,
     binds,
+    compared,
+    remark,
+    uncreatable,
+    needs_version: settings::needs_version,
+    destroys: migrations::destroys,
+    takes_from: migrations::takes_from,
+    entries: consumers::entries,
     ..derived_hooks!(KIND)
 };
 
@@ -48,15 +59,52 @@ const APPLIED_SECRETS: &str = "appliedSecrets";
 /// The number of hexadecimal digits in a short hash. It is only compared with the previous one, so 64 bits suffice.
 const SHORT_DIGITS: usize = 16;
 
-fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
+fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
     let schedules: Vec<Value> = items(spec, "crons").iter().map(|cron| json!({ "cron": cron })).collect();
-    Ok(json!({ "id": text(spec, "name"), "schedules": schedules }))
+    Ok(without_nulls(json!({
+        "id": text(spec, "name"),
+        "schedules": schedules,
+        "consumers": consumers::of(spec, parents)?,
+        "workers_dev": spec.get("workersDev"),
+        "has_assets": modules::is_assets_only(spec).then_some(true),
+    })))
 }
 
 fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
     let crons: BTreeSet<&str> = items(wire, "schedules").iter().map(|entry| text(entry, "cron")).collect();
     let schedules: Vec<Value> = crons.into_iter().map(|cron| json!({ "cron": cron })).collect();
-    json!({ "id": text(wire, "id"), "schedules": schedules })
+    let mut consumers = items(wire, "consumers").to_vec();
+    consumers.sort_by(|a, b| text(a, "queue_id").cmp(text(b, "queue_id")));
+    json!({
+        "id": text(wire, "id"),
+        "schedules": schedules,
+        "consumers": consumers,
+        "workers_dev": wire.get("workers_dev"),
+    })
+}
+
+fn compared(wire: &Value, body: &Value) -> Option<[Value; 2]> {
+    let [live, mut wanted] = [wire, body].map(|it| canonical(it, &Parents::new()));
+    wanted["consumers"] = consumers::completed(items(&wanted, "consumers"), items(&live, "consumers"));
+    Some([live, wanted])
+}
+
+fn remark(spec: &Value) -> Option<String> {
+    // The number after `/` or `#` is a count.
+    let is_number =
+        |day: &str| day.split(['/', '#']).take(1).any(|it| it.contains(|c: char| c.is_ascii_digit()));
+    let has_number =
+        |cron: &&str| cron.split_whitespace().nth(4).is_some_and(|days| days.split(',').any(is_number));
+    let cron = items(spec, "crons").iter().filter_map(Value::as_str).find(has_number)?;
+    Some(format!(
+        "spec.crons: {cron:?} has a numeric weekday; unlike in a CronJob, 1 is Sunday and 0 is refused, so use names \
+         such as MON-FRI"
+    ))
+}
+
+fn uncreatable(body: &Value) -> Option<SpecError> {
+    let problem = "kflare cannot upload static assets; deploy the Worker with Wrangler, then adopt it";
+    present(body, "has_assets").map(|_| invalid("format", problem))
 }
 
 fn attached(wire: &Value) -> Vec<(&'static str, Value)> {
@@ -67,7 +115,13 @@ fn upload(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload
     let files = modules::files(spec, inputs)?;
     let bound = bindings::of(spec, parents, inputs)?;
     let entry = if modules::is_service_worker(spec) { "body_part" } else { "main_module" };
-    let mut metadata = json!({ entry: files.first().map(|main| &main.name), "bindings": bound.bindings });
+    let mut metadata = json!({ "bindings": bound.bindings });
+    if let Some(main) = files.first() {
+        metadata[entry] = json!(main.name);
+    }
+    if let Some(migrations) = migrations::of(spec)? {
+        metadata["migrations"] = migrations;
+    }
     if let Some(date) = present(spec, "compatibilityDate") {
         metadata["compatibility_date"] = date.clone();
     }
@@ -89,7 +143,30 @@ fn upload(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload
         (APPLIED_SECRETS.to_owned(), if bound.hashes.is_empty() { Value::Null } else { json!(bound.hashes) }),
     ]);
     let go_receipt = go_hash::of(spec, &files, &metadata, inputs).map(|hash| (APPLIED_HASH, hash));
-    Ok(Upload { metadata, secrets: bound.secrets, files, receipt, go_receipt })
+    let fields = applied::fields(spec);
+    Ok(Upload { metadata, secrets: bound.secrets, files, query: None, fields, receipt, go_receipt })
+}
+
+/// Writes `over` into `base`. Objects are merged at every depth, and other values are replaced.
+fn overlay(base: &mut Value, over: &Value) {
+    match (base, over) {
+        (Value::Object(base), Value::Object(over)) => {
+            over.iter().for_each(|(name, value)| overlay(base.entry(name).or_insert(Value::Null), value));
+        }
+        (base, over) => *base = over.clone(),
+    }
+}
+
+/// Removes the null members of an object and of the objects in it.
+fn without_nulls(value: Value) -> Value {
+    let Value::Object(members) = value else { return value };
+    members.into_iter().filter(|(_, it)| !it.is_null()).map(|(name, it)| (name, without_nulls(it))).collect()
+}
+
+fn without(object: &Value, names: &[&str]) -> Value {
+    let members =
+        object.as_object().into_iter().flatten().filter(|(name, _)| !names.contains(&name.as_str()));
+    members.map(|(name, value)| (name.clone(), value.clone())).collect()
 }
 
 fn sorted_texts(values: &[Value]) -> BTreeSet<&str> {

@@ -20,6 +20,13 @@ const SCRIPT: &str = "application/javascript";
 const WASM: &str = "application/wasm";
 const DATA: &str = "application/octet-stream";
 const TEXT: &str = "text/plain";
+const SOURCE_MAP: &str = "application/source-map";
+const PYTHON: &str = "text/x-python";
+const REQUIREMENT: &str = "text/x-python-requirement";
+
+pub(super) fn is_assets_only(spec: &Value) -> bool {
+    text(spec, "format") == "assets"
+}
 
 pub(super) fn is_service_worker(spec: &Value) -> bool {
     text(spec, "format") == "serviceWorker"
@@ -27,17 +34,24 @@ pub(super) fn is_service_worker(spec: &Value) -> bool {
 
 /// Returns the main file, followed by the other modules in the order of their names.
 pub(super) fn files(spec: &Value, inputs: &Inputs) -> Result<Vec<File>, SpecError> {
-    let content_type = if is_service_worker(spec) { SCRIPT } else { ESM };
+    let given = spec["mainModule"].as_str();
+    let content_type = match given {
+        _ if is_assets_only(spec) => return Ok(Vec::new()),
+        Some(RESERVED) => return Err(invalid("mainModule", "is reserved by Cloudflare; use another name")),
+        _ if is_service_worker(spec) => SCRIPT,
+        Some(name) if name.ends_with(".py") => PYTHON,
+        _ => ESM,
+    };
     let Some(source) = spec.get("scriptConfigMapRef") else {
         let bytes = text(spec, "script").as_bytes().into();
-        return Ok(vec![File { name: SINGLE_FILE.to_owned(), content_type, bytes }]);
+        return Ok(vec![File { name: given.unwrap_or(SINGLE_FILE).to_owned(), content_type, bytes }]);
     };
     let (config_map, key) = (text(source, "name"), text(source, "key"));
     let data = inputs.get(&(Source::ConfigMap, config_map.to_owned()));
     let value = |key: &str| data.and_then(|data| data.entries.get(key)).map(Arc::clone).unwrap_or_default();
     let modules = items(spec, "modules");
     // Other modules may import the main one by its key.
-    let name = if modules.is_empty() { SINGLE_FILE } else { key }.to_owned();
+    let name = given.unwrap_or(if modules.is_empty() { SINGLE_FILE } else { key }).to_owned();
     let main = File { name, content_type, bytes: value(key) };
     if main.bytes.trim_ascii().is_empty() {
         let problem = format!("{key} is empty in ConfigMap {config_map}; store the Worker's code there");
@@ -68,6 +82,9 @@ pub(super) fn module_type(media_type: &str) -> Option<&'static str> {
         WASM => Some("wasm"),
         DATA => Some("data"),
         TEXT => Some("text"),
+        SOURCE_MAP => Some("sourceMap"),
+        PYTHON => Some("python"),
+        REQUIREMENT => Some("pythonRequirement"),
         _ => None,
     }
 }
@@ -79,6 +96,9 @@ pub(super) fn media_type(declared: &str, name: &str) -> &'static str {
         ("commonjs", _) | ("", "cjs") => SCRIPT,
         ("wasm", _) | ("", "wasm") => WASM,
         ("data", _) | ("", "bin") => DATA,
+        ("sourceMap", _) => SOURCE_MAP,
+        ("python", _) => PYTHON,
+        ("pythonRequirement", _) => REQUIREMENT,
         _ => TEXT,
     }
 }

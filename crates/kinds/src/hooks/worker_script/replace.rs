@@ -2,58 +2,71 @@
 
 use serde_json::{Map, Value, json};
 
-use super::bindings::SECRET;
-use super::{APPLIED_CODE, APPLIED_SECRETS, sorted_texts};
+use super::applied::Applied;
+use super::bindings::{is_secret, writable};
+use super::{APPLIED_CODE, APPLIED_SECRETS, migrations, overlay, settings, sorted_texts, without};
 use crate::Resource;
 use crate::hooks::json_field::{items, present, text};
-use crate::upload::{Change, HIDDEN, Upload};
+use crate::upload::{Change, Existing, HIDDEN, Upload};
 
-/// The binding types that no spec can restore if an upload drops them.
-pub(super) const INHERITED: [&str; 3] = [SECRET, "secret_key", "assets"];
-
-/// The settings that an upload resets unless it repeats them.
-const PRESERVED: [&str; 5] = ["observability", "logpush", "tail_consumers", "tags", "limits"];
-
-/// The fields that define a binding. Cloudflare adds others, such as a service's environment.
-const BINDING_FIELDS: [&str; 11] = [
-    "name",
-    "type",
-    "text",
-    "json",
-    "namespace_id",
-    "database_id",
-    "queue_name",
-    "bucket_name",
-    "jurisdiction",
-    "service",
-    "entrypoint",
-];
+/// The members of a binding that are its value, or whose absence selects a target. Only the spec decides them.
+const NEVER_KEPT: [&str; 5] = ["text", "json", "jurisdiction", "entrypoint", "script_name"];
 
 /// Shown in place of code or secrets that kflare did not upload, and therefore cannot compare.
 const UNKNOWN: &str = "(uploaded outside kflare)";
 
-pub(super) fn replace(
-    upload: &mut Upload,
-    resource: &Resource,
-    wire: &Value,
-    settings: &Value,
-) -> Vec<Change> {
-    let wanted = items(&upload.metadata, "bindings");
-    let is_foreign = |binding: &&Value| {
-        let name = text(binding, "name");
-        INHERITED.contains(&text(binding, "type"))
-            && !wanted.iter().any(|own| text(own, "name") == name)
-            && resource.status[APPLIED_SECRETS].get(name).is_none()
-    };
-    let (foreign, managed): (Vec<&Value>, Vec<&Value>) =
-        items(settings, "bindings").iter().partition(is_foreign);
-    let changes = changes(upload, resource, wire, settings, &managed);
-    let inherited = foreign.iter().map(|binding| json!({ "type": "inherit", "name": binding["name"] }));
-    if let Some(bindings) = upload.metadata["bindings"].as_array_mut() {
-        bindings.extend(inherited);
+pub(super) fn replace(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<Change>, String> {
+    let (applied, bound) = (Applied::of(existing), items(existing.settings, "bindings"));
+    let is_named =
+        |live: &Value| items(&upload.metadata, "bindings").iter().any(|it| it["name"] == live["name"]);
+    let (managed, foreign): (Vec<&Value>, Vec<&Value>) =
+        bound.iter().partition(|live| is_named(live) || applied.has_binding(live));
+    ensure_format_fits(upload, existing.wire, &foreign)?;
+    for wanted in upload.metadata["bindings"].as_array_mut().into_iter().flatten() {
+        if let Some(live) = bound.iter().find(|live| has_same_target(live, wanted)) {
+            let mut kept = without(&writable(live), &NEVER_KEPT);
+            applied.remove_dropped(&mut kept, &upload.fields);
+            overlay(&mut kept, wanted);
+            *wanted = kept;
+        }
     }
-    preserve(&mut upload.metadata, wire, settings);
-    changes
+    settings::preserve(upload, existing, &applied)?;
+    let mut changes = changes(upload, existing, &managed);
+    changes.extend(migrations::narrow(&mut upload.metadata, existing.wire)?);
+    if changes.is_empty() {
+        // Only the modification time shows that something changed, such as the value of a secret.
+        changes.push(("deployment", json!(UNKNOWN), json!("(uploaded from the spec)")));
+    }
+    if let Some(bindings) = upload.metadata["bindings"].as_array_mut().filter(|_| !foreign.is_empty()) {
+        bindings.extend(foreign.iter().map(|binding| json!({ "type": "inherit", "name": binding["name"] })));
+        // Otherwise Cloudflare silently drops a binding that it cannot inherit.
+        upload.query = Some(("bindings_inherit", "strict"));
+    }
+    Ok(changes)
+}
+
+/// The strings of a binding say what it binds. The options for one target may be wrong for another.
+fn has_same_target(live: &Value, wanted: &Value) -> bool {
+    let mut strings = wanted.as_object().into_iter().flatten().filter(|(_, value)| value.is_string());
+    live["name"] == wanted["name"] && strings.all(|(name, value)| writable(live)[name] == *value)
+}
+
+/// Fails if the Worker has something that the spec's format cannot have.
+fn ensure_format_fits(upload: &Upload, wire: &Value, foreign: &[&Value]) -> Result<(), String> {
+    let has_code = ["handlers", "named_handlers"].iter().any(|name| !items(wire, name).is_empty());
+    if upload.files.is_empty() && (wire["has_assets"] != true || has_code && wire["has_modules"] != false) {
+        return Err("spec.format is assets, but the Worker has code, which the upload would lose, or no static assets; \
+                    remove spec.format and add the code".to_owned());
+    }
+    let is_file = |it: &&&Value| matches!(text(it, "type"), "wasm_module" | "text_blob" | "data_blob");
+    match foreign.iter().find(is_file).filter(|_| upload.metadata.get("body_part").is_none()) {
+        Some(file) => Err(format!(
+            "the upload would lose the binding {} of the type {}; set spec.format to serviceWorker, or remove the \
+             binding from the Worker",
+            file["name"], file["type"]
+        )),
+        None => Ok(()),
+    }
 }
 
 pub(super) fn leftovers(upload: &Upload, resource: &Resource, settings: Option<&Value>) -> Vec<String> {
@@ -64,28 +77,8 @@ pub(super) fn leftovers(upload: &Upload, resource: &Resource, settings: Option<&
     omitted.filter(|name| settings.is_none_or(|settings| has(settings, name))).cloned().collect()
 }
 
-fn preserve(metadata: &mut Value, wire: &Value, settings: &Value) {
-    let is_set = |value: &&Value| ![json!(false), json!([]), json!({})].contains(value);
-    for name in PRESERVED {
-        if let (None, Some(value)) = (metadata.get(name), present(settings, name).filter(is_set)) {
-            metadata[name] = value.clone();
-        }
-    }
-    if settings["placement"]["mode"] == "smart" {
-        metadata["placement"] = json!({ "mode": "smart" });
-    }
-    if wire["has_assets"] == true {
-        metadata["keep_assets"] = json!(true);
-    }
-}
-
-fn changes(
-    upload: &Upload,
-    resource: &Resource,
-    wire: &Value,
-    settings: &Value,
-    bound: &[&Value],
-) -> Vec<Change> {
+fn changes(upload: &Upload, existing: &Existing<'_>, bound: &[&Value]) -> Vec<Change> {
+    let Existing { resource, wire, settings, .. } = *existing;
     let (metadata, status) = (&upload.metadata, &resource.status);
     let is_own_code = wire["etag"] == status["cloudflareMetadata"]["etag"];
     let code = match present(status, APPLIED_CODE).filter(|_| is_own_code) {
@@ -106,10 +99,6 @@ fn changes(
         changes.push(("observability", observability(&settings["observability"]), observability(wanted)));
     }
     changes.retain(|(_, from, to)| from != to);
-    if changes.is_empty() {
-        // Only the modification time shows that something changed, such as the value of a secret.
-        changes.push(("deployment", json!(UNKNOWN), json!("(uploaded from the spec)")));
-    }
     changes
 }
 
@@ -147,14 +136,11 @@ fn binding_changes(upload: &Upload, resource: &Resource, bound: &[&Value]) -> (V
     (only(&old, &new), only(&new, &old))
 }
 
-/// Reduces a binding to the fields that define it.
-fn shown(binding: &Value, is_secret: bool) -> Value {
-    let fields =
-        BINDING_FIELDS.iter().filter_map(|name| Some(((*name).to_owned(), present(binding, name)?.clone())));
-    let mut shown: Map<String, Value> = fields.collect();
-    if is_secret || binding["type"] == SECRET {
-        shown.remove("json");
-        shown.insert("text".to_owned(), json!(HIDDEN));
+fn shown(binding: &Value, is_hidden: bool) -> Value {
+    let mut shown = writable(binding);
+    if is_hidden || is_secret(binding) {
+        shown = without(&shown, &["json", "key_base64", "key_jwk"]);
+        shown["text"] = json!(HIDDEN);
     }
-    Value::Object(shown)
+    shown
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::HOOKS;
 use crate::Resource;
 use crate::table::{Parents, Source};
-use crate::upload::{Data, Inputs, Upload};
+use crate::upload::{Change, Data, Existing, Inputs, Upload};
 
 fn data(uid: &str, entries: &[(&str, &[u8])]) -> Arc<Data> {
     let entries = entries.iter().map(|(key, value)| ((*key).to_owned(), Arc::from(*value))).collect();
@@ -22,6 +22,22 @@ fn upload_with(bindings: &[Value], uid: &str, value: &[u8]) -> Upload {
     let inputs = Inputs::from([((Source::Secret, "keys".to_owned()), data(uid, &[("a", value)]))]);
     let spec = json!({ "script": "export default {}", "bindings": bindings });
     (HOOKS.upload)(&spec, &Parents::new(), &inputs).unwrap()
+}
+
+fn replace(
+    upload: &mut Upload,
+    resource: &Resource,
+    wire: &Value,
+    settings: &Value,
+) -> Result<Vec<Change>, String> {
+    (HOOKS.replace)(
+        upload,
+        &Existing { resource, is_unmodified: false, wire, settings, version: &Value::Null },
+    )
+}
+
+fn upload_of(spec: &Value) -> Upload {
+    (HOOKS.upload)(spec, &Parents::new(), &Inputs::new()).unwrap()
 }
 
 #[test]
@@ -65,7 +81,7 @@ fn a_replacement_drops_only_the_secrets_that_kflare_uploaded() {
     let bound = ["A", "B", "C"].map(|name| json!({ "type": "secret_text", "name": name }));
     let settings = json!({ "bindings": bound, "logpush": true, "tags": [] });
     let mut upload = upload_with(&[secret("A")], "u", b"value");
-    let changes = (HOOKS.replace)(&mut upload, &resource, &json!({ "has_assets": true }), &settings);
+    let changes = replace(&mut upload, &resource, &json!({ "has_assets": true }), &settings).unwrap();
     let hidden = |name| json!({ "type": "secret_text", "name": name, "text": "(hidden)" });
     assert_eq!(changes, [("bindings", json!([hidden("B")]), json!([]))]);
     let bindings = json!([hidden("A"), { "type": "inherit", "name": "C" }]);
@@ -78,8 +94,86 @@ fn a_replacement_drops_only_the_secrets_that_kflare_uploaded() {
 fn a_variable_that_becomes_a_secret_is_not_shown() {
     let bound = ["A", "OLD"].map(|name| json!({ "type": "plain_text", "name": name, "text": "hunter2" }));
     let mut upload = upload_with(&[secret("A")], "u", b"hunter2");
-    let changes =
-        (HOOKS.replace)(&mut upload, &Resource::default(), &json!({}), &json!({ "bindings": bound }));
+    let changes = replace(&mut upload, &Resource::default(), &json!({}), &json!({ "bindings": bound }));
     let shown = format!("{changes:?}");
     assert!(shown.contains("OLD") && !shown.contains("hunter2"), "{shown}");
+}
+
+#[test]
+fn unknown_settings_and_bindings_are_kept_and_read_only_members_are_not_sent() {
+    let settings = json!({
+        "future": { "on": false },
+        "usage_model": "bundled",
+        "placement": { "mode": "smart", "status": "SUCCESS", "last_analyzed_at": "2026-01-01T00:00:00Z" },
+        "annotations": { "workers/tag": "v7", "workers/triggered_by": "upload" },
+        "observability": { "enabled": false, "traces": { "enabled": true, "propagation_policy": null } },
+        "exports_reconciliation": { "created": ["A"] },
+        "migrations": { "deleted_classes": ["A"] },
+        "bindings": [
+            { "name": "DB", "type": "d1", "id": "1", "database_id": "1" },
+            { "name": "S", "type": "service", "service": "old", "props": { "role": "admin" } },
+            { "name": "X", "type": "future" },
+        ],
+    });
+    let class = json!({ "type": "durable-object", "storage": "sqlite" });
+    let wire = json!({ "exports": { "A": class, "B": { "type": "durable-object", "state": "renamed" } } });
+    let bindings =
+        json!([{ "name": "DB", "d1DatabaseID": "1" }, { "name": "S", "service": { "name": "new" } }]);
+    let mut upload = upload_of(&json!({ "bindings": bindings }));
+    replace(&mut upload, &Resource::default(), &wire, &settings).unwrap();
+    let expected = json!({
+        "main_module": "worker.js",
+        "future": { "on": false },
+        "usage_model": "bundled",
+        "placement": { "mode": "smart" },
+        "annotations": { "workers/tag": "v7" },
+        "observability": { "enabled": false, "traces": { "enabled": true } },
+        "exports": { "A": class },
+        "bindings": [
+            { "name": "DB", "type": "d1", "database_id": "1" },
+            { "name": "S", "type": "service", "service": "new" },
+            { "name": "X", "type": "inherit" },
+        ],
+    });
+    assert_eq!((upload.metadata, upload.query), (expected, Some(("bindings_inherit", "strict"))));
+}
+
+#[test]
+fn what_cannot_be_kept_is_refused_by_name() {
+    for (spec, settings, name) in [
+        (json!({}), json!({ "placement": { "mode": "targeted", "target": [7] } }), "placement"),
+        (json!({}), json!({ "bindings": [{ "name": "WASM", "type": "wasm_module" }] }), "WASM"),
+        (json!({ "format": "assets" }), json!({}), "has code"),
+    ] {
+        let wire = json!({ "has_assets": true, "handlers": ["fetch"] });
+        let refusal = replace(&mut upload_of(&spec), &Resource::default(), &wire, &settings).unwrap_err();
+        assert!(refusal.contains(name), "{refusal}");
+    }
+}
+
+#[test]
+fn a_raw_binding_takes_its_secret_only_from_a_secret() {
+    for raw in [
+        json!({ "type": "secret_text", "text": "hunter2" }),
+        json!({ "type": "secret_key", "key_jwk": { "k": "hunter2" } }),
+        json!({ "type": "inherit", "old_name": "KEY" }),
+        json!({}),
+    ] {
+        let spec = json!({ "bindings": [{ "name": "A", "raw": raw }] });
+        let error = (HOOKS.upload)(&spec, &Parents::new(), &Inputs::new()).unwrap_err();
+        assert!(error.field == "bindings[0].raw" && !error.problem.contains("hunter2"), "{error}");
+    }
+    let mut key = secret("A");
+    key["raw"] = json!({ "type": "secret_key", "format": "raw" });
+    let upload = upload_with(&[key], "u", b"hunter2");
+    assert_eq!(upload.secrets, [("/bindings/0/key_base64".to_owned(), "hunter2".to_owned())]);
+    assert!(!upload.metadata.to_string().contains("hunter2"));
+}
+
+#[test]
+fn only_a_numeric_weekday_gets_a_warning() {
+    for (day, warns) in [("1-5", true), ("MON,6L", true), ("0", true), ("MON#2", false), ("*/2", false)] {
+        let remark = (HOOKS.remark)(&json!({ "crons": [format!("0 9 1 * {day}")] }));
+        assert_eq!(remark.is_some_and(|it| it.contains("Sunday")), warns, "{day}");
+    }
 }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cf_api::budget::sustainable_drift;
-use kinds::table::{Field, Grouping, Paging};
+use kinds::table::{Field, Grouping};
 use kinds::{Key, Kind, Reason, Resource};
 use plan::model::snapshot::Lookup;
 use plan::{CredId, Event, MemberId, UnitKey};
@@ -172,14 +172,14 @@ fn costs(state: &State) -> BTreeMap<CredId, Cost> {
 
 /// Returns the number of requests that a member needs for the fields that a list does not show.
 fn own_reads(cache: &Cache, kind: &Kind, member: &MemberId) -> u64 {
-    let unlisted = || kind.fields.iter().filter(|field| !field.listed || field.is_separate_set());
+    let unlisted = || kind.fields.iter().filter(|field| !field.listed || field.separate_call().is_some());
     let Some(Lookup::Found(resource)) = unlisted().next().map(|_| cache.get(kind.name, &member.key)) else {
         return 0;
     };
     let requests = |field: &Field| {
         let entries = resource.spec.get(field.name)?.as_array().map_or(0, Vec::len);
-        let page_size = field.own_call.and_then(|call| call.read?.page_size);
-        Some(page_size.map_or(1, |size| Paging::Cursor(size).requests(entries)) as u64)
+        let paging = field.own_call.and_then(|call| call.read?.paging);
+        Some(paging.map_or(1, |paging| paging.requests(entries)) as u64)
     };
     unlisted().filter_map(requests).sum()
 }

@@ -160,7 +160,11 @@ fn named_ids(member: &Member) -> impl Iterator<Item = &str> {
     let label = kind.identity.label.and_then(|label| object.label(label));
     let status = object.status_str(kind.identity.status);
     let adopted = object.annotation(names::ADOPT_ID);
-    [kind.external_id(object), kind.name_id(object), label, status, adopted].into_iter().flatten()
+    let sources = (kind.hooks.takes_from)(&object.spec, &Value::Null);
+    [kind.external_id(object), kind.name_id(object), label, status, adopted]
+        .into_iter()
+        .flatten()
+        .chain(sources)
 }
 
 /// Adds the claims on the objects in a response. A resource in another namespace may have claimed one, through a second

@@ -60,8 +60,8 @@ struct Inner {
     objects: BTreeMap<Collection, BTreeMap<String, Option<Value>>>,
     /// The created objects whose ID is their name instead of a placeholder.
     named: BTreeSet<(Collection, String)>,
-    /// Written separate lists by request path.
-    documents: BTreeMap<String, Value>,
+    /// Written separate fields, by member and path template.
+    documents: BTreeMap<(MemberId, &'static str), Value>,
     /// Written entry points and the order of their rules. JSON null means that the entry point was deleted.
     phases: BTreeMap<UnitKey, (Value, PhaseOrder)>,
     secrets: BTreeMap<Key, Resource>,
@@ -107,11 +107,11 @@ impl Overlay {
                 .find(|part| is_placeholder_id(part))
                 .map(|id| ReadResponse::One(Value::String(id.replace('~', "-")))),
             ReadTarget::EntryPoint => is_new.then(absent),
-            // The separate lists of a new object are empty.
-            ReadTarget::Detail(_) => {
+            ReadTarget::Detail(path) => {
                 let is_new = || read.request.path.split('/').any(|part| inner.is_made(place, part));
-                let written = inner.documents.get(&read.request.path).cloned();
-                written.or_else(|| is_new().then(|| json!([]))).map(ReadResponse::One)
+                let written = inner.documents.get(&(read.members.first()?.clone(), path)).cloned();
+                let initial = || plan::shape::initial_detail(kinds::kind(place.0)?, path);
+                written.or_else(|| is_new().then(|| initial().unwrap_or_default())).map(ReadResponse::One)
             }
             // Each parent has exactly one, stored under the parent's ID.
             ReadTarget::Item | ReadTarget::Recorded | ReadTarget::ToAdopt | ReadTarget::Lookup
@@ -196,6 +196,7 @@ impl Overlay {
         let outcome = predict::predict(act, snapshot);
         let mut inner = self.lock();
         inner.note_losses(snapshot, act);
+        inner.note_settings(snapshot, act);
         inner.acts.push((snapshot.unit.clone(), act.clone()));
         match (&act.request, &outcome) {
             (Request::Kubernetes(patch), Outcome::Done(Reply::Kubernetes(object))) => match patch.target {
@@ -212,12 +213,18 @@ impl Overlay {
             {
                 inner.write_entry_point(snapshot, result);
             }
-            (Request::Cloudflare { call, .. }, Outcome::Done(Reply::Cloudflare(result))) => {
-                match act.parts.as_slice() {
-                    [_] if call.body.as_ref().is_some_and(Value::is_array) => {
-                        inner.documents.insert(call.path.clone(), call.body.clone().unwrap_or_default());
+            (Request::Cloudflare { .. }, Outcome::Done(Reply::Cloudflare(result))) => {
+                for part in &act.parts {
+                    match snapshot
+                        .members
+                        .get(&part.member)
+                        .and_then(|it| plan::shape::detail_after(it, part))
+                    {
+                        Some((path, detail)) => {
+                            drop(inner.documents.insert((part.member.clone(), path), detail))
+                        }
+                        None => inner.write(snapshot, part, result),
                     }
-                    parts => parts.iter().for_each(|part| inner.write(snapshot, part, result)),
                 }
             }
             (Request::Cloudflare { .. }, Outcome::Done(Reply::Batch(results))) => {

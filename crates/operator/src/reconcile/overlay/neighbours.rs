@@ -21,6 +21,8 @@ pub(super) struct Neighbours {
     /// The simulated creates of each collection, in order.
     creates: BTreeMap<Collection, Vec<Create>>,
     lost: BTreeMap<MemberId, Losses>,
+    /// The settings of each written Worker by its path, or `None` once it is deleted.
+    settings: BTreeMap<String, Option<Value>>,
 }
 
 #[derive(Debug)]
@@ -71,23 +73,39 @@ impl Overlay {
 }
 
 impl Inner {
-    /// Remembers what is lost with the objects that an act deletes.
+    /// Remembers what is lost with the objects that an act deletes or updates.
     pub(super) fn note_losses(&mut self, snapshot: &Snapshot, act: &Act) {
-        let deletes = act.parts.iter().filter(|part| matches!(part.write, Write::Delete(_)));
-        let members = deletes.filter_map(|part| snapshot.members.get_key_value(&part.member));
-        let lost = members.map(|(id, member)| (id.clone(), plan::shape::losses(snapshot, member)));
+        let lost = act.parts.iter().filter_map(|part| {
+            let member = snapshot.members.get(&part.member)?;
+            let losses = match &part.write {
+                Write::Delete(_) => plan::shape::losses(snapshot, member),
+                Write::Update(_, body) => Losses::of_update(member.kind, body),
+                _ => return None,
+            };
+            Some((part.member.clone(), losses))
+        });
         self.neighbours.lost.extend(lost.filter(|(_, losses)| *losses != Losses::default()));
     }
 
-    /// Answers the read of the settings of a Worker that the plan has uploaded or deleted.
+    /// Remembers the settings of a Worker that an act uploads or deletes.
+    pub(super) fn note_settings(&mut self, snapshot: &Snapshot, act: &Act) {
+        let (Request::Cloudflare { call, .. }, [part]) = (&act.request, act.parts.as_slice()) else { return };
+        let Some(member) = snapshot.members.get(&part.member) else { return };
+        let Some(routes) = member.kind.content_routes() else { return };
+        let before = member.details.get(routes.settings).and_then(|it| it.seen()?["bindings"].as_array());
+        let mut settings = call.body.clone();
+        let bindings = settings.as_mut().and_then(|it| it.get_mut("bindings")?.as_array_mut());
+        for binding in bindings.into_iter().flatten().filter(|it| it["type"] == "inherit") {
+            let inherited = before.into_iter().flatten().find(|it| it["name"] == binding["name"]);
+            *binding = inherited.cloned().unwrap_or_default();
+        }
+        self.neighbours.settings.insert(call.path.clone(), settings);
+    }
+
+    /// Answers the read of those settings.
     pub(super) fn written_settings(&self, read: &Read) -> Option<ReadResponse> {
-        let object = read.request.path.strip_suffix("/settings")?;
-        self.acts.iter().rev().find_map(|(_, act)| match &act.request {
-            Request::Cloudflare { call, .. } if call.path == object => {
-                Some(call.body.clone().map_or_else(absent, ReadResponse::One))
-            }
-            _ => None,
-        })
+        let settings = self.neighbours.settings.get(read.request.path.strip_suffix("/settings")?)?;
+        Some(settings.clone().map_or_else(absent, ReadResponse::One))
     }
 
     /// Remembers a simulated create of an object that has a hostname.

@@ -42,8 +42,8 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
     lag::record_written_key(&mut snapshot.memory.made, member, part);
     lag::record_applied_fields(&mut snapshot.memory, member, part, true);
     let field = part.why.first().and_then(|diff| member.kind.field(diff.field));
-    let own_list = field.filter(|field| field.is_separate_set()).and_then(|field| field.own_call);
-    let is_upload = member.kind.content_routes().is_some() && own_list.is_none();
+    let separate = field.filter(|field| field.separate_call().is_some());
+    let is_upload = member.kind.content_routes().is_some() && separate.is_none();
     match &part.write {
         Write::Create(_) => match result.pointer(member.kind.identity.wire) {
             Some(_) => {
@@ -64,8 +64,9 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
             if is_upload {
                 upload::written(member, part);
             }
-            if let Some(call) = own_list {
-                sub_resource::written(member, &call, result, now);
+            if let Some(field) = separate {
+                sub_resource::written(member, field, part, result, now);
+                upload::field_written(member, field);
                 snapshot.memory.operating =
                     member.progress.update.operation.as_ref().map(|_| part.member.clone());
                 return;

@@ -7,7 +7,7 @@ use kinds::table::Shape;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use super::losses;
+use super::{entries, losses};
 use crate::model::access;
 use crate::model::api_error::hold_from_fault;
 use crate::model::context::{self, Context};
@@ -188,6 +188,9 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
         return Ok(release(member));
     }
     if let Some(step) = losses::ensure_nothing_else_is_lost(task)? {
+        return Ok(step);
+    }
+    if let Some(step) = entries::removal(member, context, external, None)? {
         return Ok(step);
     }
     if member.kind.routes.absent_is_forbidden && member.object.annotation(names::DELETING) != Some(external) {

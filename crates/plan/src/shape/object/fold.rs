@@ -46,7 +46,9 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
             member.to_adopt = item_seen(member, member.object.annotation(names::ADOPT_ID), &answer, began);
         }),
         ReadTarget::Detail(path) => {
-            each(snapshot, read, |member| drop(member.details.insert(path, detail_seen(&answer, began))));
+            each(snapshot, read, |member| {
+                drop(member.details.insert(path, own_detail(member, &answer, began)))
+            });
             sub_resource::end_turn(snapshot);
         }
         ReadTarget::Verify => each(snapshot, read, |member| {
@@ -71,6 +73,22 @@ fn each(snapshot: &mut Snapshot, read: &Read, change: impl Fn(&mut Member)) {
         if let Some(member) = snapshot.members.get_mut(id) {
             change(member);
         }
+    }
+}
+
+fn own_detail(member: &Member, answer: &ReadResponse, began: Timestamp) -> Observed<Value> {
+    let (kind, external) = (member.kind, member.external_id().unwrap_or_default());
+    match answer {
+        ReadResponse::Many { items, .. } => Observed::Seen(
+            items.iter().flat_map(|item| (kind.hooks.entries)(item, external)).collect(),
+            began,
+        ),
+        ReadResponse::Failed(ReadFault::Api(error))
+            if kind.content_routes().is_some_and(|route| error.has_code(route.no_version)) =>
+        {
+            Observed::Seen(Value::Null, began)
+        }
+        _ => detail_seen(answer, began),
     }
 }
 

@@ -32,6 +32,12 @@ pub struct Lost {
     pub id: String,
 }
 
+impl Lost {
+    fn part((kind, name): (&'static str, String)) -> Self {
+        Self { kind, id: name.clone(), name }
+    }
+}
+
 /// What the deletion of one object affects.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Losses {
@@ -43,6 +49,14 @@ pub struct Losses {
     pub unread: Vec<(&'static str, ReadFault)>,
     /// The reads that must be made before the result is complete.
     pub(crate) pending: Vec<(Request, Option<Paging>)>,
+}
+
+impl Losses {
+    /// Returns the data that an update with this body destroys.
+    #[must_use]
+    pub fn of_update(kind: &Kind, body: &Value) -> Self {
+        Self { objects: (kind.hooks.destroys)(body).into_iter().map(Lost::part).collect(), ..Self::default() }
+    }
 }
 
 /// Collects the losses from the responses that have arrived.
@@ -135,13 +149,10 @@ impl Search<'_> {
         for (attached, object) in (kind.hooks.attached)(live) {
             kinds::kind(attached).into_iter().for_each(|attached| self.add(attached, &object));
         }
-        let settings = self.settings(kind, self.external);
-        let parts = (kind.hooks.unmanaged)(resource, settings.as_ref().unwrap_or(live));
-        self.losses.objects.extend(parts.into_iter().map(|(kind, name)| Lost {
-            kind,
-            id: name.clone(),
-            name,
-        }));
+        let mut whole = live.clone();
+        super::predict::replace(&mut whole, &self.settings(kind, self.external).unwrap_or_default());
+        let parts = (kind.hooks.unmanaged)(resource, &whole);
+        self.losses.objects.extend(parts.into_iter().map(Lost::part));
     }
 
     fn add_users(&mut self) {

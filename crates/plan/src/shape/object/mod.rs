@@ -5,6 +5,7 @@ mod adoption;
 mod apply;
 mod create;
 mod delete;
+pub(super) mod entries;
 mod fold;
 mod identical;
 pub(super) mod listing;

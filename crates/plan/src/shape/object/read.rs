@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::adoption::replaces_own;
 use super::listing::filtered;
 use super::rename::is_renaming;
-use super::{delete, identical, losses, sub_resource};
+use super::{delete, entries, identical, losses, sub_resource};
 use crate::model::access;
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
@@ -36,6 +36,8 @@ pub(crate) enum Need {
     Issued(String),
     /// The path template, the value of its `{id}`, and the paging if it is a list.
     Detail(&'static str, String, Option<Paging>),
+    /// A path template whose placeholders are the parent and these two IDs.
+    Nested(&'static str, [String; 2]),
 }
 
 pub(crate) fn reads(snapshot: &Snapshot) -> Vec<Read> {
@@ -101,6 +103,11 @@ fn single_request(
         Need::Detail(path, id, paging) => {
             (ReadTarget::Detail(path), request(Method::Get, path, context, &id)?, paging)
         }
+        Need::Nested(path, [outer, inner]) => (
+            ReadTarget::Detail(path),
+            Request::new(Method::Get, path, &[context.parent, &outer, &inner]).ok()?,
+            None,
+        ),
         Need::Issued(external) => {
             let path = member.kind.issued?.path;
             (ReadTarget::Issued, request(Method::Get, path, context, &external)?, None)
@@ -314,6 +321,10 @@ fn deletion_need(member: &Member) -> Need {
     }
     if let Some(external) = delete::status_id_to_read(member) {
         return Need::Recorded(external.to_owned());
+    }
+    let doomed = member.live.seen().and_then(|_| delete::object_to_delete(member));
+    if let Some(need) = doomed.and_then(|external| entries::need(member, &external)) {
+        return need;
     }
     let searches = CreateIntent::of(&member.object).is_some() || member.progress.delete.hidden.is_some();
     if searches { lookup_if_unread(member) } else { Need::Nothing }

@@ -1,7 +1,7 @@
-//! Handles lists that belong to an object but have their own endpoint, such as the items of an IP list or the cron
+//! Handles fields that belong to an object but have their own endpoint, such as the items of an IP list or the cron
 //! triggers of a Worker.
 //!
-//! Such a list is read separately and merged into the object, so that it is compared like any other field. Its write
+//! Such a field is read separately and merged into the object, so that it is compared like any other field. Its write
 //! may be asynchronous. The operation's ID is then kept in the status and polled. If the ID is lost in a crash, the list
 //! is compared and written again. Cloudflare runs one operation per account, so the members of a unit take turns.
 
@@ -12,22 +12,27 @@ use cf_api::sanitize::one_line;
 use jiff::Timestamp;
 use kinds::Reason;
 use kinds::hooks::put;
-use kinds::table::{Field, Operation, OwnCall, OwnRead, Paging, WhenUnset};
+use kinds::table::{Field, Operation, OwnCall, OwnRead, WhenUnset};
 use serde_json::{Value, json};
 
 use super::read::Need;
-use crate::model::api_error::hold_from_fault;
+use crate::model::act::Part;
+use crate::model::api_error::{hold_from_fault, hold_from_own_read};
 use crate::model::difference::{is_set, remove};
 use crate::model::policy;
 use crate::model::read::unexpected_response;
 use crate::model::snapshot::ReadFault;
 use crate::model::step::{MemberCall, Step};
-use crate::{FieldDiff, Hold, Member, Observed, Snapshot, can_be_id, limits};
+use crate::{FieldDiff, Hold, Member, Observed, Snapshot, Write, can_be_id, limits};
 
-/// Returns the separate lists that the member's spec manages.
-fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, OwnRead)> {
-    let fields = member.kind.fields.iter();
-    let fields = fields.filter(|field| field.unset != WhenUnset::Kept || is_set(&member.object, field.name));
+/// Returns the separate fields that the member's spec manages, or has dropped and must clear.
+pub(super) fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, OwnRead)> {
+    let fields = member.kind.fields.iter().filter(|field| match field.unset {
+        _ if field.own_call.is_none() => false,
+        _ if is_set(&member.object, field.name) => true,
+        WhenUnset::Unmanaged { .. } => member.object.applied_fields().contains(field.name),
+        unset => unset != WhenUnset::Kept,
+    });
     fields.filter_map(|field| Some((field, field.own_call?, field.own_call?.read?)))
 }
 
@@ -35,52 +40,84 @@ fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, Ow
 pub(crate) fn need(member: &Member, external: &str) -> Option<Need> {
     let (_, call, read) =
         managed(member).find(|(_, call, _)| *member.detail(call.path) == Observed::Unread)?;
-    Some(Need::Detail(call.path, external.to_owned(), read.page_size.map(Paging::Cursor)))
+    Some(Need::Detail(call.path, external.to_owned(), read.paging))
 }
 
 /// Returns the object with its separate lists, or `None` if one of them must be read first.
 pub(crate) fn merged<'l>(member: &Member, live: &'l Value) -> Result<Option<Cow<'l, Value>>, Hold> {
     let mut live = Cow::Borrowed(live);
     for (field, call, read) in managed(member) {
-        let failed = |fault| hold_from_fault(member, fault, &format!("read the {}", field.name));
-        let list = match member.detail(call.path) {
+        let value = match member.detail(call.path) {
             Observed::Unread => return Ok(None),
-            Observed::Failed(fault) => return Err(failed(fault)),
+            Observed::Failed(fault) => return Err(hold_from_own_read(member, fault, field)),
             Observed::Absent(_) => {
                 let message =
                     format!("Cloudflare did not find the {}; the object may be new or deleted", field.name);
                 return Err(Hold::new(Reason::APIError, message));
             }
-            Observed::Seen(result, _) => list_in(result, &read),
+            Observed::Seen(result, _) => value_in(result, field),
         };
-        let list = list.ok_or_else(|| hold_from_fault(member, &unexpected_response(), "read a list"))?;
-        if let Some(count) = read.count {
+        let value = value.ok_or_else(|| hold_from_own_read(member, &unexpected_response(), field))?;
+        if let Some((count, list)) = read.count.zip(value.as_array()) {
             put(live.to_mut(), count, json!(list.len()));
         }
-        put(live.to_mut(), field.wire, json!(list));
+        put(live.to_mut(), field.wire, value.clone());
     }
     Ok(Some(live))
 }
 
 /// Records that a new object's lists are empty, which saves reading them.
 pub(crate) fn created(member: &mut Member, now: Timestamp) {
-    let paths: Vec<&'static str> = managed(member).map(|(_, call, _)| call.path).collect();
+    let lists = managed(member).filter(|(field, ..)| field.is_separate_set());
+    let paths: Vec<&'static str> = lists.map(|(_, call, _)| call.path).collect();
     member.details.extend(paths.into_iter().map(|path| (path, Observed::Seen(json!([]), now))));
 }
 
-/// Applies the response to the write of a list. It has an operation's ID or the new list; otherwise the list is read.
-pub(crate) fn written(member: &mut Member, call: &OwnCall, result: Value, now: Timestamp) {
+/// Predicts the response of a separate field's endpoint for a new object.
+#[must_use]
+pub fn initial_detail(kind: &kinds::Kind, path: &str) -> Option<Value> {
+    let call = kind.fields.iter().filter_map(Field::separate_call).find(|call| call.path == path)?;
+    let mut detail = Value::Null;
+    put(&mut detail, call.read?.at, serde_json::from_str(call.initial).ok()?);
+    Some(detail)
+}
+
+/// For the write of a separate field, returns the path template of its read, and predicts the response afterwards.
+#[must_use]
+pub fn detail_after(member: &Member, part: &Part) -> Option<(&'static str, Value)> {
+    let (Write::Update(_, body), [diff]) = (&part.write, part.why.as_slice()) else { return None };
+    let field = member.kind.field(diff.field)?;
+    let call = field.separate_call()?;
+    if call.entries.is_none() {
+        return Some((call.path, body.clone()));
+    }
+    let before = value_in(member.detail(call.path).seen()?, field)?.as_array()?;
+    let others = before.iter().filter(|entry| **entry != diff.from[0]);
+    Some((call.path, others.chain(diff.to.get(0)).cloned().collect()))
+}
+
+/// Applies the response to the write of a field. It has an operation's ID or the new value; otherwise the field is read.
+pub(crate) fn written(member: &mut Member, field: &Field, part: &Part, mut result: Value, now: Timestamp) {
+    let Some(call) = field.own_call else { return };
+    if call.entries.is_some() {
+        result = detail_after(member, part).map(|(_, list)| list).unwrap_or_default();
+        // Other entries may still differ.
+        if member.detail(call.path).seen() != Some(&result) {
+            member.progress.update.fields.remove(field.name);
+        }
+    }
     if let Some(id) = result["operation_id"].as_str().filter(|id| call.operation.is_some() && can_be_id(id)) {
         member.progress.update.operation = Some(id.to_owned());
-    } else if call.read.is_some_and(|read| list_in(&result, &read).is_some()) {
+    } else if value_in(&result, field).is_some() {
         member.details.insert(call.path, Observed::Seen(result, now));
     } else {
         member.details.remove(call.path);
     }
 }
 
-fn list_in<'r>(result: &'r Value, read: &OwnRead) -> Option<&'r Vec<Value>> {
-    result.as_array().or_else(|| result.pointer(read.at)?.as_array())
+fn value_in<'r>(result: &'r Value, field: &Field) -> Option<&'r Value> {
+    let value = if result.is_array() { result } else { result.pointer(field.own_call?.read?.at)? };
+    (!value.is_null() && value.is_array() == field.is_separate_set()).then_some(value)
 }
 
 /// Returns the kind's asynchronous write and its field.

@@ -4,10 +4,10 @@
 use cf_api::request::Method;
 use kinds::Reason;
 use kinds::hooks::put;
-use kinds::table::{OwnCall, Sent, Update};
+use kinds::table::{OwnCall, OwnMethod, Sent, Update};
 use serde_json::{Value, json};
 
-use super::sub_resource;
+use super::{entries, sub_resource};
 use crate::model::difference::{
     differences, ensure_update_applied, remove, replacement_body, request_body, update_body,
 };
@@ -24,6 +24,14 @@ use crate::{FieldDiff, Hold, Member, Write};
 pub(crate) fn is_posted(member: &Member, route: &OwnCall, diff: &FieldDiff) -> bool {
     let is_first = serde_json::from_str::<Value>(route.initial).is_ok_and(|initial| initial == diff.from);
     route.first_by_post && is_first != member.progress.update.wrong_method.is_some()
+}
+
+pub(super) const fn method_of(route: &OwnCall) -> Method {
+    match route.method {
+        OwnMethod::Put => Method::Put,
+        OwnMethod::Post => Method::Post,
+        OwnMethod::Patch => Method::Patch,
+    }
 }
 
 /// Compares an object that the member owns with its spec, and plans the writes that remove the differences.
@@ -85,12 +93,16 @@ fn updates(
 /// Plans the request for a field that has its own endpoint.
 fn separately(task: &ApplyTask<'_>, external: &str, route: OwnCall, diff: FieldDiff) -> Option<Planned> {
     let ApplyTask { member, context, desired, .. } = *task;
+    if route.entries.is_some() {
+        return entries::next(member, context, external, &diff);
+    }
     // The difference of a set holds only some of its entries.
     let set = member.kind.field(diff.field).filter(|field| field.is_separate_set());
     let value = set.map_or(Some(&diff.to), |field| desired.canonical.pointer(field.wire))?;
-    let mut body = json!({});
+    // The endpoint's other settings are repeated, so that they are not reset.
+    let mut body = member.detail(route.path).seen().filter(|_| set.is_none()).cloned().unwrap_or_default();
     put(&mut body, route.body, value.clone());
-    let method = if is_posted(member, &route, &diff) { Method::Post } else { Method::Put };
+    let method = if is_posted(member, &route, &diff) { Method::Post } else { method_of(&route) };
     let call = request(method, route.path, context, external)?.body(body.clone());
     let write = Write::Update(external.to_owned(), body);
     Some(Planned { write, call, batchable: false, why: vec![diff], proof: proof_of(member, external) })

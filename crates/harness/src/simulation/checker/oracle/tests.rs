@@ -95,6 +95,11 @@ fn every_oracle_accepts_a_resource_that_is_in_sync() {
 fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
     let (code, secret) =
         (format!("apply {}", config_map("default", 1)), format!("apply {}", secret("default", 1)));
+    let dropped = r#"patch workerscript/it {"spec": {"bindings": [{"name": "KEY", "secretKeyRef": {"name": "worker", "key": "key"}}]}}
+        start
+        settle
+        crash
+        cf set worker api vars.KV=left"#;
     for (line, kind, lie) in [
         (
             r#"cf set tunnel edge {"config": {"ingress": [{"service": "http_status:404"}]}}"#,
@@ -111,7 +116,7 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         (r#"cf set list office {"items": [{"ip": "2001:db8::1"}]}"#, "IPList", "items"),
         (&code, "WorkerScript", "code"),
         (&secret, "WorkerScript", "binding KEY.text"),
-        ("cf set worker api vars.MORE=x", "WorkerScript", "still has the binding"),
+        (dropped, "WorkerScript", "still has the binding"),
         ("cf set worker api schedules=[]", "WorkerScript", "crons"),
     ] {
         let (lies, start) = (found(line, ready::lies), format!("{kind} default/it is Ready"));

@@ -115,19 +115,36 @@ fn matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     bindings_match(subject, live)?;
     let set =
         |of, pointer| json!(items(of, pointer).iter().filter_map(Value::as_str).collect::<BTreeSet<_>>());
-    same("compatibilityDate", &live["compatibility_date"], &spec["compatibilityDate"])?;
-    same("set of flags", &set(live, "/compatibility_flags"), &set(spec, "/compatibilityFlags"))?;
+    // What someone else has set stays while the spec does not name it.
+    let is_managed = |field: &str| !spec[field].is_null() || was_applied(subject, field);
+    if is_managed("compatibilityDate")
+        && !(spec["compatibilityDate"].is_null() && live["compatibility_date"] == "2024-01-01")
+    {
+        same("compatibilityDate", &live["compatibility_date"], &spec["compatibilityDate"])?;
+    }
+    if is_managed("compatibilityFlags") {
+        same("set of flags", &set(live, "/compatibility_flags"), &set(spec, "/compatibilityFlags"))?;
+    }
+    if let Some(wanted) = path(spec, "/workersDev") {
+        same("workersDev", &live["subdomain"]["enabled"], wanted)?;
+    }
     if path(spec, "/crons").is_some() {
         same("set of crons", &set(live, "/schedules"), &set(spec, "/crons"))?;
     }
     let Some(wanted) = path(spec, "/observability") else { return Ok(()) };
     let percent = live["observability"]["head_sampling_rate"].as_f64().map(|rate| (rate * 100.0).round());
     same("observability", &live["observability"]["enabled"], &wanted["enabled"])?;
+    if wanted["samplingPercent"].is_null() && !was_applied(subject, "observability/samplingPercent") {
+        return Ok(());
+    }
     same("sampling rate", &json!(percent), &json!(wanted["samplingPercent"].as_f64().unwrap_or(100.0)))
 }
 
 fn code_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     let spec = &subject.object["spec"];
+    if spec["format"] == "assets" {
+        return same("has_assets", &live["has_assets"], &json!(true));
+    }
     let entry = text(live, if spec["format"] == "serviceWorker" { "/body_part" } else { "/main_module" });
     let content = |name: &str| {
         let module = &live["modules"][name];
@@ -175,15 +192,26 @@ fn bindings_match(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
         .map_or(Ok(()), |found| Err(format!("it still has the binding {}", found["name"])))
 }
 
-/// A secret outside the spec stays, unless this resource uploaded its value and recorded that in its status.
-fn may_stay(subject: &Subject<'_>, binding: &Value) -> bool {
+/// Whether a status that only kflare wrote has ever recorded something.
+fn was_recorded(subject: &Subject<'_>, records: impl Fn(&Value) -> bool) -> bool {
     let life = subject.facts.lives.get(text(subject.object, "/metadata/uid"));
-    let was_recorded = life.is_some_and(|life| {
-        let mut statuses = life.versions.iter().map(|version| &version.object["status"]);
-        !life.was_tampered_with()
-            && statuses.any(|status| !status["appliedSecrets"][text(binding, "/name")].is_null())
-    });
-    binding["type"] == "secret_text" && !(was_recorded && text(binding, "/text").contains(SECRET_MARKER))
+    life.is_some_and(|life| {
+        !life.was_tampered_with() && life.versions.iter().any(|it| records(&it.object["status"]))
+    })
+}
+
+fn was_applied(subject: &Subject<'_>, field: &str) -> bool {
+    was_recorded(subject, |status| items(status, "/appliedFields").contains(&json!(field)))
+}
+
+/// A binding outside the spec stays, unless this resource uploaded its value and recorded that in its status.
+fn may_stay(subject: &Subject<'_>, binding: &Value) -> bool {
+    let (name, value) = (text(binding, "/name"), text(binding, "/text"));
+    if binding["type"] == "secret_text" {
+        return !(value.contains(SECRET_MARKER)
+            && was_recorded(subject, |it| !it["appliedSecrets"][name].is_null()));
+    }
+    value == "theirs" || !was_applied(subject, &format!("bindings/{name}"))
 }
 
 /// A binding of the spec as Cloudflare stores it, or the reason why it is unknown.
@@ -196,8 +224,14 @@ fn wire(subject: &Subject<'_>, binding: &Value) -> Result<Value, String> {
     let spec = |given: &str, field: &str| binding[given].as_str().or(target["spec"][field].as_str());
     let has =
         |prefix: &str| binding.as_object().into_iter().flatten().any(|(field, _)| field.starts_with(prefix));
-    Ok(if has("plainText") {
+    Ok(if has("raw") {
+        binding["raw"].clone()
+    } else if has("durableObject") {
+        json!({ "type": "durable_object_namespace", "class_name": binding["durableObject"]["className"] })
+    } else if has("plainText") {
         json!({ "type": "plain_text", "text": binding["plainText"] })
+    } else if has("jsonText") {
+        json!({ "type": "json", "json": text(binding, "/jsonText").parse::<Value>().ok() })
     } else if has("json") {
         json!({ "type": "json", "json": binding["json"] })
     } else if has("secretKeyRef") {
