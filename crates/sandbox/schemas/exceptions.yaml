@@ -43,7 +43,7 @@
   source: RFC 7505 and RFC 2782
 - operation: "*/zones*"
   side: answer
-  at: [/result/owner/id, /result/owner/name, /result/*/owner/id, /result/*/owner/name]
+  at: [/result/owner/id, /result/*/owner/id]
   flaw: "null"
   why: A zone of an account has no owner of its own.
   source: Cloudflare's Terraform provider; testing/clients/differences.json
@@ -194,6 +194,52 @@
   flaw: unknown
   why: The SDK left the field out, which the API still answers.
   source: The document, tunnel_config; Cloudflare's Go SDK v0, type TunnelConfiguration
+- operation: "GET */cfd_tunnel/{}/configurations"
+  side: answer
+  at: [/result/config]
+  flaw: "null"
+  why: A new tunnel has no configuration.
+  source: The recordings of chenhunghan/flare-operator
+- operation: "GET */cfd_tunnel/{}/connect*"
+  side: answer
+  at: [/result/ha_status, /result/*/ha_status]
+  flaw: unknown
+  why: The member is not documented.
+  source: The recordings of chenhunghan/flare-operator
+- operation: "*/zones*"
+  side: answer
+  at: [
+    /result/owner/email, /result/*/owner/email, /result/vanity_name_servers_ips, /result/*/vanity_name_servers_ips,
+    ]
+  flaw: unknown
+  why: The members are not documented.
+  source: The recordings of dns-lexicon
+- operation: "*"
+  side: answer
+  at: [
+    /result/legacy_flags, /result/*/legacy_flags, /result/settings/access_approval_expiry,
+    /result/*/settings/access_approval_expiry, /result/settings/api_access_enabled,
+    /result/*/settings/api_access_enabled, /result/settings/default_nameservers, /result/*/settings/default_nameservers,
+    /result/settings/use_account_custom_ns_by_default, /result/*/settings/use_account_custom_ns_by_default,
+    /result/*/account/legacy_flags, /result/*/account/settings/access_approval_expiry,
+    /result/*/account/settings/api_access_enabled, /result/*/account/settings/default_nameservers,
+    /result/*/account/settings/use_account_custom_ns_by_default,
+    ]
+  flaw: unknown
+  why: These members of an account are not documented.
+  source: The recordings of cf-terraforming
+- operation: "GET */queues*"
+  side: answer
+  at: [/errors, /messages]
+  flaw: "null"
+  why: The lists of queues and consumers have null for no errors or messages.
+  source: The recordings of cf-terraforming
+- operation: "GET */versions"
+  side: answer
+  at: [/errors, /messages]
+  flaw: "null"
+  why: The list of versions has null for no errors or messages.
+  source: The recordings of chenhunghan/flare-operator
 
 # The products below are checked against the document alone, because their SDK types are not extracted.
 - operation: "*/storage/kv/namespaces"
@@ -243,7 +289,7 @@
   side: answer
   at: [
     /result/file_size, /result/num_tables, /result/read_replication, /result/running_in_region, /result/jurisdiction,
-    /result/*/jurisdiction,
+    /result/created_in_region, /result/*/jurisdiction, /result/*/file_size, /result/*/num_tables,
     ]
   flaw: unknown
   why: The fields are newer than the document, which also has fewer for a create than for a read.

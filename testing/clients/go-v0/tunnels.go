@@ -101,8 +101,7 @@ func configure(rules ...cloudflare.UnvalidatedIngressRule) (cloudflare.TunnelCon
 }
 
 func tunnelConfigured() {
-	_, err := client.GetTunnelConfiguration(ctx, account, tunnel())
-	refused[*cloudflare.NotFoundError](err, 1055)
+	stage.Equal(stage.Must(client.GetTunnelConfiguration(ctx, account, tunnel())).Version, 0)
 	first := cloudflare.UnvalidatedIngressRule{
 		Hostname:      "www." + stage.Zone,
 		Path:          "/app",
@@ -117,7 +116,7 @@ func tunnelConfigured() {
 		stage.Equal(read, answer)
 		stage.Equal(read.Config.Ingress, []cloudflare.UnvalidatedIngressRule{first, last})
 	}
-	_, err = configure(first)
+	_, err := configure(first)
 	refused[*cloudflare.RequestError](err, 1056)
 }
 

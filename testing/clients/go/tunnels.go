@@ -133,8 +133,7 @@ func tunnelConfigured() {
 	type rule = zero_trust.TunnelCloudflaredConfigurationUpdateParamsConfigIngress
 	type request = zero_trust.TunnelCloudflaredConfigurationUpdateParamsConfigIngressOriginRequest
 	query := zero_trust.TunnelCloudflaredConfigurationGetParams{AccountID: owner}
-	_, err := tunnelsAPI.Configurations.Get(ctx, tunnel(), query)
-	refused(err, 404, 1055)
+	stage.Equal(got(tunnelsAPI.Configurations.Get(ctx, tunnel(), query)).Version, int64(0))
 	first := rule{
 		Hostname:      cloudflare.F("www." + stage.Zone),
 		Path:          cloudflare.F("/app"),
@@ -153,7 +152,7 @@ func tunnelConfigured() {
 		stage.Equal(read.Config.Ingress[0].OriginRequest.NoTLSVerify, true)
 		stage.Equal(read.Config.Ingress[1].Service, "http_status:404")
 	}
-	_, err = configure(first)
+	_, err := configure(first)
 	refused(err, 400, 1056)
 }
 

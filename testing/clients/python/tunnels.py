@@ -93,7 +93,7 @@ def token():
 
 def configured():
     read = lambda: api.configurations.get(tunnel(), account_id=ACCOUNT)
-    refused(read, cloudflare.NotFoundError, 1055)
+    equal(seen(read()).version, 0)
     first = {
         "hostname": f"www.{ZONE}",
         "path": "/app",

@@ -110,6 +110,7 @@ fn each(api: &Cloudflare, name: &str, change: impl Fn(&str) -> Result<(), String
 pub(super) fn switch(switches: &mut Switches, name: &str, value: &str) -> bool {
     let on = value == "on";
     match (name, value) {
+        ("tunnel-unconfigured", "not-found") => switches.tunnel_unconfigured = Unconfigured::NotFound,
         ("tunnel-unconfigured", "version-0") => switches.tunnel_unconfigured = Unconfigured::VersionZero,
         ("tunnel-unconfigured", "version-1") => switches.tunnel_unconfigured = Unconfigured::VersionOne,
         ("tunnel-rules", most) if most.parse::<usize>().is_ok() => switches.tunnel_rules = most.parse().ok(),

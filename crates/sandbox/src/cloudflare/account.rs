@@ -88,7 +88,12 @@ impl Account {
             "settings": {
                 "enforce_twofactor": self.enforce_twofactor,
                 "abuse_contact_email": self.abuse_contact_email,
+                "access_approval_expiry": null,
+                "api_access_enabled": null,
+                "default_nameservers": "cloudflare.standard",
+                "use_account_custom_ns_by_default": false,
             },
+            "legacy_flags": { "enterprise_zone_quota": { "maximum": 0, "current": 0, "available": 0 } },
             "created_on": stamp(self.created_on),
         })
     }

@@ -140,7 +140,8 @@ pub(super) struct PageInfo {
     pub(super) per_page: u64,
     pub(super) count: u64,
     pub(super) total_count: u64,
-    pub(super) total_pages: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) total_pages: Option<u64>,
 }
 
 /// A request that succeeded.
@@ -162,6 +163,8 @@ pub(super) enum Extra {
     Nothing,
     /// The response lacks the rate limit headers that all others have.
     NoRateLimitHeaders,
+    /// `errors` and `messages` are null in place of empty arrays.
+    NullMessages,
     Message {
         code: u32,
         message: &'static str,
@@ -198,6 +201,14 @@ impl Reply {
         }
     }
 
+    /// Some lists do not say how many pages they have.
+    pub(super) fn without_total_pages(mut self) -> Self {
+        if let Self::Result { info: Some(info), .. } = &mut self {
+            info.total_pages = None;
+        }
+        self
+    }
+
     pub(super) fn content_type(&self) -> &'static str {
         match self {
             Self::Result { .. } => "application/json",
@@ -213,17 +224,20 @@ impl Reply {
             Self::Raw { body, .. } => return body,
             Self::Result { result, info, extra } => (result, info, extra),
         };
+        let empty = if matches!(extra, Extra::NullMessages) { "null" } else { "[]" };
         let (messages, member) = match extra {
-            Extra::Nothing | Extra::NoRateLimitHeaders => (String::new(), String::new()),
-            Extra::Message { code, message } => {
-                (serde_json::json!({ "code": code, "message": message }).to_string(), String::new())
+            Extra::Nothing | Extra::NoRateLimitHeaders | Extra::NullMessages => {
+                (empty.to_owned(), String::new())
             }
-            Extra::Member { name, json } => (String::new(), format!(r#","{name}":{json}"#)),
+            Extra::Message { code, message } => {
+                (serde_json::json!([{ "code": code, "message": message }]).to_string(), String::new())
+            }
+            Extra::Member { name, json } => (empty.to_owned(), format!(r#","{name}":{json}"#)),
         };
         let info = info
             .and_then(|info| serde_json::to_string(&info).ok())
             .map_or_else(String::new, |info| format!(r#","result_info":{info}"#));
         let result = if result.is_empty() { result } else { format!(r#","result":{result}"#) };
-        format!(r#"{{"success":true,"errors":[],"messages":[{messages}]{result}{info}{member}}}"#).into()
+        format!(r#"{{"success":true,"errors":{empty},"messages":{messages}{result}{info}{member}}}"#).into()
     }
 }

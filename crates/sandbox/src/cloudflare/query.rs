@@ -58,6 +58,8 @@ pub(super) struct PageBounds {
 
 /// Cloudflare API docs: zones, accounts, memberships and tokens.
 pub(super) const SHORT_LIST: PageBounds = PageBounds { default: 20, min: 5, max: 50 };
+/// The docs say 50, but a recorded request got 100 zones a page. The real maximum is not known.
+pub(super) const ZONE_LIST: PageBounds = PageBounds { max: 1000, ..SHORT_LIST };
 /// Cloudflare API docs: DNS records.
 pub(super) const RECORD_LIST: PageBounds = PageBounds { default: 100, min: 1, max: 5_000_000 };
 
@@ -105,7 +107,7 @@ impl Page {
             per_page: self.per_page,
             count: part.len() as u64,
             total_count: total,
-            total_pages: total.div_ceil(self.per_page),
+            total_pages: Some(total.div_ceil(self.per_page)),
         };
         (part, info)
     }
@@ -138,7 +140,7 @@ mod tests {
             let page = Page::of(&Query::parse(query), SHORT_LIST, TooLarge::Refuse).unwrap();
             let (part, info) = page.cut(&rows);
             assert_eq!(
-                (part.len(), info.count, info.total_count, info.total_pages),
+                (part.len(), info.count, info.total_count, info.total_pages.unwrap()),
                 (count, count as u64, 45, 3)
             );
         }

@@ -134,9 +134,9 @@ pub enum VerifyInactive {
 #[serde(rename_all = "kebab-case")]
 pub enum Unconfigured {
     /// 404 with 1055.
-    #[default]
     NotFound,
-    /// An empty configuration, version 0.
+    /// `config: null` and version 0, as recorded.
+    #[default]
     VersionZero,
     /// An empty configuration, version 1.
     VersionOne,
@@ -214,7 +214,7 @@ pub struct Switches {
     pub tunnel_origin_request: bool,
     /// A list without `is_deleted` includes deleted tunnels, as it did until December 2025.
     pub tunnel_lists_deleted: bool,
-    /// The answer to a tunnel's creation has its token and credentials, as cloudflared's version of the API does.
+    /// The answer to a tunnel's creation has its token and credentials, as recorded.
     pub tunnel_create_tells_token: bool,
     /// Tunnels list their connections, as they did until 2025; else the list is empty.
     pub tunnel_tells_connections: bool,
@@ -279,10 +279,10 @@ impl Default for Switches {
             tunnel_unconfigured: Unconfigured::default(),
             tunnel_names_repeat: false,
             tunnel_rules: None,
-            tunnel_warp_routing: false,
+            tunnel_warp_routing: true,
             tunnel_origin_request: false,
             tunnel_lists_deleted: false,
-            tunnel_create_tells_token: false,
+            tunnel_create_tells_token: true,
             tunnel_tells_connections: false,
             tunnel_connections_linger: false,
             route_after_upload: Duration::ZERO,

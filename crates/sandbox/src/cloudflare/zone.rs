@@ -245,13 +245,12 @@ impl Zone {
             "created_on": stamp(self.created_on),
             "modified_on": stamp(self.modified_on),
             "development_mode": 0,
-            "owner": { "id": Value::Null, "name": Value::Null, "type": "user" },
+            "owner": { "id": Value::Null, "email": Value::Null, "type": "user" },
+            "vanity_name_servers": self.vanity_name_servers,
+            "vanity_name_servers_ips": Value::Null,
             "plan": self.plan.object(),
             "meta": {
-                "cdn_only": false,
                 "custom_certificate_quota": 0,
-                "dns_only": false,
-                "foundation_dns": false,
                 "page_rule_quota": self.plan.page_rules(),
                 "phishing_detected": false,
                 "step": if self.activated_on.is_some() { 4 } else { 2 },
@@ -263,9 +262,6 @@ impl Zone {
         if let Some(fields) = zone.as_object_mut() {
             if let Some(plan) = self.pending_plan {
                 fields.insert("plan_pending".to_owned(), plan.object());
-            }
-            if !self.vanity_name_servers.is_empty() {
-                fields.insert("vanity_name_servers".to_owned(), json!(self.vanity_name_servers));
             }
             if self.kind == ZoneType::Partial {
                 let key = &digest_of(&[b"verification", self.id.as_bytes()])[..18];

@@ -10,7 +10,7 @@ use super::dns::name;
 use super::envelope::{ApiErrors, Reply};
 use super::gateway::Gateway;
 use super::plan::Plan;
-use super::query::{Page, SHORT_LIST};
+use super::query::{Page, ZONE_LIST};
 use super::state::World;
 use super::token::Permission;
 use super::zone::{INITIALIZING_FOR, Zone, ZoneRefusal, ZoneType, is_younger};
@@ -29,7 +29,7 @@ const LONG_SUFFIXES: [&str; 12] = [
 const PURGE_FILES_MAX: usize = 100;
 
 pub(super) fn list(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
-    let page = Page::of(&call.query, SHORT_LIST, world.switches.too_large_per_page)?;
+    let page = Page::of(&call.query, ZONE_LIST, world.switches.too_large_per_page)?;
     let filter = ZoneFilter::of(&call.query)?;
     let lag = world.switches.lag.list_after_create;
     let mut rows: Vec<(&Zone, &str)> = world

@@ -63,7 +63,7 @@ async function secret(): Promise<void> {
 }
 
 async function configured(): Promise<void> {
-  await refused(api.configurations.get(tunnel(), owned), Cloudflare.NotFoundError, 1055);
+  assert.equal((await api.configurations.get(tunnel(), owned)).version, 0);
   const config = {
     ingress: [
       { hostname: `www.${zoneName}`, path: '/app', service: 'http://web:80', originRequest: { noTLSVerify: true } },

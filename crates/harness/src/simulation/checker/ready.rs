@@ -103,10 +103,11 @@ pub(super) fn dropped(facts: &History, object: &Value, record: &Value) -> Option
     }
     let id = text(record, "/id");
     let changes: Vec<&Change> = facts.changes.iter().filter(|change| change.id == id).collect();
-    let is_empty = |value: &Value| value.is_null() || *value == json!([]) || *value == json!({});
+    // A CNAME without settings reports the last of these.
+    let empty = [Value::Null, json!([]), json!({}), json!({ "flatten_cname": false })];
     let unset = OPTIONAL.iter().filter(|field| path(&object["spec"], &format!("/{field}")).is_none());
     unset
-        .filter(|field| !is_empty(&record[**field]))
+        .filter(|field| !empty.contains(&record[**field]))
         // A record that was taken over from another resource or an Ingress keeps what this spec has never set.
         .filter(|field| life.versions.iter().any(|version| !version.object["spec"][**field].is_null()))
         .find(|field| {

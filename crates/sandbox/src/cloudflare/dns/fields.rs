@@ -136,27 +136,29 @@ fn settings(
 ) -> Result<Settings, DnsRefusal> {
     let may_restrict = proxied && kind.can_be_proxied();
     let may_flatten = kind == RecordType::Cname && !proxied;
+    let reported = |flattens| (kind == RecordType::Cname).then_some(flattens);
     let object = match (body.get("settings"), base) {
         (None, Some(base)) => {
             let kept = base.settings;
             return Ok(Settings {
                 ipv4_only: kept.ipv4_only && may_restrict,
                 ipv6_only: kept.ipv6_only && may_restrict,
-                flatten_cname: kept.flatten_cname && may_flatten,
+                flatten_cname: reported(kept.flatten_cname == Some(true) && may_flatten),
             });
         }
-        (None | Some(Value::Null), _) => return Ok(Settings::default()),
+        (None | Some(Value::Null), _) => &Map::new(),
         (Some(value), _) => value.as_object().ok_or_else(|| DnsRefusal::field("settings"))?,
     };
+    let flattens = flag(object, "flatten_cname", false)?;
     let settings = Settings {
         ipv4_only: flag(object, "ipv4_only", false)?,
         ipv6_only: flag(object, "ipv6_only", false)?,
-        flatten_cname: flag(object, "flatten_cname", false)?,
+        flatten_cname: reported(flattens),
     };
     let violation = [
         (settings.ipv4_only && (!may_restrict || settings.ipv6_only), "ipv4_only"),
         (settings.ipv6_only && !may_restrict, "ipv6_only"),
-        (settings.flatten_cname && !may_flatten, "flatten_cname"),
+        (flattens && !may_flatten, "flatten_cname"),
     ];
     match violation.into_iter().find(|(wrong, _)| *wrong) {
         Some((_, setting)) => Err(DnsRefusal::Settings { setting }),

@@ -18,8 +18,9 @@ pub(in crate::cloudflare) struct Settings {
     pub(super) ipv4_only: bool,
     #[serde(skip_serializing_if = "is_false")]
     pub(super) ipv6_only: bool,
-    #[serde(skip_serializing_if = "is_false")]
-    pub(super) flatten_cname: bool,
+    /// Every CNAME reports it, and no other type does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) flatten_cname: Option<bool>,
 }
 
 fn is_false(value: &bool) -> bool {

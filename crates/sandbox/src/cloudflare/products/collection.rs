@@ -6,9 +6,9 @@ use serde_json::Value;
 
 use super::shape::Shape;
 use super::{Context, Handler, Outcome, route};
-use crate::cloudflare::envelope::ApiErrors;
+use crate::cloudflare::envelope::{ApiErrors, Reply};
 use crate::cloudflare::query::{PageBounds, Query};
-use crate::cloudflare::route::Row;
+use crate::cloudflare::route::{BodyKind, Row};
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
@@ -45,7 +45,12 @@ pub(in crate::cloudflare) struct Collection {
     pub(super) unlisted: &'static [&'static str],
     /// A member that a create generates and the dashboard can replace. The history omits it.
     pub(super) secret: Option<&'static str>,
-    pub(super) list_has_rate_limit_headers: bool,
+    /// The content type that a write must have.
+    pub(super) body: BodyKind,
+    /// Adjusts the envelope and headers of a list.
+    pub(super) listed: fn(Reply) -> Reply,
+    /// Adjusts the result of a create.
+    pub(super) announced: fn(&mut Value),
     /// The lag switches hide a new object from lists and reads.
     pub(super) lags: bool,
     /// Filters and sorts a list, which is in the order of the IDs.
@@ -84,7 +89,9 @@ impl Collection {
         bad_page: None,
         unlisted: &[],
         secret: None,
-        list_has_rate_limit_headers: true,
+        body: BodyKind::Json,
+        listed: |reply| reply,
+        announced: |_| {},
         lags: false,
         select: |_, _| Ok(()),
         prepare: |_, _, _| Ok(()),
@@ -99,11 +106,12 @@ impl Collection {
     pub(super) const fn routes<const N: usize>(&'static self, handler: Handler) -> [Row; N] {
         let mut rows = [route(&self.permission, "DELETE", self.item, handler); N];
         rows[0] = route(&self.permission, "GET", self.path, handler);
-        rows[1] = route(&self.permission, "POST", self.path, handler);
+        rows[1] = Row { body: self.body, ..route(&self.permission, "POST", self.path, handler) };
         rows[2] = route(&self.permission, "GET", self.item, handler);
         let mut at = 0;
         while at < self.updates.len() {
-            rows[3 + at] = route(&self.permission, self.updates[at], self.item, handler);
+            rows[3 + at] =
+                Row { body: self.body, ..route(&self.permission, self.updates[at], self.item, handler) };
             at += 1;
         }
         rows

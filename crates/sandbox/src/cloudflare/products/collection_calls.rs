@@ -7,7 +7,7 @@ use super::collection::{Collection, Field, Use, Write};
 use super::table::{self, Table};
 use super::{Context, Outcome};
 use crate::cloudflare::call::Call;
-use crate::cloudflare::envelope::{Extra, Reply};
+use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::objects::CloudObject;
 use crate::cloudflare::query::Page;
 use crate::cloudflare::state::{World, stamp};
@@ -71,12 +71,13 @@ impl Collection {
                 }
                 self.read(world, context.scope, &stored.json)
             }
-            "POST" => self.write(world, context, Some(method), None, &call.json()?)?,
-            "DELETE" => self.delete(world, context, id)?,
-            _ => {
-                let json = self.write(world, context, Some(method), Some(id), &call.json()?)?;
-                self.read(world, context.scope, &json)
+            "POST" => {
+                let mut json = self.write(world, context, Some(method), None, &call.json()?)?;
+                (self.announced)(&mut json);
+                json
             }
+            "DELETE" => self.delete(world, context, id)?,
+            _ => self.write(world, context, Some(method), Some(id), &call.json()?)?,
         };
         Ok(Reply::value(&result))
     }
@@ -96,7 +97,7 @@ impl Collection {
         };
         let (rows, info) = page.cut(&rows);
         let reply = Reply::page(rows.iter().map(row).collect::<Value>().to_string(), info);
-        Ok(if self.list_has_rate_limit_headers { reply } else { reply.with(Extra::NoRateLimitHeaders) })
+        Ok((self.listed)(reply))
     }
 
     /// Creates an object, or updates the one with this ID.

@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::Outcome;
 use super::collection::{Collection, Error, Field, Use, Write};
 use super::shape::Shape::{TextThat, Word};
+use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::query::PageBounds;
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
@@ -30,15 +31,19 @@ pub(super) const DATABASES: &Collection = &Collection {
         "read_replication": {"mode": "disabled"}}"#,
     fields: &[
         Field("/name", Use::Fixed, TextThat(is_name), INVALID),
-        Field("/primary_location_hint", Use::CreateOnly, Word(HINTS), INVALID),
+        Field("/primary_location_hint", Use::CreateOnly, TextThat(is_hint), INVALID),
         Field("/jurisdiction", Use::CreateOnly, Word(&["eu", "us", "fedramp"]), INVALID),
         Field("/read_replication/mode", Use::Optional, Word(&["auto", "disabled"]), BAD_MODE),
     ],
     not_found: Error(404, 7404, "The database could not be found"),
     exists: Some(Error(400, 7502, "A database with that name already exists")),
-    pages: Some(PageBounds { default: 1000, min: 10, max: 10_000 }),
+    pages: Some(PageBounds { default: 100, min: 10, max: 10_000 }),
     bad_page: Some(Error(400, 7400, "Invalid property: page or per_page")),
-    unlisted: &["file_size", "num_tables", "read_replication", "running_in_region"],
+    unlisted: &["read_replication", "running_in_region"],
+    listed: Reply::without_total_pages,
+    announced: |json| {
+        json["created_in_region"] = json.as_object_mut().and_then(|it| it.remove("running_in_region")).into();
+    },
     select: |query, rows| {
         let search = query.get("name").unwrap_or_default().to_lowercase();
         rows.retain(|row| row["name"].as_str().is_some_and(|name| name.to_lowercase().contains(&search)));
@@ -50,6 +55,11 @@ pub(super) const DATABASES: &Collection = &Collection {
     edit: r#"{"read_replication": {"mode": "auto"}}"#,
     ..Collection::PLAIN
 };
+
+/// The SDK has the hints in lower case, and the API's own error lists them in upper case.
+fn is_hint(hint: &str) -> bool {
+    HINTS.iter().any(|known| known.eq_ignore_ascii_case(hint))
+}
 
 fn is_name(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_alphanumeric())

@@ -2,6 +2,7 @@
 
 use super::collection::{Collection, Error, Field, Use};
 use super::shape::Shape::{NonEmptyText, TextUpTo};
+use crate::cloudflare::envelope::Extra;
 use crate::cloudflare::query::PageBounds;
 use crate::cloudflare::token::PermissionGroup;
 
@@ -41,7 +42,7 @@ pub(super) const NAMESPACES: &Collection = &Collection {
     exists: Some(Error(400, 10014, "a namespace with this account ID and title already exists")),
     pages: Some(PageBounds { default: 20, min: 1, max: 1000 }),
     bad_page: Some(BAD_QUERY),
-    list_has_rate_limit_headers: false,
+    listed: |reply| reply.with(Extra::NoRateLimitHeaders),
     lags: true,
     select: |query, rows| Ok(query.sort(rows, &["id", "title"]).ok_or(BAD_QUERY)?),
     example: r#"{"title": "倉庫"}"#,

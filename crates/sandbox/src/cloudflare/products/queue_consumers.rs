@@ -7,7 +7,7 @@ use super::queues::QUEUES;
 use super::table::{self, Object, Table};
 use super::{Context, Outcome, Product, Tables, one_of, route, workers};
 use crate::cloudflare::call::Call;
-use crate::cloudflare::envelope::Reply;
+use crate::cloudflare::envelope::{Extra, Reply};
 use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::route::{BodyKind, Row};
 use crate::cloudflare::state::{World, stamp};
@@ -113,7 +113,7 @@ fn serve(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let Consumer(mut written) = match call.routed.row.method {
         "GET" if call.is_list() => {
             let (rows, info) = Page::of(&call.query, PAGES, TooLarge::Cap)?.cut(current.as_slice());
-            return Ok(Reply::page(json!(rows).to_string(), info));
+            return Ok(Reply::page(json!(rows).to_string(), info).with(Extra::NullMessages));
         }
         "GET" => return Ok(Reply::value(addressed?)),
         "POST" => create(world, context, &queue, &call.json()?)?,

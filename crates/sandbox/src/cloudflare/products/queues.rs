@@ -2,10 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::collection::{Collection, Error, Field, Use};
+use super::collection::{Collection, Error, Field, Use, Write};
 use super::shape::Shape::{Bool, Integer, TextThat, Word};
-use super::{is_dns_label, queue_consumers, workers};
+use super::{Outcome, is_dns_label, queue_consumers, workers};
+use crate::cloudflare::envelope::Extra;
+use crate::cloudflare::plan::Plan;
 use crate::cloudflare::query::PageBounds;
+use crate::cloudflare::route::BodyKind;
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
@@ -26,7 +29,7 @@ pub(super) const QUEUES: &Collection = &Collection {
     key: "queue_name",
     created: Some("created_on"),
     modified: Some("modified_on"),
-    defaults: r#"{"settings": {"delivery_delay": 0, "delivery_paused": false, "message_retention_period": 345600}}"#,
+    defaults: r#"{"settings": {"delivery_delay": 0}}"#,
     fields: &[
         Field("/queue_name", Use::Kept, TextThat(is_dns_label), BAD_NAME),
         Field("/jurisdiction", Use::CreateOnly, Word(&["eu", "us", "fedramp"]), BAD_SETTING),
@@ -44,10 +47,10 @@ pub(super) const QUEUES: &Collection = &Collection {
         rows.retain(|row| query.get("name").is_none() || is_named(row));
         Ok(())
     },
-    prepare: |_, write, _| match (&write.body["settings"], write.method) {
-        (Value::Null | Value::Object(_), _) | (_, Some("POST")) => Ok(()),
-        _ => Err(BAD_SETTING.about("settings")),
-    },
+    // Wrangler sends its JSON as `text/plain`.
+    body: BodyKind::Any,
+    listed: |reply| reply.with(Extra::NullMessages),
+    prepare,
     updated: |world, account, old, new| {
         workers::rename_queue(world, account, old, new);
         queue_consumers::rename_queue(world, account, old, new);
@@ -73,6 +76,20 @@ pub(super) const QUEUES: &Collection = &Collection {
     edit: r#"{"queue_name": "renamed", "settings": {"delivery_delay": 9}}"#,
     ..Collection::PLAIN
 };
+
+/// By default, a Free account keeps messages for one day and a paid account for four.
+fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()> {
+    if !matches!(write.body["settings"], Value::Null | Value::Object(_)) && write.method != Some("POST") {
+        return Err(BAD_SETTING.about("settings"));
+    }
+    let retention = &mut json["settings"]["message_retention_period"];
+    if retention.is_null() {
+        let is_free =
+            world.accounts.get(write.context.scope).is_some_and(|it| it.new_zone_plan == Plan::Free);
+        *retention = json!(if is_free { DAY } else { 4 * DAY });
+    }
+    Ok(())
+}
 
 fn producers(world: &World, account: &str, queue: &Value) -> Vec<Value> {
     let scripts = workers::binding_to(world, account, "queue_name", QUEUES.key_of(queue));

@@ -217,7 +217,8 @@ fn list(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     }
     let row = |bucket: &Bucket| json!({ "name": bucket.name, "creation_date": bucket.creation_date() });
     let result = json!({ "buckets": rows.into_iter().map(row).collect::<Value>() });
-    Ok(Reply::value(&result).with(Extra::Member { name: "result_info", json: info.to_string() }))
+    let info = Extra::Member { name: "result_info", json: info.to_string() };
+    Ok(Reply::value(&result).with(if has_more { info } else { Extra::Nothing }))
 }
 
 /// Validates a create request.

@@ -194,9 +194,7 @@ async fn tunnels(scene: &Scene) {
     assert_eq!(scene.ask("PATCH", &one, json!({ "name": "app" })).await.status, 200);
     assert_eq!(scene.get(&format!("{one}/token")).await.status, 200);
     let configuration = format!("{one}/configurations");
-    assert_eq!(scene.get(&configuration).await.status, 404);
-    let switches = scene.cloudflare.switches();
-    scene.cloudflare.set_switches(super::super::Switches { tunnel_warp_routing: true, ..switches });
+    assert_eq!(scene.get(&configuration).await.status, 200);
     let config = json!({ "config": {
         "ingress": [
             { "hostname": "www.example.com", "path": "/a", "service": "http://web", "originRequest": { "noTLSVerify": true } },

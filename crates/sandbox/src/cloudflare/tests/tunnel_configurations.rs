@@ -36,6 +36,11 @@ fn last() -> Value {
 #[tokio::test(start_paused = true)]
 async fn the_version_counts_puts_and_reading_changes_nothing() {
     let tunnel = Configured::new("cloudflare");
+    let new = tunnel.get().await;
+    assert_eq!((&new.result()["version"], new.result().get("config")), (&json!(0), Some(&Value::Null)));
+    tunnel.scene.switch(|switches| {
+        (switches.tunnel_unconfigured, switches.tunnel_warp_routing) = (Unconfigured::NotFound, false)
+    });
     let missing = tunnel.get().await;
     assert_eq!((missing.status, missing.code()), (404, 1055));
     let config =
@@ -48,7 +53,7 @@ async fn the_version_counts_puts_and_reading_changes_nothing() {
         }
     }
     let result = tunnel.get().await.result().clone();
-    assert_eq!((&result["source"], &result["account_id"]), (&json!("cloudflare"), &json!(ACCOUNT)));
+    assert_eq!((&result["source"], result.get("account_id")), (&json!("cloudflare"), None));
     assert!(tunnel.path.contains(result["tunnel_id"].as_str().unwrap()));
     let replaced = tunnel.put(json!({ "ingress": [last()] })).await;
     assert_eq!(replaced.result()["config"], json!({ "ingress": [last()] }), "a put replaces everything");
@@ -56,13 +61,15 @@ async fn the_version_counts_puts_and_reading_changes_nothing() {
 
 #[tokio::test(start_paused = true)]
 async fn a_tunnel_that_was_never_configured_may_read_empty() {
-    for (switch, version) in [(Unconfigured::VersionZero, 0), (Unconfigured::VersionOne, 1)] {
+    for (switch, version, config) in
+        [(Unconfigured::VersionZero, 0, Value::Null), (Unconfigured::VersionOne, 1, json!({}))]
+    {
         let tunnel = Configured::new("local");
         let mut switches = tunnel.scene.cloudflare.switches();
         switches.tunnel_unconfigured = switch;
         tunnel.scene.cloudflare.set_switches(switches);
         let empty = tunnel.get().await.result().clone();
-        assert_eq!((&empty["version"], &empty["config"]), (&json!(version), &json!({})));
+        assert_eq!((&empty["version"], &empty["config"]), (&json!(version), &config));
         assert_eq!(empty["source"], "local");
         assert_eq!(tunnel.put(json!({ "ingress": [last()] })).await.result()["version"], version + 1);
     }
@@ -72,7 +79,7 @@ async fn a_tunnel_that_was_never_configured_may_read_empty() {
 async fn the_server_may_add_its_defaults() {
     let tunnel = Configured::new("cloudflare");
     let mut switches = tunnel.scene.cloudflare.switches();
-    (switches.tunnel_warp_routing, switches.tunnel_origin_request) = (true, true);
+    switches.tunnel_origin_request = true;
     tunnel.scene.cloudflare.set_switches(switches);
     tunnel.put(json!({ "ingress": [last()] })).await;
     let stored = json!({ "ingress": [last()], "originRequest": {}, "warp-routing": { "enabled": false } });
@@ -117,6 +124,7 @@ async fn only_what_was_sent_comes_back_and_what_is_unknown_is_dropped() {
         "warp-routing": { "enabled": true },
     });
     assert_eq!(tunnel.put(full.clone()).await.result()["config"], full);
+    tunnel.scene.switch(|switches| switches.tunnel_warp_routing = false);
     let odd = json!({
         "ingress": [{ "hostname": "", "path": null, "service": "http_status:503", "weight": 1 }],
         "originRequest": {},
@@ -175,7 +183,7 @@ async fn rules_that_make_no_sense_are_refused() {
         let got = tunnel.scene.ask("PUT", &tunnel.path, body).await;
         assert_eq!((got.status, got.code()), (400, 1003), "{}", got.text);
     }
-    assert_eq!(tunnel.get().await.code(), 1055, "nothing of it was stored");
+    assert_eq!(tunnel.get().await.result()["version"], 0, "nothing of it was stored");
     for service in [
         "http://a",
         "https://a:8443",

@@ -51,12 +51,14 @@ fn refusal(got: &Got) -> (u16, u64) {
 #[tokio::test(start_paused = true)]
 async fn a_new_tunnel_is_inactive_and_reads_as_it_was_answered() {
     let scene = Scene::new(Plan::Free);
+    scene.switch(|switches| switches.tunnel_create_tells_token = false);
     let got = scene.ask("POST", &tunnels(), json!({ "name": "web", "tunnel_secret": secret(32) })).await;
     let tunnel = got.result();
     assert_eq!((&tunnel["name"], &tunnel["status"]), (&json!("web"), &json!("inactive")));
     assert_eq!((&tunnel["config_src"], &tunnel["remote_config"]), (&json!("local"), &json!(false)));
     assert_eq!((&tunnel["account_tag"], &tunnel["tun_type"]), (&json!(ACCOUNT), &json!("cfd_tunnel")));
-    for field in ["deleted_at", "conns_active_at", "conns_inactive_at"] {
+    assert_eq!(tunnel["conns_inactive_at"], tunnel["created_at"]);
+    for field in ["deleted_at", "conns_active_at"] {
         assert!(tunnel[field].is_null(), "{field}");
     }
     for secret in ["tunnel_secret", "token", "credentials_file"] {
@@ -264,7 +266,7 @@ async fn a_connector_makes_a_tunnel_healthy_degraded_and_down() {
     assert_eq!(tunnel["conns_active_at"], "2026-01-01T00:00:05.000000Z");
     assert!(tunnel["conns_inactive_at"].is_null());
     let clients = scene.get(&format!("{path}/connections")).await.result().clone();
-    assert_eq!((&clients[0]["id"], &clients[0]["config_version"]), (&json!(connector), &json!(0)));
+    assert_eq!((&clients[0]["id"], &clients[0]["config_version"]), (&json!(connector), &Value::Null));
     assert_eq!(clients[0]["conns"].as_array().map(Vec::len), Some(4));
     assert_eq!(scene.get(&format!("{path}/connectors/{connector}")).await.result(), &clients[0]);
     assert_eq!(refusal(&scene.get(&format!("{path}/connectors/{UNKNOWN}")).await), (404, 1002));
@@ -360,7 +362,7 @@ async fn tunnels_are_changed_behind_the_api_and_noted() {
     scene.cloudflare.edit_tunnel(&id, &json!({ "name": "app" })).unwrap();
     let rules = json!({ "ingress": [{ "service": "http_status:404" }] });
     scene.cloudflare.configure_tunnel(&id, &rules).unwrap();
-    assert_eq!(scene.cloudflare.tunnel_configuration(&id).unwrap()["config"], rules);
+    assert_eq!(scene.cloudflare.tunnel_configuration(&id).unwrap()["config"]["ingress"], rules["ingress"]);
     assert!(scene.cloudflare.tunnel_token(&id).is_some());
     scene.cloudflare.connect_tunnel(&id, 4).unwrap();
     assert!(scene.cloudflare.remove_tunnel(&id), "connections or not");

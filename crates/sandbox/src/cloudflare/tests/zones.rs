@@ -146,7 +146,7 @@ async fn zone_lists_filter_and_order() {
             got.result().as_array().unwrap().iter().map(|zone| zone["name"].as_str().unwrap()).collect();
         assert_eq!(names.join(","), wanted, "{query}");
     }
-    for query in ["per_page=51", "per_page=4", "page=0", "status=odd", "match=x", "order=x", "type=x"] {
+    for query in ["per_page=1001", "per_page=4", "page=0", "status=odd", "match=x", "order=x", "type=x"] {
         assert_eq!(scene.get(&format!("/zones?{query}")).await.status, 400, "{query}");
     }
     assert_eq!(scene.cloudflare.zones().len(), 4, "a name may exist twice");

@@ -21,8 +21,8 @@ use super::filter::TunnelFilter;
 use super::object::{ConfigSource, Tunnel, uuid_of};
 use crate::cloudflare::state::{ObjectKind, Recorded, World, digest_of};
 
-/// Cloudflare API docs: at most 1,000 a page. No source says how many without asking: as many as of other short lists.
-const TUNNEL_LIST: PageBounds = PageBounds { default: 20, min: 1, max: 1000 };
+/// Cloudflare API docs: at most 1,000 a page. Recorded responses show that this is also the default.
+const TUNNEL_LIST: PageBounds = PageBounds { default: 1000, min: 1, max: 1000 };
 /// Cloudflare API docs: bytes of a secret.
 const SECRET_MIN: usize = 32;
 
@@ -45,7 +45,7 @@ pub(in crate::cloudflare) fn list(
     rows.sort_by(|a, b| (a.created_at, &a.id).cmp(&(b.created_at, &b.id)));
     let (part, info) = page.cut(&rows);
     let objects: Vec<Value> = part.iter().map(|tunnel| world.tunnel_object(tunnel)).collect();
-    Ok(Reply::page(Value::Array(objects).to_string(), info))
+    Ok(Reply::page(Value::Array(objects).to_string(), info).without_total_pages())
 }
 
 pub(in crate::cloudflare) fn create(

@@ -25,12 +25,12 @@ pub(in crate::cloudflare) struct Configuration {
 impl Configuration {
     /// What a tunnel reads that never got one.
     fn unconfigured(tunnel: &Tunnel, switch: Unconfigured) -> Option<Self> {
-        let version = match switch {
+        let (version, config) = match switch {
             Unconfigured::NotFound => return None,
-            Unconfigured::VersionZero => 0,
-            Unconfigured::VersionOne => 1,
+            Unconfigured::VersionZero => (0, Value::Null),
+            Unconfigured::VersionOne => (1, json!({})),
         };
-        Some(Self { version, config: json!({}), created_at: tunnel.created_at })
+        Some(Self { version, config, created_at: tunnel.created_at })
     }
 
     pub(super) fn object(&self, tunnel: &Tunnel) -> Value {
@@ -47,16 +47,21 @@ impl Configuration {
 
 pub(in crate::cloudflare) fn get(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let tunnel = world.tunnel_of(now, call)?;
-    // No source says what becomes of a deleted tunnel's configuration: it goes with the tunnel.
     let stands = world.configuration_of(tunnel).filter(|_| tunnel.is_live());
     let configuration = stands.ok_or(TunnelRefusal::NoConfiguration)?;
-    Ok(Reply::value(&configuration.object(tunnel)))
+    Ok(reply(configuration.object(tunnel)))
 }
 
 pub(in crate::cloudflare) fn put(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let id = world.live_tunnel_of(now, call)?.id.clone();
     let answer = world.configure(now, &call.actor, &id, &call.json()?)?;
-    Ok(Reply::value(&answer))
+    Ok(reply(answer))
+}
+
+/// The SDK's type has `account_id`, but recorded responses do not.
+fn reply(mut configuration: Value) -> Reply {
+    json_patch::merge(&mut configuration, &json!({ "account_id": null }));
+    Reply::value(&configuration)
 }
 
 impl World {

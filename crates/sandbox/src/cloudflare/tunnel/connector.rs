@@ -50,15 +50,19 @@ impl Connector {
 
     /// As the API answers it; it has read the configuration of this version.
     pub(super) fn object(&self, config_version: u64) -> Value {
-        json!({
+        let mut object = json!({
             "id": self.id,
             "arch": ARCHITECTURE,
-            "config_version": config_version,
+            "ha_status": null,
             "conns": self.connection_objects(),
             "features": FEATURES,
             "run_at": stamp(self.run_at),
             "version": VERSION,
-        })
+        });
+        if config_version > 0 {
+            object["config_version"] = config_version.into();
+        }
+        object
     }
 
     /// Its connections, as the API answers them.

@@ -120,21 +120,24 @@ impl Tunnel {
             true => self.connected().flat_map(Connector::connection_objects).collect(),
             false => Vec::new(),
         };
-        json!({
+        let mut object = json!({
             "id": self.id,
             "account_tag": self.account_id,
             "name": self.name,
-            "config_src": self.source.name(),
-            "remote_config": self.source == ConfigSource::Cloudflare,
+            "remote_config": self.is_live() && self.source == ConfigSource::Cloudflare,
             "status": self.status(),
             "tun_type": "cfd_tunnel",
             "created_at": stamp(self.created_at),
             "deleted_at": self.deleted_at.map(stamp),
             "conns_active_at": last.filter(|span| span.until.is_none()).map(|span| stamp(span.since)),
-            "conns_inactive_at": last.and_then(|span| span.until).map(stamp),
+            "conns_inactive_at": last.map_or(Some(self.created_at), |span| span.until).map(stamp),
             "connections": connections,
             "metadata": {},
-        })
+        });
+        if self.is_live() {
+            object["config_src"] = self.source.name().into();
+        }
+        object
     }
 }
 

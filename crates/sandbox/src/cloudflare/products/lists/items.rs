@@ -1,4 +1,4 @@
-//! Validates and normalises the items of an IP list.
+//! Validates and normalises the items of a list. Those of other kinds than `ip` are stored as they are sent.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -18,23 +18,37 @@ const IPV6_PREFIXES: RangeInclusive<u32> = 12..=128;
 
 #[derive(PartialEq)]
 pub(super) struct Item {
-    /// In canonical form.
-    pub(super) ip: String,
+    /// What is unique in the list, such as an address in canonical form.
+    pub(super) key: String,
+    /// The member that is named after the kind of the list.
+    pub(super) value: Value,
     pub(super) comment: Option<String>,
 }
 
 /// The items of a request, sorted by address. One bad item fails them all.
-pub(super) fn parse(body: &Value) -> Result<Arc<[Item]>, ListError> {
+pub(super) fn parse(kind: &str, body: &Value) -> Result<Arc<[Item]>, ListError> {
     let given = body.as_array().ok_or(ListError::Invalid("the array of items"))?;
     if given.len() > ITEMS_MAX {
         return Err(ListError::TooManyItems);
     }
     let mut items = BTreeMap::new();
     for (position, item) in given.iter().enumerate() {
-        let (address, prefix) = network(item["ip"].as_str().unwrap_or_default(), position)?;
-        let ip = prefix.map_or_else(|| address.to_string(), |prefix| format!("{address}/{prefix}"));
+        let network =
+            (kind == "ip").then(|| network(item["ip"].as_str().unwrap_or_default(), position)).transpose()?;
+        let value = match network {
+            Some((address, Some(prefix))) => format!("{address}/{prefix}").into(),
+            Some((address, None)) => address.to_string().into(),
+            None => item[kind].clone(),
+        };
+        let key = match kind {
+            "asn" => value.as_u64().map(|number| number.to_string()),
+            "hostname" => value["url_hostname"].as_str().map(str::to_owned),
+            "redirect" => value["source_url"].as_str().map(str::to_owned),
+            _ => value.as_str().map(str::to_owned),
+        };
+        let key = key.ok_or(ListError::Invalid("an item of another kind than its list"))?;
         let comment = optional_text(item, "comment")?;
-        if items.insert((address, prefix), Item { ip, comment }).is_some() {
+        if items.insert((network, key.clone()), Item { key, value, comment }).is_some() {
             return Err(ListError::Duplicate(position));
         }
     }

@@ -1,4 +1,4 @@
-//! Custom lists and their items. A list of any kind can be created, but only IP lists can have items.
+//! Custom lists and their items.
 
 mod error;
 mod items;
@@ -126,7 +126,7 @@ impl Object for List {
     fn view(&self) -> Value {
         let mut view = self.json();
         view["items"] =
-            self.items.iter().map(|item| json!({ "ip": item.ip, "comment": item.comment })).collect();
+            self.items.iter().map(|item| json!({ self.kind: item.value, "comment": item.comment })).collect();
         view["in_use"] = self.is_in_use.into();
         view
     }
@@ -142,11 +142,7 @@ impl List {
     }
 
     fn parse_items(&self, body: &Value) -> Result<Arc<[Item]>, ListError> {
-        let items = items::parse(body)?;
-        if self.kind != "ip" && !items.is_empty() {
-            return Err(ListError::Invalid("an IP address in a list of another kind"));
-        }
-        Ok(items)
+        items::parse(self.kind, body)
     }
 
     /// Applies `items` and `in_use` of a dashboard edit, which takes effect at once.
@@ -231,23 +227,23 @@ fn list_items(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome 
     let cursor = call.query.get("cursor").filter(|cursor| !cursor.is_empty());
     let offset = cursor.map_or(Some(0), offset_of).ok_or(ListError::Paging)?;
     let search = call.query.get("search").unwrap_or_default();
-    let mut rest = list.items.iter().filter(|item| item.ip.starts_with(search)).skip(offset);
+    let mut rest = list.items.iter().filter(|item| item.key.starts_with(search)).skip(offset);
     let written = stamp(list.items_written);
     let row = |item: &Item| {
-        let id = digest_of(&[list.id.as_bytes(), written.as_bytes(), item.ip.as_bytes()]);
+        let id = digest_of(&[list.id.as_bytes(), written.as_bytes(), item.key.as_bytes()]);
         json!({
             "id": id.get(..32),
-            "ip": item.ip,
+            list.kind: item.value,
             "comment": item.comment,
             "created_on": written,
             "modified_on": written,
         })
     };
     let rows: Value = rest.by_ref().take(per_page).map(row).collect();
-    let mut info = json!({ "cursors": {} });
-    if rest.next().is_some() {
-        info["cursors"]["after"] = URL_SAFE_NO_PAD.encode((offset + per_page).to_be_bytes()).into();
+    if rest.next().is_none() {
+        return Ok(Reply::value(&rows));
     }
+    let info = json!({ "cursors": { "after": URL_SAFE_NO_PAD.encode((offset + per_page).to_be_bytes()) } });
     Ok(Reply::value(&rows).with(Extra::Member { name: "result_info", json: info.to_string() }))
 }
 

@@ -9,7 +9,7 @@ use super::script::{Script, VERSIONS_MAX, Version, only, overlaid};
 use super::upload::Upload;
 use super::{assets, find};
 use crate::cloudflare::call::Call;
-use crate::cloudflare::envelope::Reply;
+use crate::cloudflare::envelope::{Extra, Reply};
 use crate::cloudflare::products::{Context, Outcome, table};
 use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::state::{World, stamp};
@@ -36,7 +36,7 @@ fn page(call: &Call, member: &str, rows: &[Value]) -> Outcome {
 
 pub(super) fn list(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let rows: Vec<Value> = find(world, context, call.id(1))?.versions().rev().map(summary).collect();
-    page(call, "items", &rows)
+    Ok(page(call, "items", &rows)?.without_total_pages().with(Extra::NullMessages))
 }
 
 pub(super) fn get(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {

@@ -88,7 +88,7 @@ async fn items_are_paged_with_a_cursor() {
     let last = scene.get(&format!("{list}/items?cursor={cursor}")).await;
     assert_eq!(
         (&last.ok()[0]["ip"], &last.json["result_info"]["cursors"]),
-        (&json!("192.0.2.25"), &json!({}))
+        (&json!("192.0.2.25"), &Value::Null)
     );
     assert_eq!(scene.get(&format!("{list}/items?per_page=501")).await.refusal(), (400, 10027));
 }

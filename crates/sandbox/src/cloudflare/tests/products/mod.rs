@@ -3,6 +3,7 @@
 mod lists;
 mod managed_transforms;
 mod objects;
+mod recorded;
 mod rule_validation;
 mod rulesets;
 mod storage;

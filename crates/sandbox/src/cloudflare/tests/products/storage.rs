@@ -108,7 +108,8 @@ async fn a_bound_queue_cannot_be_deleted_even_after_a_rename() {
         .upload("app", json!({ "bindings": [{ "type": "queue", "name": "Q", "queue_name": "jobs" }] }))
         .await
         .ok();
-    let renamed = scene.ask("PATCH", &one, json!({ "queue_name": "tasks" })).await.ok();
+    scene.ask("PATCH", &one, json!({ "queue_name": "tasks" })).await.ok();
+    let renamed = scene.get(&one).await.ok();
     assert_eq!(renamed["producers"], json!([{ "type": "worker", "script": "app" }]));
     assert_eq!(scene.delete(&one).await.refusal(), (400, 11005));
     scene.upload("app", json!({})).await.ok();
