@@ -20,7 +20,7 @@ build_node_tests() {
 
 # One file at a time, because they share the sandbox.
 run_node_tests() {
-    SANDBOX_API_URL=${cloudflare_url:?call start_sandbox first} FIXTURES=$PWD/$node_fixtures KUBECTL=$KUBECTL \
+    SANDBOX_API_URL=${cloudflare_url:?call start_sandbox first} FIXTURES=$PWD/$node_fixtures KUBECTL=$KUBECTL KFLARE=$KFLARE \
         node --test --test-concurrency=1 --test-reporter=spec "$node_project"/build/*.test.js ||
         fail "a test in $node_fixtures"
 }

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const DEADLINE_MS = 120_000;
 const POLL_MS = 200;
 
-function setting(name: string): string {
+export function setting(name: string): string {
   const value = process.env[name];
   assert.ok(value, `${name} is not set; run .ci/full workers`);
   return value;
@@ -79,9 +79,9 @@ export async function control<Result>(method: string, path: string, body?: objec
 export const account = kubectl('get', 'cloudflareaccount/main', '--output=jsonpath={.spec.accountID}');
 
 /** Creates an API token with its own user, and therefore its own rate limit. */
-export async function createToken(user: string): Promise<string> {
+export async function createToken(user: string, account_id = account): Promise<string> {
   const secret = `token-of-${user}`;
-  await control('POST', 'tokens', { secret, user, account_id: account });
+  await control('POST', 'tokens', { secret, user, account_id });
   return secret;
 }
 
@@ -105,6 +105,7 @@ export interface StoredWorker {
   compatibility_date?: string;
   compatibility_flags: string[];
   schedules: string[];
+  assets?: { files: Record<string, string> };
   observability?: { enabled: boolean };
 }
 

@@ -1,40 +1,11 @@
 // kflare leaves a Worker that Wrangler deployed alone until it is told to adopt it, and then keeps its secret.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { after, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { test } from 'node:test';
 import { ask, withWorkers } from './runtime.js';
-import { account, apiURL, control, createToken, eventually, fixture, kubectl, reports, storedWorker } from './sandbox.js';
+import { account, control, createToken, eventually, fixture, kubectl, reports, storedWorker } from './sandbox.js';
+import { wranglerIn } from './wrangler.js';
 
-const WRANGLER = fileURLToPath(new URL('../node_modules/wrangler/bin/wrangler.js', import.meta.url));
-/** A command takes a few seconds. This only ends a hang. */
-const COMMAND_MS_MAX = 300_000;
-
-const project = mkdtempSync(join(tmpdir(), 'kflare-wrangler-'));
-cpSync(fixture('wrangler'), project, { recursive: true });
-after(() => rmSync(project, { recursive: true }));
-
-// Nothing is inherited, so Wrangler cannot find a real login or reach any host but the sandbox.
-const env = {
-  HOME: project,
-  CI: 'true',
-  CLOUDFLARE_API_BASE_URL: apiURL,
-  CLOUDFLARE_API_TOKEN: await createToken('wrangler'),
-  CLOUDFLARE_ACCOUNT_ID: account,
-  CLOUDFLARE_CF_FETCH_ENABLED: 'false',
-  WRANGLER_SEND_METRICS: 'false',
-  WRANGLER_SEND_ERROR_REPORTS: 'false',
-  // The banner includes a check for a newer version.
-  WRANGLER_HIDE_BANNER: 'true',
-};
-
-function wrangler(words: string[], input = ''): string {
-  const options = { cwd: project, env, input, encoding: 'utf8', timeout: COMMAND_MS_MAX } as const;
-  return execFileSync(process.execPath, [WRANGLER, ...words], options);
-}
+const wrangler = wranglerIn('wrangler', account, await createToken('wrangler'));
 
 // Otherwise the secret would survive whatever kflare uploads.
 await control('PATCH', 'switches', { upload_keeps_secrets: false });
