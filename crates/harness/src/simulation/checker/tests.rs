@@ -280,14 +280,20 @@ fn a_ready_resource_that_is_not_as_it_says_is_seen() {
 
 #[test]
 fn a_field_that_was_dropped_and_still_stands_is_seen() {
-    let script = format!("{READY}crash\npatch dnsrecord/a {{\"spec\":{{\"comment\":null}}}}");
-    let lie = after(&script, |runner| {
-        let world = &runner.world;
-        let object = world.kubernetes.get("DNSRecord", None, "a").unwrap();
-        let (_, record) = world.cloudflare.records_anywhere().remove(0);
-        ready::dropped(&History::of(world), &object, &record)
-    });
-    assert!(lie.is_some_and(|lie| lie.contains("comment")));
+    let flattened = READY.replace(
+        r#""A","content":"192.0.2.1""#,
+        r#""CNAME","content":"example.net","settings":{"flattenCname":true}"#,
+    );
+    for (field, ready) in [("comment", READY), ("settings", flattened.as_str())] {
+        let script = format!("{ready}crash\npatch dnsrecord/a {}", json!({ "spec": { field: null } }));
+        let lie = after(&script, |runner| {
+            let world = &runner.world;
+            let object = world.kubernetes.get("DNSRecord", None, "a").unwrap();
+            let (_, record) = world.cloudflare.records_anywhere().remove(0);
+            ready::dropped(&History::of(world), &object, &record)
+        });
+        assert!(lie.is_some_and(|lie| lie.contains(field)), "{field}");
+    }
 }
 
 #[test]
