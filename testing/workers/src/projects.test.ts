@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import Cloudflare from 'cloudflare';
-import { apiURL, applySynced, control, createToken, eventually, kubectl, reports, setting, storedWorker } from './sandbox.js';
+import { apiURL, applySynced, control, createToken, eventually, fixture, kubectl, reports, setting, storedWorker } from './sandbox.js';
 import { temporaryFolder, wranglerIn } from './wrangler.js';
 
 // An account of their own, so that the export has nothing that the other tests manage.
@@ -58,11 +58,11 @@ async function takeWrites(): Promise<string[]> {
 }
 
 test('Wrangler deploys each project twice', async () => {
-  projects.orders(['queues', 'create', 'orders']);
+  await projects.orders(['queues', 'create', 'orders']);
   for (const wrangler of Object.values(projects)) {
-    wrangler(['deploy']);
+    await wrangler(['deploy']);
     // This one uploads a version and deploys it.
-    wrangler(['deploy']);
+    await wrangler(['deploy']);
   }
   const { assets, namespaces, queues, domains } = await readBack('site');
   assert.deepEqual(Object.keys(assets?.files ?? {}), ['/index.html']);
@@ -73,7 +73,7 @@ test('Wrangler deploys each project twice', async () => {
 
 test('the export is adopted without a write', async () => {
   await takeWrites();
-  await applySynced('projects.yaml');
+  kubectl('apply', '--filename', fixture('manifests/projects.yaml'));
   const folder = temporaryFolder();
   const env = { CLOUDFLARE_API_URL: apiURL, CLOUDFLARE_API_TOKEN: apiToken, CLOUDFLARE_ACCOUNT_ID: account_id };
   execFileSync(setting('KFLARE'), ['export', '--account-ref=projects', '--output', folder], { env });
@@ -102,11 +102,11 @@ for (const name of Object.keys(projects)) {
 }
 
 test('a route and a custom domain name a Worker that only Wrangler deploys, and outlast its next deploy', async () => {
-  projects.chat(['deploy', '--name=unmanaged']);
+  await projects.chat(['deploy', '--name=unmanaged']);
   const deployed = await storedWorker('unmanaged');
   await applySynced('unmanaged.yaml');
   assert.deepEqual(await storedWorker('unmanaged'), deployed);
-  projects.chat(['deploy', '--name=unmanaged']);
+  await projects.chat(['deploy', '--name=unmanaged']);
   const { entry, domains } = await readBack('unmanaged');
   assert.deepEqual(entry.routes?.map(({ pattern }) => pattern), ['example.org/chat/*']);
   assert.equal(domains.find(({ hostname }) => hostname === 'chat.example.org')?.service, 'unmanaged');

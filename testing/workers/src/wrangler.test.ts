@@ -14,8 +14,8 @@ const apply = () => kubectl('apply', '--filename', fixture('manifests/legacy.yam
 const answer = async () => JSON.parse(await withWorkers(['legacy'], ask));
 
 test('Wrangler deploys a Worker with a secret', async () => {
-  wrangler(['deploy']);
-  wrangler(['secret', 'put', 'TOKEN'], 'set-with-wrangler');
+  await wrangler(['deploy']);
+  await wrangler(['secret', 'put', 'TOKEN'], 'set-with-wrangler');
   assert.deepEqual(await answer(), { code: 'Wrangler', TOKEN: 'set-with-wrangler', STAGE: 'old', DROPPED: 'old' });
 });
 
@@ -35,11 +35,11 @@ test('adoption replaces the code and variables, and keeps the secret, cron trigg
   assert.deepEqual(await answer(), { code: 'kflare', TOKEN: 'set-with-wrangler', STAGE: 'new' });
   const { schedules, observability } = await storedWorker('legacy');
   assert.deepEqual([schedules, observability?.enabled], [['0 3 * * *'], true]);
-  assert.deepEqual(JSON.parse(wrangler(['secret', 'list'])), [{ name: 'TOKEN', type: 'secret_text' }]);
+  assert.deepEqual(JSON.parse(await wrangler(['secret', 'list'])), [{ name: 'TOKEN', type: 'secret_text' }]);
 });
 
 test('the next reconcile reverts a later deploy with Wrangler, and the secret survives both', async () => {
-  wrangler(['deploy']);
+  await wrangler(['deploy']);
   // An edit that leaves the upload as it is, in place of waiting for a drift check.
   kubectl('patch', 'workerscript/legacy', '--type=merge', '--patch', '{"spec": {"crons": []}}');
   await eventually(async () => assert.deepEqual((await storedWorker('legacy')).schedules, []));

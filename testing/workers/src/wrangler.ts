@@ -1,9 +1,10 @@
 // Runs Wrangler against the sandbox.
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { apiURL, fixture } from './sandbox.js';
 
 const WRANGLER = fileURLToPath(new URL('../node_modules/wrangler/bin/wrangler.js', import.meta.url));
@@ -33,8 +34,10 @@ export function wranglerIn(folder: string, account: string, token: string) {
     // The banner includes a check for a newer version.
     WRANGLER_HIDE_BANNER: 'true',
   };
-  return (words: string[], input = ''): string => {
-    const options = { cwd: project, env, input, encoding: 'utf8', timeout: COMMAND_MS_MAX } as const;
-    return execFileSync(process.execPath, [WRANGLER, ...words], options);
+  // A blocking call would hide that the sandbox has closed an idle connection, and the next request would fail.
+  return async (words: string[], input = ''): Promise<string> => {
+    const run = promisify(execFile)(process.execPath, [WRANGLER, ...words], { cwd: project, env, timeout: COMMAND_MS_MAX });
+    run.child.stdin?.end(input);
+    return (await run).stdout;
   };
 }
