@@ -16,7 +16,7 @@ const answer = async () => JSON.parse(await withWorkers(['legacy'], ask));
 test('Wrangler deploys a Worker with a secret', async () => {
   await wrangler(['deploy']);
   await wrangler(['secret', 'put', 'TOKEN'], 'set-with-wrangler');
-  assert.deepEqual(await answer(), { code: 'Wrangler', TOKEN: 'set-with-wrangler', STAGE: 'old', DROPPED: 'old' });
+  assert.deepEqual(await answer(), { code: 'Wrangler', TOKEN: 'set-with-wrangler', STAGE: 'old', UNNAMED: 'old' });
 });
 
 test('a WorkerScript of the same name reports AlreadyExists, and neither changes nor deletes the Worker', async () => {
@@ -27,12 +27,12 @@ test('a WorkerScript of the same name reports AlreadyExists, and neither changes
   assert.deepEqual(await storedWorker('legacy'), deployed);
 });
 
-test('adoption replaces the code and variables, and keeps the secret, cron trigger and logging', async () => {
+test('adoption replaces what the spec names, and keeps the other variable, secret, cron trigger and logging', async () => {
   apply();
   await reports('workerscript/legacy', 'AlreadyExists');
   kubectl('annotate', 'workerscript/legacy', 'kflare.dev/adoption-policy=adopt');
   await reports('workerscript/legacy', 'Synced');
-  assert.deepEqual(await answer(), { code: 'kflare', TOKEN: 'set-with-wrangler', STAGE: 'new' });
+  assert.deepEqual(await answer(), { code: 'kflare', TOKEN: 'set-with-wrangler', STAGE: 'new', UNNAMED: 'old' });
   const { schedules, observability } = await storedWorker('legacy');
   assert.deepEqual([schedules, observability?.enabled], [['0 3 * * *'], true]);
   assert.deepEqual(JSON.parse(await wrangler(['secret', 'list'])), [{ name: 'TOKEN', type: 'secret_text' }]);
@@ -44,5 +44,5 @@ test('the next reconcile reverts a later deploy with Wrangler, and the secret su
   kubectl('patch', 'workerscript/legacy', '--type=merge', '--patch', '{"spec": {"crons": []}}');
   await eventually(async () => assert.deepEqual((await storedWorker('legacy')).schedules, []));
   await reports('workerscript/legacy', 'Synced');
-  assert.deepEqual(await answer(), { code: 'kflare', TOKEN: 'set-with-wrangler', STAGE: 'new' });
+  assert.deepEqual(await answer(), { code: 'kflare', TOKEN: 'set-with-wrangler', STAGE: 'new', UNNAMED: 'old' });
 });
