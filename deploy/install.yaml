@@ -1800,7 +1800,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 1dfe2be5673dbe0d4755991cc93f822971187cbe1f530983b85ba7f3aebd9fce)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 212ce6c242ab3bcb6a9f0948b552d88839b3bf064c6e668a3c51c42feb06a33d)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -3504,7 +3504,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 3434f80adca6b97e3da1591b9eb49e7fc9b45698d0fa1c07452362f310c230f4)
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 2d81453c1533e12bee629525da4fe8eb5a181933f0ac88808a8f9c04234cedb5)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5336,7 +5336,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 be1952645958af386e745d9f306c062bad2c67691b6bc4a49976d9fb541f03c2)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6225,7 +6225,262 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5)
+    kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256
+      3d49626725390e1c011ac59ec53988e6c963e1a1161e98e6b84f1cae5c92bf81) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: workercustomdomains.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: WorkerCustomDomain
+    listKind: WorkerCustomDomainList
+    plural: workercustomdomains
+    shortNames:
+    - cfworkerdomain
+    singular: workercustomdomain
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.hostname
+      name: Hostname
+      type: string
+    - jsonPath: .status.cloudflareMetadata.service
+      name: Worker
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A WorkerCustomDomain sends every request for a hostname to a
+          Worker. Cloudflare creates a read-only DNS record and a certificate for
+          it, and needs an active zone. `Ready` is true when the hostname is attached
+          to the Worker in the spec. The certificate can take some minutes longer.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`WorkerCustomDomain`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the WorkerCustomDomain.
+            properties:
+              hostname:
+                description: The full hostname, such as `app.example.com`, or the
+                  name of the zone. It must have no A, AAAA or CNAME record.
+                maxLength: 253
+                pattern: ^[^\s/:?#@*.]+\.[^\s/:?#@*]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'hostname: is immutable; delete and recreate the resource
+                    to change it. That deletes its object in Cloudflare, which also
+                    deletes the hostname''s DNS record, but not its certificate. To
+                    keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
+                  rule: self == oldSelf
+                - message: 'hostname: must be a full hostname without a scheme, wildcard
+                    or path, such as app.example.com'
+                  rule: self.matches("^[^\\s/:?#@*.]+\\.[^\\s/:?#@*]+$")
+              workerName:
+                description: Name of a Worker that is deployed outside kflare, for
+                  example by Wrangler. It must not be managed by a WorkerScript in
+                  another namespace.
+                maxLength: 255
+                pattern: ^[a-z0-9_][a-z0-9_-]*$
+                type: string
+                x-kubernetes-validations:
+                - message: 'workerName: must be the name of a Worker: lowercase letters,
+                    digits, _ and -'
+                  rule: self.matches("^[a-z0-9_][a-z0-9_-]*$")
+              workerScriptRef:
+                description: Reference to the WorkerScript to run. Set either this
+                  or `workerName`.
+                properties:
+                  name:
+                    description: Name of the WorkerScript.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              zoneRef:
+                description: Reference to the Zone that the hostname belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes the hostname''s DNS record, but not its certificate.
+                        To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's.
+                      The Zone's `allowedReferences` must allow this namespace and
+                      hostname.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'namespace: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes the hostname''s DNS record, but not its certificate.
+                        To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                    - message: 'namespace: must be a namespace name, such as dns'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                required:
+                - name
+                type: object
+                x-kubernetes-validations:
+                - message: 'namespace: is immutable; delete and recreate the resource
+                    to add or remove it. That deletes its object in Cloudflare, which
+                    also deletes the hostname''s DNS record, but not its certificate.
+                    To keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
+            required:
+            - hostname
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'workerName: set exactly one of workerName and workerScriptRef'
+              rule: has(self.workerScriptRef) != has(self.workerName)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the WorkerCustomDomain.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The custom domain as last seen in Cloudflare.
+                properties:
+                  certID:
+                    description: ID of the certificate.
+                    type: string
+                  domainID:
+                    description: ID of the custom domain.
+                    type: string
+                  service:
+                    description: Name of the Worker that serves the hostname.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6292,22 +6547,34 @@ spec:
             description: The desired state of the WorkerRoute.
             properties:
               pattern:
-                description: The URLs to match, without a scheme or port, such as
-                  `api.example.com/v1/*`. The host must be in the zone. `*` is allowed
-                  at the start of the host and at the end of the path.
+                description: The URLs to match, such as `api.example.com/v1/*`. The
+                  host must be in the zone, and has no port. `*` is allowed at the
+                  start of the host and at the end of the path. With `http://` or
+                  `https://` in front, only that scheme matches.
                 maxLength: 1024
-                pattern: ^\*?[A-Za-z0-9.-]+(/\S*)?$
+                pattern: ^(https?://)?[^\s/:?#@][^\s/:?#@*]*(/\S*)?$
                 type: string
                 x-kubernetes-validations:
-                - message: 'pattern: must be a hostname and a path without a scheme
-                    or port, such as api.example.com/v1/*'
-                  rule: self.matches("^\\*?[A-Za-z0-9.-]+(/\\S*)?$")
+                - message: 'pattern: must be a hostname and a path without a port,
+                    such as api.example.com/v1/*'
+                  rule: self.matches("^(https?://)?[^\\s/:?#@][^\\s/:?#@*]*(/\\S*)?$")
                 - message: 'pattern: has a * inside its path; use * only at the start
                     of the hostname and at the end of the path'
-                  rule: '!self.matches(''/.*[*].'')'
+                  rule: '!self.matches(''^(https?://)?[^/:]*/.*[*].'')'
+              workerName:
+                description: Name of a Worker that is deployed outside kflare, for
+                  example by Wrangler. It must not be managed by a WorkerScript in
+                  another namespace.
+                maxLength: 255
+                pattern: ^[a-z0-9_][a-z0-9_-]*$
+                type: string
+                x-kubernetes-validations:
+                - message: 'workerName: must be the name of a Worker: lowercase letters,
+                    digits, _ and -'
+                  rule: self.matches("^[a-z0-9_][a-z0-9_-]*$")
               workerScriptRef:
-                description: Reference to the WorkerScript to run. If unset, no Worker
-                  runs for the pattern, even if a broader route matches.
+                description: Reference to the WorkerScript to run. Without it or `workerName`,
+                  no Worker runs for the pattern, even if a broader route matches.
                 properties:
                   name:
                     description: Name of the WorkerScript.
@@ -6360,6 +6627,10 @@ spec:
             - pattern
             - zoneRef
             type: object
+            x-kubernetes-validations:
+            - message: 'workerName: cannot be combined with workerScriptRef; remove
+                one of the two'
+              rule: '!has(self.workerScriptRef) || !has(self.workerName)'
           status:
             default:
               observedGeneration: -1
@@ -6460,7 +6731,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 459d2d82161c13a46db74e01a7cc42d4d292c9e00808af7129e706722c34c98f)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 9bf9108f11e36514fc907ee5fdfd03e92765efc7fccccdfef3d4f830f65594e1)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6535,9 +6806,9 @@ spec:
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
                         to change it. That deletes its object in Cloudflare, which
-                        also deletes its routes and any secrets that were set outside
-                        kflare. To keep the object, first set the annotation kflare.dev/deletion-policy:
-                        retain'
+                        also deletes its routes, its custom domains and any secrets
+                        that were set outside kflare. To keep the object, first set
+                        the annotation kflare.dev/deletion-policy: retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -6896,8 +7167,8 @@ spec:
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it. That deletes its object in Cloudflare, which also deletes
-                    its routes and any secrets that were set outside kflare. To keep
-                    the object, first set the annotation kflare.dev/deletion-policy:
+                    its routes, its custom domains and any secrets that were set outside
+                    kflare. To keep the object, first set the annotation kflare.dev/deletion-policy:
                     retain'
                   rule: self == oldSelf
                 - message: 'name: must be lowercase letters, digits, _ and -, not
@@ -7155,7 +7426,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 1badcd1542de4d53e3cd97b20001cd571f52e09c38b152441e8a76603457274c)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 5fedc614b759a9da6e0c3ae3c0555a66f6d86ca0aa47e4a9d80affa8e26f9630)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7244,10 +7515,10 @@ spec:
                 - name
                 type: object
               allowedReferences:
-                description: Lets DNSRecords and WorkerRoutes in other namespaces
-                  use this Zone through `zoneRef.namespace`. One entry must allow
-                  both their namespace and their hostname. If unset, only the Zone's
-                  own namespace can use it.
+                description: Lets DNSRecords, WorkerRoutes and WorkerCustomDomains
+                  in other namespaces use this Zone through `zoneRef.namespace`. One
+                  entry must allow both their namespace and their hostname. If unset,
+                  only the Zone's own namespace can use it.
                 items:
                   properties:
                     hostnames:
@@ -7573,6 +7844,7 @@ rules:
     - redirectrules
     - transformrules
     - wafcustomrules
+    - workercustomdomains
     - workerroutes
     verbs:
     - list
@@ -7603,6 +7875,7 @@ rules:
     - redirectrules/status
     - transformrules/status
     - wafcustomrules/status
+    - workercustomdomains/status
     - workerroutes/status
     verbs:
     - patch
@@ -7631,6 +7904,7 @@ rules:
     - redirectrules.kflare.dev
     - transformrules.kflare.dev
     - wafcustomrules.kflare.dev
+    - workercustomdomains.kflare.dev
     - workerroutes.kflare.dev
     resources:
     - customresourcedefinitions
@@ -7786,6 +8060,7 @@ rules:
     - redirectrules
     - transformrules
     - wafcustomrules
+    - workercustomdomains
     - workerroutes
     verbs:
     - get
@@ -7828,6 +8103,7 @@ rules:
     - redirectrules
     - transformrules
     - wafcustomrules
+    - workercustomdomains
     - workerroutes
     verbs:
     - create

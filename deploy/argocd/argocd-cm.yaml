@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 464d670f940b90f01f2f3f6ec3c616e2a5d245a88c3ce3d170382f6da3b39344) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 027b64510ba392f41914f7ecf60871c92144fb8acb8c3edd3f548a80f277da4b) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1
@@ -448,6 +448,27 @@ data:
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_WAFCustomRule: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_WorkerCustomDomain: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do

@@ -1,10 +1,10 @@
-# Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerroutes.kflare.dev
 spec:
@@ -62,17 +62,25 @@ spec:
             description: The desired state of the WorkerRoute.
             properties:
               pattern:
-                description: The URLs to match, without a scheme or port, such as `api.example.com/v1/*`. The host must be in the zone. `*` is allowed at the start of the host and at the end of the path.
+                description: The URLs to match, such as `api.example.com/v1/*`. The host must be in the zone, and has no port. `*` is allowed at the start of the host and at the end of the path. With `http://` or `https://` in front, only that scheme matches.
                 maxLength: 1024
-                pattern: "^\\*?[A-Za-z0-9.-]+(/\\S*)?$"
+                pattern: "^(https?://)?[^\\s/:?#@][^\\s/:?#@*]*(/\\S*)?$"
                 type: string
                 x-kubernetes-validations:
-                - message: "pattern: must be a hostname and a path without a scheme or port, such as api.example.com/v1/*"
-                  rule: self.matches("^\\*?[A-Za-z0-9.-]+(/\\S*)?$")
+                - message: "pattern: must be a hostname and a path without a port, such as api.example.com/v1/*"
+                  rule: self.matches("^(https?://)?[^\\s/:?#@][^\\s/:?#@*]*(/\\S*)?$")
                 - message: "pattern: has a * inside its path; use * only at the start of the hostname and at the end of the path"
-                  rule: "!self.matches('/.*[*].')"
+                  rule: "!self.matches('^(https?://)?[^/:]*/.*[*].')"
+              workerName:
+                description: Name of a Worker that is deployed outside kflare, for example by Wrangler. It must not be managed by a WorkerScript in another namespace.
+                maxLength: 255
+                pattern: "^[a-z0-9_][a-z0-9_-]*$"
+                type: string
+                x-kubernetes-validations:
+                - message: "workerName: must be the name of a Worker: lowercase letters, digits, _ and -"
+                  rule: self.matches("^[a-z0-9_][a-z0-9_-]*$")
               workerScriptRef:
-                description: Reference to the WorkerScript to run. If unset, no Worker runs for the pattern, even if a broader route matches.
+                description: Reference to the WorkerScript to run. Without it or `workerName`, no Worker runs for the pattern, even if a broader route matches.
                 properties:
                   name:
                     description: Name of the WorkerScript.
@@ -114,6 +122,9 @@ spec:
             - pattern
             - zoneRef
             type: object
+            x-kubernetes-validations:
+            - message: "workerName: cannot be combined with workerScriptRef; remove one of the two"
+              rule: "!has(self.workerScriptRef) || !has(self.workerName)"
           status:
             default:
               observedGeneration: -1

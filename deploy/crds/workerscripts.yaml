@@ -1,10 +1,10 @@
-# Generated from kinds/worker_script.toml (sha256 459d2d82161c13a46db74e01a7cc42d4d292c9e00808af7129e706722c34c98f) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 9bf9108f11e36514fc907ee5fdfd03e92765efc7fccccdfef3d4f830f65594e1) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 459d2d82161c13a46db74e01a7cc42d4d292c9e00808af7129e706722c34c98f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 9bf9108f11e36514fc907ee5fdfd03e92765efc7fccccdfef3d4f830f65594e1) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:
@@ -67,7 +67,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes, its custom domains and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name
@@ -382,7 +382,7 @@ spec:
                 pattern: "^[a-z0-9_][a-z0-9_-]*$"
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes, its custom domains and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must be lowercase letters, digits, _ and -, not starting with -"
                   rule: self.matches("^[a-z0-9_][a-z0-9_-]*$")

@@ -1,10 +1,10 @@
-# Generated from kinds/zone.toml (sha256 1badcd1542de4d53e3cd97b20001cd571f52e09c38b152441e8a76603457274c) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 5fedc614b759a9da6e0c3ae3c0555a66f6d86ca0aa47e4a9d80affa8e26f9630) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 1badcd1542de4d53e3cd97b20001cd571f52e09c38b152441e8a76603457274c) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 5fedc614b759a9da6e0c3ae3c0555a66f6d86ca0aa47e4a9d80affa8e26f9630) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zones.kflare.dev
 spec:
@@ -79,7 +79,7 @@ spec:
                 - name
                 type: object
               allowedReferences:
-                description: Lets DNSRecords and WorkerRoutes in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. If unset, only the Zone's own namespace can use it.
+                description: Lets DNSRecords, WorkerRoutes and WorkerCustomDomains in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. If unset, only the Zone's own namespace can use it.
                 items:
                   properties:
                     hostnames:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 464d670f940b90f01f2f3f6ec3c616e2a5d245a88c3ce3d170382f6da3b39344) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 027b64510ba392f41914f7ecf60871c92144fb8acb8c3edd3f548a80f277da4b) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

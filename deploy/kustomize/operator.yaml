@@ -69,6 +69,7 @@ rules:
     - redirectrules
     - transformrules
     - wafcustomrules
+    - workercustomdomains
     - workerroutes
     verbs:
     - list
@@ -99,6 +100,7 @@ rules:
     - redirectrules/status
     - transformrules/status
     - wafcustomrules/status
+    - workercustomdomains/status
     - workerroutes/status
     verbs:
     - patch
@@ -127,6 +129,7 @@ rules:
     - redirectrules.kflare.dev
     - transformrules.kflare.dev
     - wafcustomrules.kflare.dev
+    - workercustomdomains.kflare.dev
     - workerroutes.kflare.dev
     resources:
     - customresourcedefinitions
@@ -282,6 +285,7 @@ rules:
     - redirectrules
     - transformrules
     - wafcustomrules
+    - workercustomdomains
     - workerroutes
     verbs:
     - get
@@ -324,6 +328,7 @@ rules:
     - redirectrules
     - transformrules
     - wafcustomrules
+    - workercustomdomains
     - workerroutes
     verbs:
     - create

@@ -1,4 +1,4 @@
-# Generated from kinds/queue.toml (sha256 3434f80adca6b97e3da1591b9eb49e7fc9b45698d0fa1c07452362f310c230f4) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 2d81453c1533e12bee629525da4fe8eb5a181933f0ac88808a8f9c04234cedb5) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Queue
 metadata:

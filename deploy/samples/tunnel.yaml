@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 be1952645958af386e745d9f306c062bad2c67691b6bc4a49976d9fb541f03c2) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Tunnel
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerRoute
 metadata:

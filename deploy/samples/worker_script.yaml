@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 459d2d82161c13a46db74e01a7cc42d4d292c9e00808af7129e706722c34c98f) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 9bf9108f11e36514fc907ee5fdfd03e92765efc7fccccdfef3d4f830f65594e1) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

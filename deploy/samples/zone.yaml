@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 1badcd1542de4d53e3cd97b20001cd571f52e09c38b152441e8a76603457274c) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 5fedc614b759a9da6e0c3ae3c0555a66f6d86ca0aa47e4a9d80affa8e26f9630) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

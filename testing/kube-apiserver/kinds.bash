@@ -1,8 +1,8 @@
-# Generated from kinds/*.toml (sha256 464d670f940b90f01f2f3f6ec3c616e2a5d245a88c3ce3d170382f6da3b39344) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 027b64510ba392f41914f7ecf60871c92144fb8acb8c3edd3f548a80f277da4b) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
-STOCK_PATHS=('/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/workers/routes[^"]*')
+STOCK_PATHS=('/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
     edit_until d1database/orders '{"spec":{"readReplication":"auto"}}' product_has d1 '{"read_replication":{"mode":"auto"}}'
@@ -12,6 +12,7 @@ stock_edits() {
     edit_until r2bucket/media '{"spec":{"storageClass":"InfrequentAccess"}}' product_has r2 '{"storage_class":"InfrequentAccess"}'
     edit_until turnstilewidget/signup '{"spec":{"mode":"invisible"}}' product_has turnstile '{"mode":"invisible"}'
     edit_until workerscript/hello '{"spec":{"compatibilityDate":"2025-10-01"}}' product_has worker '{"compatibility_date":"2025-10-01"}'
+    edit_until workercustomdomain/greetings '{"spec":{"workerScriptRef":{"name":"counter"}}}' product_has worker-domain '{"service":"counter"}'
     edit_until workerroute/hello '{"spec":{"pattern":"hello.example.com/v2/*"}}' product_has worker-route '{"pattern":"hello.example.com/v2/*"}'
 }
 
@@ -48,5 +49,10 @@ invalid_edits() {
     rejects transformrule/noindex-staging '{"spec":{"headers":[{"name":"a","operation":"remove"},{"name":"A","operation":"remove"}]}}' 'differ only in case'
     rejects wafcustomrule/block-secret-files '{"spec":{"logging":{"enabled":false}}}' 'only for action skip'
     rejects wafcustomrule/block-secret-files '{"spec":{"position":{"before":"a","after":"b"}}}' 'exactly one of before'
-    rejects workerroute/hello '{"spec":{"pattern":"https://example.com/*"}}' 'spec.pattern'
+    rejects workercustomdomain/greetings '{"spec":{"hostname":"*.example.com"}}' 'spec.hostname'
+    rejects workercustomdomain/greetings '{"spec":{"workerScriptRef":null}}' 'set exactly one of workerName and workerScriptRef'
+    rejects workercustomdomain/greetings '{"spec":{"workerScriptRef":null,"workerName":"Hello"}}' 'spec.workerName'
+    rejects workerroute/hello '{"spec":{"pattern":"example.com:8443/*"}}' 'spec.pattern'
+    rejects workerroute/hello '{"spec":{"pattern":"https://*.example.com/*.jpg"}}' 'has a * inside its path'
+    rejects workerroute/hello '{"spec":{"workerName":"hello"}}' 'cannot be combined with workerScriptRef'
 }

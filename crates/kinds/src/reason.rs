@@ -142,6 +142,12 @@ reasons! {
     WorkerScriptNotFound => Wait,
     /// The referenced WorkerScript is not Ready or has no ID yet. Check the WorkerScript's `Ready` condition.
     WorkerScriptNotReady => Wait,
+    /// The Worker in `spec.workerName` does not exist in Cloudflare. Deploy it, or correct the name. kflare tries again
+    /// every 30 seconds.
+    WorkerNotFound => Wait,
+    /// The spec names a Worker that a WorkerScript in another namespace manages. Move the resource to that namespace, or
+    /// name another Worker.
+    ReferenceNotAllowed => Wait,
     /// The referenced KVNamespace does not exist. Create it in the resource's namespace.
     KVNamespaceNotFound => Wait,
     /// The referenced KVNamespace is not Ready or has no ID yet. Check the KVNamespace's `Ready` condition.
@@ -202,6 +208,9 @@ reasons! {
     TitleConflict => Look,
     /// Another resource already manages the route with this pattern. Use another pattern, or remove one of the two.
     PatternConflict => Look,
+    /// Another resource already manages the custom domain, or its hostname has an A, AAAA or CNAME record. Use another
+    /// hostname, or remove one of the two.
+    HostnameConflict => Look,
     /// Another TunnelConfiguration manages the tunnel, or the tunnel serves Ingresses. As an Event on an Ingress: a
     /// TunnelConfiguration manages the tunnel, so nothing is written. Remove one of the two, or use separate tunnels.
     TunnelAlreadyConfigured => Wait,

@@ -69,7 +69,7 @@ pub enum InvalidBody {
 /// The category of an [`ApiError`], which determines how the caller handles it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Class {
-    /// Cloudflare reports that the object does not exist: a 404 with a valid envelope, or code 81044 with any status.
+    /// Cloudflare reports that the object does not exist: a 404 with a valid envelope, or a code such as 81044 with any status.
     NotFound,
     /// Another object already has the same name, hostname or content.
     AlreadyExists,
@@ -139,8 +139,8 @@ impl TransportFailure {
     }
 }
 
-/// The DNS record does not exist. No other product uses this code.
-const NOT_FOUND: &[i64] = &[81044];
+/// The DNS record, the Worker's custom domain or the Turnstile widget does not exist. No other product uses these codes.
+const NOT_FOUND: &[i64] = &[81044, 100_114, 10407];
 
 /// Authentication and authorisation errors, regardless of status: depending on the product, 10000 comes with 400, 401
 /// or 403.
@@ -180,6 +180,7 @@ const EXISTS: &[(i64, &[u16])] = &[
     (81056, &[]),
     (81057, &[]),
     (81058, &[]),
+    (81062, &[]),
 ];
 
 /// Statuses that mean an invalid request even if a proxy returned them rather than Cloudflare.

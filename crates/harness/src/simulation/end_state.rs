@@ -19,8 +19,8 @@ const VOLATILE: [&str; 7] =
 /// A field that is compared as it is. The IDs in it are those of Cloudflare's managed rules, which no run changes.
 const VERBATIM: &str = "action_parameters";
 
-/// The lengths of the groups of hexadecimal digits in Cloudflare's two forms of IDs.
-const ID_FORMS: [&[usize]; 2] = [&[32], &[8, 4, 4, 4, 12]];
+/// The lengths of the groups of hexadecimal digits in Cloudflare's forms of IDs.
+const ID_FORMS: [&[usize]; 3] = [&[32], &[40], &[8, 4, 4, 4, 12]];
 
 /// The final state of a run, with one line per object.
 #[derive(Clone, Debug, PartialEq, Eq)]

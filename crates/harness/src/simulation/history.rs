@@ -124,7 +124,12 @@ impl History {
         // The Lease is renewed every two seconds, and only its annotations matter.
         versions.dedup_by_key(|lease| lease.object["metadata"]["annotations"].clone());
         versions.extend(world.kubernetes.history_of(|kind| kind != "Lease"));
-        Self { keeps_by_default: world.options().retain, ..Self::new(versions, world.cloudflare.history()) }
+        // The record of a custom domain changes only with the domain, which is checked in its place.
+        let mut changes = world.cloudflare.history();
+        changes.retain(|it| {
+            it.before.iter().chain(&it.after).all(|json| json["meta"]["origin_worker_id"].is_null())
+        });
+        Self { keeps_by_default: world.options().retain, ..Self::new(versions, changes) }
     }
 
     /// Puts in order what happened, oldest first.

@@ -3,7 +3,7 @@
 use super::{spec_path, status_path};
 use crate::TableError;
 use crate::project::Kind;
-use crate::table::{IdFormat, List, ReadBy};
+use crate::table::{IdFormat, List, ReadBy, Update};
 
 /// Checks that the table's routes can work together.
 pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
@@ -18,6 +18,11 @@ pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
             "routes.list",
             routes.list == List::None && (!is_named || routes.read == ReadBy::List),
             "without a list, objects are read by name; set identity.format = \"name\" and remove routes.read",
+        ),
+        (
+            "routes.upsert",
+            routes.upsert && !(routes.update == Update::Put && identity.fixed_key),
+            "another key would create a second object; set update = \"put\" and identity.fixed_key = true",
         ),
         ("identity.key", is_named && identity.key.len() != 1, "the name is the ID, so list only its field"),
         (
@@ -45,6 +50,9 @@ pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
     }
     for (_, field) in &routes.headers {
         spec_path(kind, "routes.headers", &format!("/{field}"))?;
+    }
+    for field in table.errors.iter().filter_map(|rule| rule.if_set.as_ref()) {
+        spec_path(kind, "errors.if_set", &format!("/{field}"))?;
     }
     for input in &table.inputs {
         let own = ["name", "key"].map(|part| format!("{}/{part}", input.field));

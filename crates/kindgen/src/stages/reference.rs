@@ -300,9 +300,16 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
         names.extend(references.flat_map(|reference| {
             let mismatch = reference.same_account.then_some("AccountMismatch");
             let refusal = reference.grants.as_ref().map(|_| "ZoneReferenceNotAllowed");
-            [Some(reference.not_found.as_str()), Some(reference.not_ready.as_str()), mismatch, refusal]
-                .into_iter()
-                .flatten()
+            let foreign = reference.by_name.as_ref().map(|_| "ReferenceNotAllowed");
+            [
+                Some(reference.not_found.as_str()),
+                Some(reference.not_ready.as_str()),
+                mismatch,
+                refusal,
+                foreign,
+            ]
+            .into_iter()
+            .flatten()
         }));
     }
     let shared = &project.manager.reasons;

@@ -173,6 +173,8 @@ pub struct Reference {
     pub blocks_deletion: bool,
     /// The target's spec field that admits other namespaces. Without it, the reference cannot leave its namespace.
     pub grants: Option<String>,
+    /// A spec field that gives the name of the Cloudflare object instead.
+    pub by_name: Option<String>,
     /// The reason while the object does not exist.
     pub not_found: String,
     /// The reason while the object is not Ready.
@@ -393,6 +395,9 @@ pub struct Sample {
 pub struct Scenarios {
     /// The sandbox's name for the kind's objects.
     pub product: String,
+    /// Commands that create what the edit needs.
+    #[serde(default)]
+    pub setup: Vec<String>,
     /// A merge patch for the spec of the last sample.
     pub edit: Map<String, Value>,
     /// Fields of Cloudflare's object before the edit. By default, the sample's values of the edited fields.

@@ -36,6 +36,9 @@ pub struct Routes {
     pub item: String,
     /// How updates are sent.
     pub update: Update,
+    /// Whether a PUT to `collection` both creates an object and replaces the one with the same key.
+    #[serde(default)]
+    pub upsert: bool,
     /// Batched writes.
     pub batch: Option<Batch>,
     /// The paging of `collection`.
@@ -206,6 +209,8 @@ pub struct ErrorRule {
     pub status: Option<u16>,
     /// Cloudflare's error code.
     pub code: Option<i64>,
+    /// A spec field that must be set for the rule to apply.
+    pub if_set: Option<String>,
     /// The reason to report.
     pub reason: String,
     /// Advice to add to the message.
@@ -219,7 +224,7 @@ pub struct ErrorRule {
 pub struct ApiUse<'t> {
     /// `collection` is listed.
     pub lists: bool,
-    /// `collection` takes a POST.
+    /// `collection` takes a POST, or the PUT of an upsert.
     pub creates: bool,
     /// `item` is read. A rule is read only as part of its ruleset.
     pub reads: bool,

@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
         collection: "/accounts",
         item: "/accounts/{id}",
         update: Update::Never,
+        upsert: false,
         batch: None,
         list: Some(Paging::Pages(50)),
         read_by_list: false,

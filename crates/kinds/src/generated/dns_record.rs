@@ -1,4 +1,4 @@
-// Generated from kinds/dns_record.toml (sha256 1dfe2be5673dbe0d4755991cc93f822971187cbe1f530983b85ba7f3aebd9fce) by kindgen, do not edit.
+// Generated from kinds/dns_record.toml (sha256 212ce6c242ab3bcb6a9f0948b552d88839b3bf064c6e668a3c51c42feb06a33d) by kindgen, do not edit.
 //! The metadata of DNSRecord.
 
 use crate::Reason;
@@ -22,6 +22,7 @@ pub(crate) static KIND: Kind = Kind {
             same_account: false,
             blocks_deletion: true,
             grants: Some("allowedReferences"),
+            by_name: None,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
         },
@@ -33,6 +34,7 @@ pub(crate) static KIND: Kind = Kind {
             same_account: true,
             blocks_deletion: true,
             grants: None,
+            by_name: None,
             not_found: Reason::TunnelNotFound,
             not_ready: Reason::TunnelNotReady,
         },
@@ -45,6 +47,7 @@ pub(crate) static KIND: Kind = Kind {
         collection: "/zones/{parent}/dns_records",
         item: "/zones/{parent}/dns_records/{id}",
         update: Update::Patch,
+        upsert: false,
         batch: Some(Batch {
             path: "/zones/{parent}/dns_records/batch",
             plan: "/cloudflareMetadata/plan",
@@ -81,14 +84,26 @@ pub(crate) static KIND: Kind = Kind {
         fixed_key: false,
         unique: true,
     },
-    errors: &[ErrorRule {
-        on: &[Call::Create, Call::Update],
-        status: None,
-        code: Some(9003),
-        reason: Reason::TerminalError,
-        advice: Some("the proxy cannot reach a private or reserved address: set spec.proxied to false, or use a public address"),
-        recheck: None,
-    }],
+    errors: &[
+        ErrorRule {
+            on: &[Call::Create, Call::Update],
+            status: None,
+            code: Some(9003),
+            if_set: None,
+            reason: Reason::TerminalError,
+            advice: Some("the proxy cannot reach a private or reserved address: set spec.proxied to false, or use a public address"),
+            recheck: None,
+        },
+        ErrorRule {
+            on: &[Call::Update],
+            status: None,
+            code: Some(1043),
+            if_set: None,
+            reason: Reason::TerminalError,
+            advice: Some("another Cloudflare product manages the record, such as a Worker's custom domain: change it there, and delete this resource"),
+            recheck: None,
+        },
+    ],
     deletion_warning: None,
     holds_data: false,
     must_be_read: true,

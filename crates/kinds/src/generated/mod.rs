@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 464d670f940b90f01f2f3f6ec3c616e2a5d245a88c3ce3d170382f6da3b39344) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 027b64510ba392f41914f7ecf60871c92144fb8acb8c3edd3f548a80f277da4b) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod cache_rule;
@@ -21,6 +21,7 @@ pub(crate) mod tunnel;
 pub(crate) mod tunnel_configuration;
 pub(crate) mod turnstile_widget;
 pub(crate) mod waf_custom_rule;
+pub(crate) mod worker_custom_domain;
 pub(crate) mod worker_route;
 pub(crate) mod worker_script;
 pub(crate) mod zone;
@@ -51,6 +52,7 @@ pub static KINDS: &[&Kind] = &[
     &redirect_rule::KIND,
     &transform_rule::KIND,
     &waf_custom_rule::KIND,
+    &worker_custom_domain::KIND,
     &worker_route::KIND,
 ];
 
@@ -78,5 +80,6 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/redirectrules.json"),
     include_str!("crds/transformrules.json"),
     include_str!("crds/wafcustomrules.json"),
+    include_str!("crds/workercustomdomains.json"),
     include_str!("crds/workerroutes.json"),
 ];

@@ -1,4 +1,4 @@
-// Generated from kinds/queue.toml (sha256 3434f80adca6b97e3da1591b9eb49e7fc9b45698d0fa1c07452362f310c230f4) by kindgen, do not edit.
+// Generated from kinds/queue.toml (sha256 2d81453c1533e12bee629525da4fe8eb5a181933f0ac88808a8f9c04234cedb5) by kindgen, do not edit.
 //! The metadata of Queue.
 
 use crate::Reason;
@@ -21,6 +21,7 @@ pub(crate) static KIND: Kind = Kind {
         same_account: false,
         blocks_deletion: true,
         grants: None,
+        by_name: None,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
     }],
@@ -32,6 +33,7 @@ pub(crate) static KIND: Kind = Kind {
         collection: "/accounts/{parent}/queues",
         item: "/accounts/{parent}/queues/{id}",
         update: Update::Patch,
+        upsert: false,
         batch: None,
         list: Some(Paging::Pages(100)),
         read_by_list: false,
@@ -64,6 +66,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Create, Call::Update],
             status: None,
             code: Some(11009),
+            if_set: None,
             reason: Reason::AlreadyExists,
             advice: None,
             recheck: None,
@@ -72,8 +75,18 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Delete],
             status: None,
             code: Some(11005),
+            if_set: None,
             reason: Reason::InUse,
             advice: Some("remove the Workers' bindings to the queue and the consumers that use it, or annotate the resource with kflare.dev/deletion-policy: retain to keep it"),
+            recheck: None,
+        },
+        ErrorRule {
+            on: &[Call::Delete],
+            status: None,
+            code: Some(11017),
+            if_set: None,
+            reason: Reason::InUse,
+            advice: Some("remove the R2 event notifications that use the queue, or annotate the resource with kflare.dev/deletion-policy: retain to keep it"),
             recheck: None,
         },
     ],

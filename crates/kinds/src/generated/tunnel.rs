@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel.toml (sha256 81585b39dc4fed1e9758be21b4c1d939af88be82501da59208c2d78dd7529ea1) by kindgen, do not edit.
+// Generated from kinds/tunnel.toml (sha256 be1952645958af386e745d9f306c062bad2c67691b6bc4a49976d9fb541f03c2) by kindgen, do not edit.
 //! The metadata of Tunnel.
 
 use crate::Reason;
@@ -21,6 +21,7 @@ pub(crate) static KIND: Kind = Kind {
         same_account: false,
         blocks_deletion: true,
         grants: None,
+        by_name: None,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
     }],
@@ -40,6 +41,7 @@ pub(crate) static KIND: Kind = Kind {
         collection: "/accounts/{parent}/cfd_tunnel",
         item: "/accounts/{parent}/cfd_tunnel/{id}",
         update: Update::Patch,
+        upsert: false,
         batch: None,
         list: Some(Paging::Pages(50)),
         read_by_list: false,
@@ -70,14 +72,26 @@ pub(crate) static KIND: Kind = Kind {
         fixed_key: false,
         unique: true,
     },
-    errors: &[ErrorRule {
-        on: &[Call::Delete],
-        status: None,
-        code: Some(1022),
-        reason: Reason::APIError,
-        advice: Some("a connector is still connected or only just disconnected: stop every cloudflared of this tunnel; kflare will retry"),
-        recheck: Some(std::time::Duration::from_secs(10)),
-    }],
+    errors: &[
+        ErrorRule {
+            on: &[Call::Create, Call::Update],
+            status: None,
+            code: Some(1013),
+            if_set: None,
+            reason: Reason::AlreadyExists,
+            advice: None,
+            recheck: None,
+        },
+        ErrorRule {
+            on: &[Call::Delete],
+            status: None,
+            code: Some(1022),
+            if_set: None,
+            reason: Reason::APIError,
+            advice: Some("a connector is still connected or only just disconnected: stop every cloudflared of this tunnel; kflare will retry"),
+            recheck: Some(std::time::Duration::from_secs(10)),
+        },
+    ],
     deletion_warning: None,
     holds_data: false,
     must_be_read: false,

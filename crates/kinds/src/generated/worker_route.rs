@@ -1,4 +1,4 @@
-// Generated from kinds/worker_route.toml (sha256 cc36f0c3289eb05f89c555cbf61e63ae6b476ded65c1da6b2b0f70082875d8f5) by kindgen, do not edit.
+// Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434) by kindgen, do not edit.
 //! The metadata of WorkerRoute.
 
 use crate::Reason;
@@ -22,6 +22,7 @@ pub(crate) static KIND: Kind = Kind {
             same_account: false,
             blocks_deletion: true,
             grants: Some("allowedReferences"),
+            by_name: None,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
         },
@@ -33,6 +34,7 @@ pub(crate) static KIND: Kind = Kind {
             same_account: true,
             blocks_deletion: false,
             grants: None,
+            by_name: Some("workerName"),
             not_found: Reason::WorkerScriptNotFound,
             not_ready: Reason::WorkerScriptNotReady,
         },
@@ -45,6 +47,7 @@ pub(crate) static KIND: Kind = Kind {
         collection: "/zones/{parent}/workers/routes",
         item: "/zones/{parent}/workers/routes/{id}",
         update: Update::Put,
+        upsert: false,
         batch: None,
         list: Some(Paging::Single),
         read_by_list: false,
@@ -77,6 +80,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Create, Call::Update],
             status: None,
             code: Some(10020),
+            if_set: None,
             reason: Reason::AlreadyExists,
             advice: None,
             recheck: None,
@@ -85,6 +89,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Create, Call::Update],
             status: None,
             code: Some(10022),
+            if_set: None,
             reason: Reason::TerminalError,
             advice: Some("correct spec.pattern"),
             recheck: None,
@@ -93,6 +98,16 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Create, Call::Update],
             status: None,
             code: Some(10019),
+            if_set: Some("workerName"),
+            reason: Reason::WorkerNotFound,
+            advice: Some("the Worker in spec.workerName is not deployed: deploy it, for example with `wrangler deploy`, or correct the name; kflare will retry"),
+            recheck: Some(std::time::Duration::from_secs(30)),
+        },
+        ErrorRule {
+            on: &[Call::Create, Call::Update],
+            status: None,
+            code: Some(10019),
+            if_set: None,
             reason: Reason::APIError,
             advice: Some("a new Worker can take a few seconds to become available, so kflare will retry"),
             recheck: None,
@@ -124,6 +139,20 @@ pub(crate) static KIND: Kind = Kind {
         },
         Field {
             name: "workerScriptRef",
+            wire: "/script",
+            unset: WhenUnset::Required,
+            initial: None,
+            immutable: false,
+            own_call: None,
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            listed: true,
+            form: Form::Verbatim,
+        },
+        Field {
+            name: "workerName",
             wire: "/script",
             unset: WhenUnset::Required,
             initial: None,

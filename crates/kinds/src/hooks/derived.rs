@@ -91,12 +91,19 @@ pub(crate) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exporte
             continue;
         }
         let value = match kind.references.iter().find(|reference| reference.field == field.name) {
-            Some(reference) => export
-                .reference(reference.kind, &rendered(Some(value)))
-                .ok_or_else(|| format!("it needs the {} {value}, which is not exported", reference.kind))?,
+            Some(reference) => match export.reference(reference.kind, &rendered(Some(value))) {
+                Some(target) => target,
+                None if reference.by_name.is_some() => continue,
+                None => {
+                    return Err(format!("it needs the {} {value}, which is not exported", reference.kind));
+                }
+            },
             None => value.clone(),
         };
         spec.insert(field.name.to_owned(), value);
+    }
+    if let Some(plain) = kind.named_reference().and_then(|it| spec.get(it.field).and(it.by_name)) {
+        spec.remove(plain);
     }
     Ok((!spec.is_empty()).then(|| Value::Object(spec).into()))
 }

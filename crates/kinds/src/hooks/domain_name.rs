@@ -58,6 +58,12 @@ pub fn canonical(name: &str) -> String {
     labels.join(".").trim_end_matches('.').to_owned()
 }
 
+/// Normalizes the host of a URL. Returns `None` if a URL parser could see another host in it, such as before a `#`.
+pub(super) fn url_host(name: &str) -> Option<String> {
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"*-._".contains(&byte);
+    Some(canonical(name)).filter(|host| host.bytes().all(is_plain))
+}
+
 /// Validates and normalizes a name.
 ///
 /// # Errors

@@ -12,6 +12,7 @@ pub mod managed_transform;
 pub mod rule;
 pub mod tunnel;
 pub mod tunnel_configuration;
+pub mod worker_custom_domain;
 pub mod worker_route;
 pub mod worker_script;
 pub mod zone;

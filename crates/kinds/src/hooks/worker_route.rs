@@ -1,18 +1,34 @@
-//! Hooks for WorkerRoute. Its fields map directly to Cloudflare's.
+//! Hooks for WorkerRoute. Its pattern is an optional scheme, a host in any letter case, and a path.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::derived::derived_hooks;
 use super::domain_name;
+use super::json_field::text;
 use crate::Resource;
 use crate::generated::worker_route::KIND;
-use crate::table::Hooks;
+use crate::table::{Hooks, Parents};
 
 /// The hooks for WorkerRoute.
-pub static HOOKS: Hooks = Hooks { host, preserve, ..derived_hooks!(KIND) };
+pub static HOOKS: Hooks = Hooks { canonical, host, preserve, ..derived_hooks!(KIND) };
+
+/// Splits a pattern into its scheme, host and path.
+fn parts(pattern: &str) -> [&str; 3] {
+    let scheme = ["http://", "https://"].into_iter().find(|it| pattern.starts_with(it)).unwrap_or_default();
+    let rest = &pattern[scheme.len()..];
+    let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+    [scheme, host, path]
+}
+
+fn canonical(route: &Value, _parents: &Parents<'_>) -> Value {
+    let [scheme, host, path] = parts(text(route, "pattern"));
+    let script = route["script"].as_str().filter(|script| !script.is_empty());
+    json!({ "pattern": format!("{scheme}{}{path}", host.to_ascii_lowercase()), "script": script })
+}
 
 fn host(route: &Value, _zone: &Resource) -> Option<String> {
-    route["pattern"].as_str()?.split('/').next().map(domain_name::canonical)
+    let [_, host, _] = parts(route["pattern"].as_str()?);
+    domain_name::url_host(host)
 }
 
 /// The dashboard's choice to bypass the Worker, instead of failing, once a Free account's daily requests are used up.

@@ -76,6 +76,8 @@ pub struct Hooks {
     pub incompatible: fn(wire: &Value) -> Option<String>,
     /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
     pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
+    /// Returns the ID of another object that created this one, and whose deletion removes it.
+    pub made_by: fn(wire: &Value) -> Option<&str>,
     /// Returns the objects that are not children of this one but are deleted with it, each with the name of its kind.
     pub attached: fn(wire: &Value) -> Vec<(&'static str, Value)>,
     /// Returns the parts of an object, or of an upload's settings, that a deletion destroys although the resource did
@@ -129,6 +131,7 @@ impl Hooks {
         remark: |_| None,
         incompatible: |_| None,
         excludes: |_, _, _| false,
+        made_by: |_| None,
         attached: |_| Vec::new(),
         unmanaged: |_, _| Vec::new(),
         binds: |_, _, _, _| false,

@@ -270,6 +270,19 @@ impl Kind {
         self.fields.iter().find(|field| field.name == name)
     }
 
+    /// The reference that a spec may replace with the name of a Cloudflare object.
+    #[must_use]
+    pub fn named_reference(&self) -> Option<&'static Reference> {
+        self.references.iter().find(|reference| reference.by_name.is_some())
+    }
+
+    /// Returns the fields that apply to a resource. Of a reference and its plain name, only one does.
+    pub fn fields_of(&self, resource: &Resource) -> impl Iterator<Item = &'static Field> {
+        let unused = |it: &Reference| it.plain_name(resource).map_or(it.by_name, |_| Some(it.field));
+        let unused = self.named_reference().and_then(unused);
+        self.fields.iter().filter(move |field| Some(field.name) != unused)
+    }
+
     /// Returns the [`Routes::headers`] with a resource's values.
     pub fn headers<'r>(&self, resource: &'r Resource) -> impl Iterator<Item = (&'static str, &'r str)> {
         let headers = self.routes.headers.iter();

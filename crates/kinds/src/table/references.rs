@@ -26,6 +26,8 @@ pub struct Reference {
     pub blocks_deletion: bool,
     /// The target's spec field that admits other namespaces. If set, the reference may have a `namespace`.
     pub grants: Option<&'static str>,
+    /// A spec field that gives the name of the Cloudflare object instead, so that it needs no resource.
+    pub by_name: Option<&'static str>,
     /// The reason reported while the referenced resource does not exist.
     pub not_found: Reason,
     /// The reason reported while the referenced resource is not Ready or has no ID.
@@ -151,6 +153,12 @@ impl Reference {
         let is_cluster_wide = crate::kind(self.kind).is_some_and(|kind| kind.scope == Scope::Cluster);
         let namespace = self.other_namespace(resource).unwrap_or(&resource.metadata.namespace);
         named(&resource.spec, self.field, if is_cluster_wide { "" } else { namespace })
+    }
+
+    /// Returns the value of [`Self::by_name`].
+    #[must_use]
+    pub fn plain_name<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
+        resource.spec[self.by_name?].as_str()
     }
 
     /// Returns the target's namespace if it is not the resource's own.

@@ -60,6 +60,8 @@ pub struct Routes {
     pub item: &'static str,
     /// The way in which updates are sent to `item`.
     pub update: Update,
+    /// Whether a PUT to `collection` both creates an object and replaces the one with the same key.
+    pub upsert: bool,
     /// Batched writes, where the API has them.
     pub batch: Option<Batch>,
     /// The paging of `collection`. `None` if objects are never listed, but read by their name.
@@ -134,6 +136,8 @@ pub struct ErrorRule {
     pub status: Option<u16>,
     /// Cloudflare's error code, or `None` to match any.
     pub code: Option<i64>,
+    /// A spec field that must be set for the rule to apply.
+    pub if_set: Option<&'static str>,
     /// The reason to report. With `AlreadyExists`, kflare first looks up the object that has the same key.
     pub reason: Reason,
     /// Advice to add to the message.

@@ -4,6 +4,7 @@
 pub mod census;
 mod claims;
 mod inputs;
+mod names;
 pub mod object;
 mod row;
 mod rules;
@@ -39,6 +40,8 @@ pub struct ObjectSummary {
     pub references: Box<[(&'static str, Key)]>,
     /// The names of the lists that its expressions use, or its own name if it is a list.
     pub lists: Box<[String]>,
+    /// The name of its Cloudflare object if that is its ID, or else of the object that it uses by plain name.
+    pub name: Option<Box<str>>,
     /// Whether it is a list that rules must wait for.
     pub lacks_first_items: bool,
 }

@@ -88,6 +88,10 @@ impl Row {
                 wants: object::wants(kind, resource),
                 references: kind.dependencies(resource).into(),
                 lists: kind.lists(resource).into(),
+                name: kind
+                    .name_id(resource)
+                    .or_else(|| kind.named_reference()?.plain_name(resource))
+                    .map(Box::from),
                 lacks_first_items: plan::shape::lacks_first_items(kind, resource),
             },
             phase: kind.phase(resource),

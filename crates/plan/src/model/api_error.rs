@@ -109,6 +109,7 @@ pub(crate) fn error_rule(
         rule.on.contains(&call)
             && rule.status.is_none_or(|status| status == error.status)
             && rule.code.is_none_or(|code| error.has_code(code))
+            && rule.if_set.is_none_or(|field| member.object.spec.get(field).is_some())
     })
 }
 

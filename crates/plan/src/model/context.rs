@@ -20,7 +20,7 @@ use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot};
-use crate::model::{inputs, policy};
+use crate::model::{inputs, namesakes, policy};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -125,6 +125,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     }
     allowed(member, account)?;
     access::ensure_secrets_allowed(member, account)?;
+    namesakes::ensure_not_foreign(member, account)?;
     Ok(Context::new(member, usable(&member.credential)?, account, parents))
 }
 

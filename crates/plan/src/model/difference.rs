@@ -34,7 +34,7 @@ pub fn differences(
     let mut applied = resource.applied_fields();
     applied.extend(just_applied);
     let mut diffs = Vec::new();
-    for field in kind.fields.iter().filter(|field| !field.write_only) {
+    for field in kind.fields_of(resource).filter(|field| !field.write_only) {
         let has = canonical.pointer(field.wire).cloned().unwrap_or_default();
         let is_set = is_set(resource, field.name);
         let wants = match field.unset {
@@ -97,7 +97,9 @@ pub(crate) fn replacement_body(
     diffs: &[FieldDiff],
 ) -> Value {
     let mut body = Value::Object(Map::new());
-    for field in kind.fields.iter().filter(|field| field.own_call.is_none() && field.sent != Sent::Create) {
+    for field in
+        kind.fields_of(resource).filter(|field| field.own_call.is_none() && field.sent != Sent::Create)
+    {
         let is_changed = diffs.iter().any(|diff| diff.field == field.name);
         let value = match desired.body.pointer(field.wire) {
             _ if is_changed => wanted(resource, desired, field),

@@ -13,6 +13,7 @@ pub mod host_proof;
 pub(crate) mod inputs;
 pub(crate) mod lag;
 pub mod message;
+pub mod namesakes;
 pub mod owner;
 pub mod phase;
 pub mod policy;

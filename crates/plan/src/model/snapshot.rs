@@ -224,6 +224,8 @@ pub struct Member {
     pub wanted_by: Vec<String>,
     /// The resources that reference this one without holding up its deletion, such as the routes of a Worker.
     pub followers: Vec<Member>,
+    /// The resources that describe the object which this one uses by name, if any of them is in another namespace.
+    pub namesakes: Vec<Member>,
     /// Display names of objects that are not child resources but would lose data if the Cloudflare object were deleted,
     /// such as Ingresses with hosts in a zone.
     pub tenants: Vec<String>,
@@ -282,6 +284,7 @@ impl Member {
             successor: None,
             wanted_by: Vec::new(),
             followers: Vec::new(),
+            namesakes: Vec::new(),
             tenants: Vec::new(),
             sharers: BTreeMap::new(),
             newest: None,

@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 use crate::model::read::unexpected_response;
 use crate::model::request::{fill, is_below};
 use crate::model::snapshot::ReadFault;
-use crate::shape::object::listing::{exists, filtered};
+use crate::shape::object::listing::{exists, of_parent};
 use crate::{ReadResponse, shape};
 
 /// The objects of one kind and parent that one list returns. A kind has one for each phase and each value of a header.
@@ -76,11 +76,7 @@ impl ObjectList {
         if let Some((template, id)) = &self.document {
             return Some((self.get(template, id)?, None));
         }
-        let mut request = filtered(self.get(routes.collection, "")?, self.kind);
-        for (parameter, _) in routes.lookup.iter().filter(|(_, pointer)| *pointer == "{parent}") {
-            request = request.query(*parameter, self.parent.as_str());
-        }
-        Some((request, routes.list))
+        Some((of_parent(self.get(routes.collection, "")?, self.kind, &self.parent), routes.list))
     }
 
     /// Returns the objects in the response. Rules are in the order in which they run.

@@ -66,11 +66,12 @@ impl Comparison<'_> {
             if is_called { self.route(place, method, path) } else { Ok(None) }
         };
         let method = if routes.update == Update::Put { "PUT" } else { "PATCH" };
+        let (create, updated) = if routes.upsert { ("PUT", collection) } else { ("POST", item) };
         let endpoints = Endpoints {
             list: route(api.lists, "routes.collection", "GET", collection)?,
-            create: route(api.creates, "routes.collection", "POST", collection)?,
+            create: route(api.creates, "routes.collection", create, collection)?,
             read: route(api.reads, "routes.item", "GET", item)?,
-            update: route(routes.update != Update::Never, "routes.update", method, item)?,
+            update: route(routes.update != Update::Never, "routes.update", method, updated)?,
         };
         route(api.deletes, "routes.item", "DELETE", item)?;
         Ok(endpoints)

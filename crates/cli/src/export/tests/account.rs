@@ -73,17 +73,31 @@ fn kinds_bring_only_their_parents() {
         let names = [
             "Zone/example-com",
             "DNSRecord/example-com-app-cname",
+            "WorkerRoute/example-com-api",
             "Zone/example-org",
             "DNSRecord/example-org-www-a",
         ];
         assert_eq!(output.names(), names);
         assert_eq!(output.objects()[0]["spec"]["accountRef"]["name"], "main");
         assert!(output.objects()[1]["spec"]["content"].as_str().unwrap().ends_with(".cfargotunnel.com"));
-        assert!(
-            output.summary.contains(r#"it needs the WorkerScript "api", which is not exported"#),
-            "{}",
-            output.summary
-        );
+        assert_eq!(output.objects()[2]["spec"]["workerName"], "api");
+    });
+}
+
+#[test]
+fn a_custom_domain_is_exported_in_place_of_its_record() {
+    in_world(Options::default(), async |world| {
+        let zone = furnish(world);
+        put(world, "worker-domain", &zone, json!({"hostname": "api.example.com", "service": "api"}));
+        for (flags, worker) in
+            [("", "/workerScriptRef/name"), ("--kinds DNSRecord,WorkerCustomDomain", "/workerName")]
+        {
+            let output = export(world, flags).await.unwrap();
+            let mut found = output.objects();
+            found.retain(|it| it["kind"] == "WorkerCustomDomain" || it["spec"]["type"] == "AAAA");
+            assert_eq!((found.len(), found[0]["spec"].pointer(worker)), (1, Some(&json!("api"))));
+            assert!(output.summary.contains("AAAA api.example.com"), "{}", output.summary);
+        }
     });
 }
 

@@ -74,7 +74,7 @@ impl Filler<'_> {
                 self.world,
                 "worker-route",
                 &zone,
-                json!({"pattern": format!("*.{name}/*"), "script": worker}),
+                json!({"pattern": format!("https://*.{name}/*"), "script": worker}),
             );
             put(self.world, "worker-route", &zone, json!({"pattern": format!("{name}/static/*")}));
             put(

@@ -281,6 +281,20 @@ fn deleting_a_worker_lists_the_routes_that_are_lost_with_it() {
 }
 
 #[test]
+fn a_domain_that_the_plan_deletes_holds_up_neither_its_worker_nor_its_zone() {
+    in_world(Options::default(), async |world| {
+        let domain = sample("worker_custom_domain").replace("workerScriptRef:\n    name:", "workerName:");
+        assert!(domain.contains("workerName"));
+        let manifests = format!("{}---\n{domain}", samples());
+        let text = changes(world, Ask::apply(&manifests)).await;
+        assert!(text.contains("10 to create"), "{text}");
+        deploy(world, &manifests).await;
+        let text = changes(world, Ask::delete(&manifests)).await;
+        assert!(text.contains("10 to delete") && !text.contains("Lost with it"), "{text}");
+    });
+}
+
+#[test]
 fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
     in_world(Options::default(), async |world| {
         // The longest list takes over a minute. Long comments make a shorter one too large as well.

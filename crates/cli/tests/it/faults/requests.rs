@@ -50,11 +50,12 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
         Update::Patch | Update::PatchEach => Some("PATCH"),
         Update::Put => Some("PUT"),
     };
+    let (create, updated) = if routes.upsert { ("PUT", routes.collection) } else { ("POST", routes.item) };
     let mut calls = vec![
         routes.list.map(|_| ("GET", routes.collection)),
         (!routes.read_by_list).then_some(("GET", routes.item)),
-        Some(kind.content_routes().map_or(("POST", routes.collection), |upload| ("GET", upload.settings))),
-        update.map(|method| (method, routes.item)),
+        Some(kind.content_routes().map_or((create, routes.collection), |upload| ("GET", upload.settings))),
+        update.map(|method| (method, updated)),
         Some(("DELETE", routes.item)),
     ];
     for call in kind.fields.iter().filter_map(|field| field.own_call) {

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::oracle::{MANAGED_TRANSFORM, Model, listed};
 use super::ownership::UNDER_WAY;
-use super::products::{has_exact_reads, json};
+use super::products::{has_exact_reads, json, runs};
 use super::tenants;
 use super::transforms::TRANSFORMS;
 use crate::simulation::history::{History, before, named_ids};
@@ -123,9 +123,9 @@ fn at_stake<'c>(
         .collect()
 }
 
-/// Whether an object is a route that kflare recreates when its WorkerScript returns.
+/// Whether an object is a route or domain that kflare recreates when its WorkerScript returns.
 fn follows(facts: &History, object: &Change, worker: &Value, time: Timestamp) -> bool {
-    let mut routes = facts.of_kind("WorkerRoute").filter_map(|life| life.at(time));
+    let mut routes = facts.of_kind(kind_of(object).unwrap_or_default()).filter_map(|life| life.at(time));
     worker["kind"] == "WorkerScript"
         && routes.any(|route| {
             let is_plain =
@@ -145,7 +145,7 @@ fn depends_on(other: &Change, own: &Change) -> bool {
         (ObjectKind::Tunnel, ObjectKind::TunnelConfiguration) => {
             other.id == own.id && items(json(other), "/config/ingress").len() > 1
         }
-        (ObjectKind::Product("worker"), _) => json(other)["script"] == own.id,
+        (ObjectKind::Product("worker"), _) => runs(other, &own.id),
         (ObjectKind::Product("kv"), _) => binds(&|it| it["namespace_id"] == own.id),
         (ObjectKind::Product("d1"), _) => binds(&|it| it["database_id"] == own.id),
         (ObjectKind::Product("queue"), _) => binds(&|it| it["queue_name"] == json(own)["queue_name"]),

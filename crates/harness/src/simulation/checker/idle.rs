@@ -81,12 +81,12 @@ impl Excused {
             let lacks_room = reason == "TerminalError" && message.contains(QUOTA_MESSAGE);
             let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason)
                 || super::is_undeletable(world, &object);
-            if is_refused || lacks_room || reason == "APIError" {
+            let is_retried = ["APIError", "WorkerNotFound"].contains(&reason);
+            if is_refused || lacks_room || is_retried {
                 self.uids.insert(text(&object, "/metadata/uid").to_owned());
             }
             self.awaits |= reason == "APIError" && text(&object, "/spec/type") == "DS";
-            self.retried
-                .extend(Model::of_kind(kind).filter(|_| reason == "APIError").map(|model| model.path));
+            self.retried.extend(Model::of_kind(kind).filter(|_| is_retried).map(|model| model.path));
             self.retried.extend(lacks_room.then_some("/rulesets"));
             if is_refused {
                 self.refused.extend(named_ids(kind, &object).into_iter().map(str::to_owned));

@@ -31,6 +31,11 @@ pub(super) fn json(change: &Change) -> &Value {
     change.after.as_ref().or(change.before.as_ref()).unwrap_or(&Value::Null)
 }
 
+/// Whether an object is a route or a custom domain of this Worker.
+pub(super) fn runs(object: &Change, worker: &str) -> bool {
+    ["script", "service"].iter().any(|member| json(object)[member] == worker)
+}
+
 fn is_same_object(one: &Change, other: &Change) -> bool {
     one.object == other.object
         && one.id == other.id
@@ -61,11 +66,11 @@ pub(super) fn wanting<'f>(facts: &'f History, model: &Model, change: &Change) ->
     facts.of_kind(model.kind).filter(asked).collect()
 }
 
-/// Whether Cloudflare deleted an object together with its zone, or a route with its Worker.
+/// Whether Cloudflare deleted an object together with its zone, or a route or domain with its Worker.
 pub(super) fn is_cascade(facts: &History, change: &Change) -> bool {
     let is_owner = |other: &Change| match other.object {
         ObjectKind::Zone => other.id == change.zone_id,
-        ObjectKind::Product("worker") => json(change)["script"] == other.id,
+        ObjectKind::Product("worker") => runs(change, &other.id),
         _ => false,
     };
     let mut deletes =

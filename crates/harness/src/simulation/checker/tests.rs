@@ -433,6 +433,9 @@ fn what_is_sent_to_cloudflare_while_all_is_at_rest_is_seen() {
     };
     assert_eq!(created(true, 400), 0, "asked whether what it awaits is there");
     assert_eq!((created(true, 200), created(false, 400)), (1, 1));
+    let waiting = Excused { retried: ["/workers/routes"].into(), ..failing.clone() };
+    let routed = |status| heard("/zones/z/workers/routes".to_owned(), "POST", status, &waiting);
+    assert_eq!((routed(400), routed(200)), (0, 1), "only a rejected retry for a missing Worker");
     assert_eq!(broken("GET", "r2", 200), 0);
     assert_eq!(broken("DELETE", "r1", 403), 0, "asked whether it is still refused");
     assert_eq!(broken("DELETE", "r1", 200), 1);

@@ -71,6 +71,7 @@ fn error(rule: &ErrorRule) -> Code {
         on: Code::Slice(rule.on.iter().map(|call| variant("Call", call)).collect()),
         status: number(rule.status),
         code: number(rule.code),
+        if_set,
         reason: reason(&rule.reason),
         advice,
         recheck: number(rule.recheck.map(|secs| format!("std::time::Duration::from_secs({secs})"))),
@@ -89,7 +90,7 @@ fn paging(routes: &Routes) -> Option<Code> {
 
 fn reference(reference: &Reference) -> Code {
     literal!(reference => Reference {
-        field, kind, parent, optional, same_account, blocks_deletion, grants,
+        field, kind, parent, optional, same_account, blocks_deletion, grants, by_name,
         not_found: reason(&reference.not_found),
         not_ready: reason(&reference.not_ready),
     })
@@ -146,6 +147,7 @@ fn routes(routes: &Routes) -> Code {
     literal!(routes => Routes {
         collection, item,
         update: variant("Update", routes.update),
+        upsert,
         batch: Code::option(batch),
         list: Code::option(paging(routes)),
         read_by_list: (routes.read == ReadBy::List).code(),

@@ -53,7 +53,7 @@ fn words(project: &Project, kind: &Kind) -> Option<Vec<(&'static str, String)>> 
     let mut late = sample.spec.clone();
     late.insert(reference.field.clone(), json!({ "name": LATE_PARENT }));
     let setup = |skipped: Option<&Reference>| {
-        let mut lines = Vec::new();
+        let mut lines = scenarios.setup.clone();
         prerequisites(project, kind, sample, skipped, &mut lines);
         if lines.is_empty() { String::new() } else { format!("{}\nsettle", lines.join("\n")) }
     };

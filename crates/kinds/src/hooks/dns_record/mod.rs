@@ -45,6 +45,7 @@ pub static HOOKS: Hooks = Hooks {
     host,
     remark,
     excludes,
+    made_by: |record| record["meta"]["origin_worker_id"].as_str(),
     title,
     export: export::export,
     ..Hooks::NONE

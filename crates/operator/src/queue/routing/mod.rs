@@ -121,6 +121,7 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
         }
     }
     woken.extend(cache.waiting_on_lists(change));
+    woken.extend(cache.affected_by_name(change));
     if change.after.is_none() {
         queue.forget(&change.member, now);
         woken.remove(&change.member);

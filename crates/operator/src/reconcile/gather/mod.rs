@@ -103,6 +103,7 @@ pub fn from_caches<'d>(
         let mut member = Member::new(kind, object, due.class);
         member.is_due = !due.is_joined || !kind.traits().is_ordered;
         known.fill(&mut member);
+        member.namesakes = known.namesakes(&member).unwrap_or_default();
         member.sharers = known.sharers(&member, kind.external_id(&member.object));
         if kind.secret.is_some() {
             let leftovers = cache.leftover_protections().cloned();

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 use kinds::{Key, Kind, Resource};
 use plan::MemberId;
-use plan::model::access;
 use plan::model::snapshot::{Claim, Lookup, Member};
+use plan::model::{access, namesakes};
 use plan::ownership::successor::Successors;
 
 use crate::cache::Cache;
@@ -160,6 +160,14 @@ impl<'c> CacheView<'c> {
             (claim.member, sharer)
         };
         others.map(sharer).collect()
+    }
+
+    /// Returns the [`Member::namesakes`].
+    pub(super) fn namesakes(&mut self, member: &Member) -> Option<Vec<Member>> {
+        let (reference, name) = namesakes::used(member)?;
+        let (kind, all) = (kinds::kind(reference.kind)?, self.cache.with_name(reference.kind, name));
+        let has_foreign = all.iter().any(|other| other.key.namespace != member.object.metadata.namespace);
+        has_foreign.then(|| all.iter().filter_map(|other| self.member(kind, &other.key)).collect())
     }
 
     /// Follows the parent references up to the CloudflareAccount.

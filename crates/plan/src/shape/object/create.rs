@@ -111,9 +111,10 @@ fn create(
 fn send_create(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
     let routes = &member.kind.routes;
+    let method = if routes.upsert { Method::Put } else { Method::Post };
     let (method, path, body) = match singleton::write(member, desired) {
         Some((method, body)) => (method, routes.item, body),
-        None => (Method::Post, routes.collection, create_body(member.kind, &desired.body, context.parent)),
+        None => (method, routes.collection, create_body(member.kind, &desired.body, context.parent)),
     };
     if let Some(content) = &desired.upload {
         return upload::create(task, content, body);

@@ -25,6 +25,12 @@ pub(crate) fn filtered(call: Request, kind: &Kind) -> Request {
     kind.routes.filter.iter().fold(call, |call, (name, value)| call.query(*name, *value))
 }
 
+/// Limits a list request to the objects of one parent, where its path does not.
+pub(crate) fn of_parent(call: Request, kind: &Kind, parent: &str) -> Request {
+    let parameters = kind.routes.lookup.iter().filter(|(_, pointer)| *pointer == "{parent}");
+    parameters.fold(filtered(call, kind), |call, (name, _)| call.query(*name, parent))
+}
+
 /// Returns false for a deleted object that Cloudflare still returns.
 pub(crate) fn exists(kind: &Kind, object: &Value) -> bool {
     kind.routes.tombstone.and_then(|pointer| object.pointer(pointer)).is_none_or(Value::is_null)

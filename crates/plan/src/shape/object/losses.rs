@@ -89,6 +89,7 @@ fn find(
         }
     }
     live.seen().into_iter().for_each(|live| search.add_parts(live));
+    search.add_followers();
     if with_users {
         search.add_users();
     }
@@ -139,7 +140,9 @@ impl Search<'_> {
         } else {
             Some(kind.title(object))
         };
-        if !self.state.simulated.as_ref().is_some_and(|simulated| simulated.contains(&id)) {
+        let is_written =
+            |id: &str| self.state.simulated.as_ref().is_some_and(|simulated| simulated.contains(id));
+        if !is_written(&id) && !(kind.hooks.made_by)(object).is_some_and(is_written) {
             self.losses.objects.extend(name.map(|name| Lost { kind: kind.name, name, id }));
         }
     }
@@ -153,6 +156,25 @@ impl Search<'_> {
         super::predict::replace(&mut whole, &self.settings(kind, self.external).unwrap_or_default());
         let parts = (kind.hooks.unmanaged)(resource, &whole);
         self.losses.objects.extend(parts.into_iter().map(Lost::part));
+    }
+
+    /// Adds the objects that name this one and are deleted with it, for the kinds that one list of the account covers.
+    fn add_followers(&mut self) {
+        let (name, external) = (self.member.kind.name, self.external);
+        for kind in kinds::KINDS.iter().filter(|kind| !kind.routes.collection.contains("{parent}")) {
+            let reference = kind.named_reference().filter(|it| it.kind == name && !it.blocks_deletion);
+            let Some(field) = reference.and_then(|it| kind.field(it.field)) else { continue };
+            let call = request(Method::Get, kind.routes.collection, self.context, "");
+            let follows = |object: &Value| object.pointer(field.wire).is_some_and(|it| it == external);
+            match self.response(kind, call.map(|call| (call, kind.routes.list))) {
+                Some(ReadResponse::Many { items, .. }) => {
+                    items.iter().filter(follows).for_each(|it| self.add(kind, &it))
+                }
+                Some(ReadResponse::Failed(fault)) => self.losses.unread.push((kind.name, fault)),
+                Some(ReadResponse::One(_)) => self.losses.unread.push((kind.name, unexpected_response())),
+                None => {}
+            }
+        }
     }
 
     fn add_users(&mut self) {

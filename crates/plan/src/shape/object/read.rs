@@ -8,7 +8,7 @@ use kinds::table::{Lifecycle, Paging};
 use serde_json::Value;
 
 use super::adoption::replaces_own;
-use super::listing::filtered;
+use super::listing::{filtered, of_parent};
 use super::rename::is_renaming;
 use super::{delete, entries, identical, losses, sub_resource};
 use crate::model::access;
@@ -146,7 +146,8 @@ fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {
     let reader = single.iter().find(|read| !snapshot.refused.contains(&read.cred))?;
     let member = snapshot.members.get(reader.members.first()?)?;
     let context = reading_context(member).ok()?;
-    let request = filtered(request(Method::Get, kind.routes.collection, &context, "")?, kind);
+    let request =
+        of_parent(request(Method::Get, kind.routes.collection, &context, "")?, kind, context.parent);
     Some(Read {
         cred: reader.cred.clone(),
         members: snapshot.members.keys().cloned().collect(),
@@ -275,6 +276,7 @@ pub(crate) fn needs_no_lookup(member: &Member, desired: &Desired) -> bool {
         && member.progress.create.exists.is_none()
         && desired.rejects_duplicates
         && desired.upload.is_none()
+        && !member.kind.routes.upsert
         && !member.settings.adopts_identical
         && policy::adoption(&member.object) == Ok(Adoption::Never)
         && !policy::is_observed(member)

@@ -116,7 +116,8 @@ fn together(task: &ApplyTask<'_>, live: &Value, external: &str, why: Vec<FieldDi
         Update::Put => (Method::Put, replacement_body(kind, resource, desired, live, &why)),
         _ => (Method::Patch, update_body(kind, resource, desired, live, &why)),
     });
-    let mut call = request(method, kind.routes.item, context, external)?;
+    let path = if kind.routes.upsert { kind.routes.collection } else { kind.routes.item };
+    let mut call = request(method, path, context, external)?;
     let mut sent = body.clone();
     for diff in &why {
         if let Some((field, header)) = kind.field(diff.field).and_then(|it| Some((it, it.update_header?))) {

@@ -167,7 +167,10 @@ fn detach(world: &mut World, context: &Context<'_>, domain: &Value) {
 /// The dashboard adds a domain, or changes the one with this ID. It cannot change a hostname.
 fn edit(world: &mut World, context: &Context<'_>, json: &Value, id: Option<&str>) -> Outcome<String> {
     let account = &world.zones.get(context.scope).ok_or(NOT_FOUND)?.account_id;
-    let domain = prepare(world, account, json, true)?;
+    // Generated scenarios give only the hostname.
+    let mut body = json!({ "service": world.tables.scripts.in_scope(account).next().map(Object::id) });
+    json_patch::merge(&mut body, json);
+    let domain = prepare(world, account, &body, true)?;
     if domain["id"].as_str() != id {
         return Err(IN_USE.about(text(json, "hostname")));
     }

@@ -41,6 +41,7 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &worker_route::WORKER_ROUTE,
     &ip_list::IP_LIST,
     &turnstile::TURNSTILE_WIDGET,
+    &worker_route::WORKER_CUSTOM_DOMAIN,
 ];
 
 /// A resource that is being checked, and the state around it.

@@ -12,7 +12,7 @@ use crate::world::World;
 
 fn manifest(kind: &str, name: &str, mut spec: Value) -> String {
     match kind {
-        "WorkerRoute" | "DNSRecord" => spec["zoneRef"] = json!({ "name": "it" }),
+        "WorkerRoute" | "WorkerCustomDomain" | "DNSRecord" => spec["zoneRef"] = json!({ "name": "it" }),
         "TunnelConfiguration" => spec["tunnelRef"] = json!({ "name": "it" }),
         _ => spec["accountRef"] = json!({ "name": "main" }),
     }
@@ -55,6 +55,7 @@ fn ready_world() -> String {
         ("Queue", json!({ "name": "jobs", "deliveryDelay": 5 })),
         ("WorkerScript", worker),
         ("WorkerRoute", json!({ "pattern": "example.com/*", "workerScriptRef": { "name": "it" } })),
+        ("WorkerCustomDomain", json!({ "hostname": "worker.example.com", "workerName": "api" })),
         ("IPList", json!({ "name": "office", "items": [{ "ip": "2001:DB8::1/128", "comment": "a" }] })),
     ];
     let others = MODELS.iter().filter(|model| resources.iter().all(|(kind, _)| *kind != model.kind));
@@ -114,6 +115,11 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         ("cf set queue jobs settings.delivery_delay=0", "Queue", "deliveryDelay"),
         ("cf set worker-route example.com/* script=null", "WorkerRoute", "script"),
         (r#"cf set list office {"items": [{"ip": "2001:db8::1"}]}"#, "IPList", "items"),
+        (
+            "cf create worker b\ncf set worker-domain worker.example.com service=b",
+            "WorkerCustomDomain",
+            "service",
+        ),
         (&code, "WorkerScript", "code"),
         (&secret, "WorkerScript", "binding KEY.text"),
         (dropped, "WorkerScript", "still has the binding"),

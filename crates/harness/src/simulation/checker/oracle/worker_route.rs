@@ -1,10 +1,10 @@
-//! The model of WorkerRoute.
+//! The models of WorkerRoute and WorkerCustomDomain.
 
 use serde_json::{Value, json};
 
 use super::Subject;
-use super::model::{Model, same};
-use crate::simulation::object::path;
+use super::model::{Draw, Model, same};
+use crate::simulation::object::{key, path, ready};
 
 pub(super) const WORKER_ROUTE: Model = Model {
     kind: "WorkerRoute",
@@ -16,16 +16,54 @@ pub(super) const WORKER_ROUTE: Model = Model {
     is_in_zone: true,
     conflict: "PatternConflict",
     drift: &["script=null", "script=api", "pattern=example.com/moved"],
-    draw: |draw| json!({ "workerScriptRef": draw.reference("WorkerScript").filter(|_| draw.random.chance(85)) }),
-    matches: |subject, live| same("script", &live["script"], &script(subject)?),
+    draw: |draw| if draw.random.chance(85) { worker(draw) } else { json!({}) },
+    matches: |subject, live| runs(subject, live, "script"),
     explains,
     ..Model::PLAIN
 };
 
-/// The name of the Worker that the route runs, or the reason why it is unknown.
+pub(super) const WORKER_CUSTOM_DOMAIN: Model = Model {
+    kind: "WorkerCustomDomain",
+    product: "worker-domain",
+    path: "/workers/domains",
+    key_field: "hostname",
+    keys: &["worker.{domain}", "eu.worker.{domain}"],
+    is_in_zone: true,
+    conflict: "HostnameConflict",
+    drift: &["service=api", "previews_enabled=true"],
+    draw: worker,
+    matches: |subject, live| runs(subject, live, "service"),
+    explains,
+    ..Model::PLAIN
+};
+
+fn worker(draw: &mut Draw<'_>) -> Value {
+    let reference = draw.reference("WorkerScript").filter(|_| draw.random.chance(70));
+    reference.map_or_else(|| json!({ "workerName": "api" }), |it| json!({ "workerScriptRef": it }))
+}
+
+/// The name of the Worker to run, or the reason why it is unknown.
 fn script(subject: &Subject<'_>) -> Result<Value, String> {
-    let Some(reference) = path(subject.object, "/spec/workerScriptRef") else { return Ok(Value::Null) };
-    Ok(subject.dependency("WorkerScript", reference)?["spec"]["name"].clone())
+    match path(subject.object, "/spec/workerScriptRef") {
+        Some(reference) => Ok(subject.dependency("WorkerScript", reference)?["spec"]["name"].clone()),
+        None => Ok(subject.object["spec"]["workerName"].clone()),
+    }
+}
+
+/// The WorkerScripts for this Worker in other namespaces.
+fn foreign(subject: &Subject<'_>, name: &Value) -> Vec<Value> {
+    let mut workers = subject.world.kubernetes.list("WorkerScript");
+    workers.retain(|worker| worker["spec"]["name"] == *name && key(worker).0 != key(subject.object).0);
+    workers
+}
+
+fn runs(subject: &Subject<'_>, live: &Value, member: &str) -> Result<(), String> {
+    // A paused WorkerScript stays Ready after it has lost its Worker.
+    let manages = |it: &&Value| ready(it).1 == "Synced";
+    match foreign(subject, &subject.object["spec"]["workerName"]).iter().find(manages) {
+        Some(worker) => Err(format!("it exposes the Worker of {:?}", key(worker))),
+        None => same(member, &live[member], &script(subject)?),
+    }
 }
 
 fn explains(subject: &Subject<'_>, reason: &str) -> bool {
@@ -33,7 +71,8 @@ fn explains(subject: &Subject<'_>, reason: &str) -> bool {
         // Cloudflare answers for a deleted zone as it does for one that the token may not see.
         ("TerminalError", _) => !subject.live.iter().any(|live| live.id == subject.scope(true)),
         // A paused WorkerScript stays Ready after its Worker is deleted.
-        ("APIError", Ok(Value::String(name))) => !subject.exists("worker", &name),
+        ("APIError" | "WorkerNotFound", Ok(Value::String(name))) => !subject.exists("worker", &name),
+        ("ReferenceNotAllowed", Ok(name)) => !foreign(subject, &name).is_empty(),
         (_, script) => script.is_err_and(|cause| cause == reason),
     }
 }

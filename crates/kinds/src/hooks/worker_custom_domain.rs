@@ -1,0 +1,40 @@
+//! Hooks for WorkerCustomDomain: its hostname is normalized, and must be in the zone.
+
+use serde_json::{Value, json};
+
+use super::derived::{self, derived_hooks};
+use super::domain_name;
+use super::json_field::text;
+use crate::generated::worker_custom_domain::KIND;
+use crate::table::{Hooks, Parents, SpecError};
+
+/// The hooks for WorkerCustomDomain.
+pub static HOOKS: Hooks = Hooks {
+    body,
+    canonical: |it, _| json!({ "hostname": domain_name::canonical(text(it, "hostname")), "service": it["service"] }),
+    described: |it| Some(format!("{} of the Worker {}", it["hostname"], it["service"])),
+    host: |it, _| domain_name::url_host(it["hostname"].as_str()?),
+    preserve,
+    ..derived_hooks!(KIND)
+};
+
+fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
+    let invalid = |problem| SpecError { field: "hostname".to_owned(), problem };
+    let hostname = domain_name::parse(text(spec, "hostname")).map_err(|error| invalid(error.to_string()))?;
+    let zone = parents.get("zoneRef").map(|zone| domain_name::canonical(text(&zone.spec, "name")));
+    if let Some(zone) = zone.filter(|zone| !format!(".{hostname}").ends_with(&format!(".{zone}"))) {
+        return Err(invalid(format!(
+            "{hostname:?} is outside the zone; recreate the resource with a full name such as app.{zone}, or with \
+             another zoneRef"
+        )));
+    }
+    let mut body = derived::body(&KIND, spec, parents);
+    body["hostname"] = hostname.into();
+    Ok(body)
+}
+
+/// Only the update of a domain that kflare owns may take it from a Worker. A create is refused instead.
+fn preserve(body: &mut Value, domain: &Value) {
+    derived::preserve(&KIND, body, domain);
+    derived::put(body, "/override_existing_origin", true.into());
+}

@@ -1,0 +1,33 @@
+//! Connects the resources that use a Cloudflare object by its plain name with those that describe that object.
+
+use plan::MemberId;
+
+use super::{Cache, Change, ObjectSummary};
+
+impl Cache {
+    /// Returns the resources of a kind that have this [`ObjectSummary::name`], in any namespace.
+    pub(crate) fn with_name(&self, kind: &'static str, name: &str) -> Vec<MemberId> {
+        let rows = self.stores.get(kind).into_iter().flat_map(|store| &store.rows);
+        let rows = rows.filter(|(_, row)| row.seen.name.as_deref() == Some(name));
+        rows.map(|(key, _)| MemberId { kind, key: key.clone() }).collect()
+    }
+
+    /// Returns the resources that a change affects through a name: the users of an object whose resource changed, or
+    /// the resources whose deletion waits for a user.
+    pub(crate) fn affected_by_name(&self, change: &Change) -> Vec<MemberId> {
+        let visible = |seen: &Option<ObjectSummary>| seen.as_ref().map(|seen| seen.visible);
+        let name = change.before.iter().chain(&change.after).find_map(|seen| seen.name.as_deref());
+        let Some(name) = name.filter(|_| visible(&change.before) != visible(&change.after)) else {
+            return Vec::new();
+        };
+        let mut affected = Vec::new();
+        for (user, target) in self.kinds().filter_map(|it| Some((it.name, it.named_reference()?.kind))) {
+            if change.member.kind == target {
+                affected.extend(self.with_name(user, name));
+            } else if change.member.kind == user {
+                affected.extend(self.with_name(target, name).into_iter().filter(|it| self.is_going(it)));
+            }
+        }
+        affected
+    }
+}
