@@ -77,7 +77,7 @@ async fn an_account_whose_checks_cannot_be_paid_for_hears_of_it_once() {
 #[test]
 fn a_long_list_costs_its_pages_unless_few_of_it_are_ours() {
     let unit = UnitKey::Children { kind: "DNSRecord", parent: "z".to_owned() };
-    let Some(Paging::Pages(page)) = kinds::kind("DNSRecord").unwrap().routes.list else {
+    let Some(kinds::table::Paging::Pages(page)) = kinds::kind("DNSRecord").unwrap().routes.list else {
         panic!("DNS records are listed in pages");
     };
     let page = page as usize;
