@@ -21,6 +21,7 @@ pub(crate) static KIND: Kind = Kind {
         same_account: false,
         blocks_deletion: true,
         grants: None,
+        by_name: None,
         not_found: Reason::ShelfMissing,
         not_ready: Reason::ShelfMissing,
     }],
@@ -32,6 +33,7 @@ pub(crate) static KIND: Kind = Kind {
         collection: "/shelves/{parent}/widgets",
         item: "/shelves/{parent}/widgets/{id}",
         update: Update::Patch,
+        upsert: false,
         batch: Some(Batch {
             path: "/shelves/{parent}/batch",
             plan: "/plan",
@@ -126,6 +128,8 @@ pub(crate) static KIND: Kind = Kind {
             own_call: Some(OwnCall {
                 path: "/widgets/{id}/grade",
                 body: "/value",
+                method: OwnMethod::Put,
+                entries: None,
                 permission: Permission { name: "Grades: Edit", on: GrantedOn::Account },
                 initial: "1",
                 first_by_post: false,

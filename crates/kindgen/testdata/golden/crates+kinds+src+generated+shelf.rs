@@ -27,6 +27,7 @@ pub(crate) static KIND: Kind = Kind {
         collection: "/shelves",
         item: "/shelves/{id}",
         update: Update::Never,
+        upsert: false,
         batch: None,
         list: Some(Paging::Pages(10)),
         read_by_list: false,

@@ -314,6 +314,7 @@ fn many_zones_take_one_list_per_product_within_the_rate_limit() {
             lines.iter().map(|line| line.path.as_str()).filter(|path| path.contains("/zones/")).collect();
         let distinct = std::collections::BTreeSet::from_iter(&of_zones).len();
         let kinds = plan::shape::inventory::children(kinds::kind("Zone").unwrap());
+        let kinds = kinds.filter(|kind| kind.routes.item.starts_with("/zones/"));
         let lists =
             kinds.flat_map(|kind| plan::shape::inventory::ObjectList::all(kind, "", "")).count() as u64;
         assert_eq!((of_zones.len(), distinct as u64), (distinct, lists * ZONES));
