@@ -4965,7 +4965,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      7f272563c3f24d88c0df7baff3a25f4eb6628aa63a6028be93bdb8315ac3b3ef) by kindgen,
+      a3eb3f4313c709f7d1cfe2864fa245f2d652bf193087939755aaa281d07ebb3c) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5076,9 +5076,9 @@ spec:
                       description: Settings for connections from cloudflared to the
                         service. Unset fields use the tunnel-wide origin settings,
                         or else cloudflared's defaults. A field that is set overrides
-                        them, even with `false`. Settings that have no field here,
-                        such as `ipRules`, are kept while the rule's hostname, path
-                        and service stay the same.
+                        them, even with `false`. If you omit `bastionMode`, `ipRules`,
+                        `proxyAddress` or `proxyPort`, an existing value is kept while
+                        the rule's hostname, path and service stay the same.
                       properties:
                         access:
                           description: Cloudflare Access settings, to allow only requests
@@ -5088,10 +5088,8 @@ spec:
                               description: Audience (AUD) tags of the Access applications
                                 whose tokens are accepted.
                               items:
-                                maxLength: 128
-                                minLength: 1
+                                maxLength: 255
                                 type: string
-                              maxItems: 64
                               type: array
                               x-kubernetes-list-type: atomic
                             required:
@@ -5103,6 +5101,10 @@ spec:
                               maxLength: 255
                               type: string
                           type: object
+                        bastionMode:
+                          description: Act as a jump host, whose clients choose the
+                            destination.
+                          type: boolean
                         caPool:
                           description: Path to a CA bundle on cloudflared's file system,
                             used to verify an HTTPS service's certificate. If cloudflared
@@ -5111,8 +5113,7 @@ spec:
                           type: string
                         connectTimeout:
                           description: Timeout for connecting to the service, in seconds.
-                          format: int32
-                          maximum: 86400
+                          format: int64
                           minimum: 0
                           type: integer
                         disableChunkedEncoding:
@@ -5127,18 +5128,38 @@ spec:
                             service.
                           maxLength: 255
                           type: string
+                        ipRules:
+                          description: Networks that the service `socks-proxy` may
+                            reach. The first matching entry decides.
+                          items:
+                            properties:
+                              allow:
+                                description: Whether matching connections are allowed.
+                                type: boolean
+                              ports:
+                                description: Ports to match. If unset, all match.
+                                items:
+                                  format: int64
+                                  type: integer
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              prefix:
+                                description: Address range, such as `10.0.0.0/8`.
+                                maxLength: 255
+                                type: string
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
                         keepAliveConnections:
                           description: Maximum number of idle connections to keep
                             open to the service.
-                          format: int32
-                          maximum: 1000000
+                          format: int64
                           minimum: 0
                           type: integer
                         keepAliveTimeout:
                           description: Time after which an idle connection is closed,
                             in seconds.
-                          format: int32
-                          maximum: 86400
+                          format: int64
                           minimum: 0
                           type: integer
                         matchSNItoHost:
@@ -5158,24 +5179,35 @@ spec:
                             must be valid for.
                           maxLength: 255
                           type: string
+                        proxyAddress:
+                          description: Address on which cloudflared's local proxy
+                            listens. Its default is 127.0.0.1.
+                          maxLength: 255
+                          type: string
+                        proxyPort:
+                          description: Port on which cloudflared's local proxy listens.
+                            0 chooses an unused one.
+                          format: int32
+                          maximum: 65535
+                          minimum: 0
+                          type: integer
                         proxyType:
                           description: Set to `socks` to run a SOCKS5 proxy for a
-                            TCP service.
+                            TCP service. An empty string overrides a tunnel-wide `socks`.
                           enum:
                           - socks
+                          - ""
                           type: string
                         tcpKeepAlive:
                           description: Interval between TCP keep-alive packets, in
                             seconds.
-                          format: int32
-                          maximum: 86400
+                          format: int64
                           minimum: 0
                           type: integer
                         tlsTimeout:
                           description: Timeout for the TLS handshake with the service,
                             in seconds.
-                          format: int32
-                          maximum: 86400
+                          format: int64
                           minimum: 0
                           type: integer
                       type: object
@@ -5184,7 +5216,7 @@ spec:
                         the request path, such as `^/api`. It matches anywhere in
                         the path unless anchored. If unset, the rule matches every
                         path.
-                      maxLength: 1024
+                      maxLength: 16384
                       type: string
                     service:
                       description: Service that receives matching requests, such as
@@ -7426,7 +7458,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 5fedc614b759a9da6e0c3ae3c0555a66f6d86ca0aa47e4a9d80affa8e26f9630)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 28c4524574f855698cdd6738d37545fa9fe46ff55c3317d7b4ba2adcf3ef1834)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7651,15 +7683,23 @@ spec:
                 - pro
                 - business
                 - enterprise
+                - lite
+                - pro_plus
+                - partners_free
+                - partners_pro
+                - partners_business
+                - partners_enterprise
                 type: string
               type:
                 default: full
                 description: DNS setup of the zone. With `full`, Cloudflare serves
                   the domain's DNS. With `partial`, another provider serves it and
-                  points individual hosts to Cloudflare with CNAME records.
+                  points individual hosts to Cloudflare with CNAME records. With `secondary`,
+                  Cloudflare transfers the records from your primary name server.
                 enum:
                 - full
                 - partial
+                - secondary
                 type: string
             required:
             - accountRef

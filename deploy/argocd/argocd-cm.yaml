@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 027b64510ba392f41914f7ecf60871c92144fb8acb8c3edd3f548a80f277da4b) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 d44cd957321472c929e258062ef1bd5429e5562b68be271fe7f2dade3e9e7cd4) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1

@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 7f272563c3f24d88c0df7baff3a25f4eb6628aa63a6028be93bdb8315ac3b3ef) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 a3eb3f4313c709f7d1cfe2864fa245f2d652bf193087939755aaa281d07ebb3c) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 7f272563c3f24d88c0df7baff3a25f4eb6628aa63a6028be93bdb8315ac3b3ef) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 a3eb3f4313c709f7d1cfe2864fa245f2d652bf193087939755aaa281d07ebb3c) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelconfigurations.kflare.dev
 spec:
@@ -86,7 +86,7 @@ spec:
                       - message: "hostname: has an empty label; remove the extra dot, or write *.example.com for all subdomains"
                         rule: "!self.startsWith('.') && !self.contains('..')"
                     originRequest:
-                      description: Settings for connections from cloudflared to the service. Unset fields use the tunnel-wide origin settings, or else cloudflared's defaults. A field that is set overrides them, even with `false`. Settings that have no field here, such as `ipRules`, are kept while the rule's hostname, path and service stay the same.
+                      description: Settings for connections from cloudflared to the service. Unset fields use the tunnel-wide origin settings, or else cloudflared's defaults. A field that is set overrides them, even with `false`. If you omit `bastionMode`, `ipRules`, `proxyAddress` or `proxyPort`, an existing value is kept while the rule's hostname, path and service stay the same.
                       properties:
                         access:
                           description: Cloudflare Access settings, to allow only requests that carry a valid Access token.
@@ -94,10 +94,8 @@ spec:
                             audTag:
                               description: Audience (AUD) tags of the Access applications whose tokens are accepted.
                               items:
-                                maxLength: 128
-                                minLength: 1
+                                maxLength: 255
                                 type: string
-                              maxItems: 64
                               type: array
                               x-kubernetes-list-type: atomic
                             required:
@@ -108,14 +106,16 @@ spec:
                               maxLength: 255
                               type: string
                           type: object
+                        bastionMode:
+                          description: Act as a jump host, whose clients choose the destination.
+                          type: boolean
                         caPool:
                           description: Path to a CA bundle on cloudflared's file system, used to verify an HTTPS service's certificate. If cloudflared cannot read the file, it rejects the whole configuration.
                           maxLength: 1024
                           type: string
                         connectTimeout:
                           description: Timeout for connecting to the service, in seconds.
-                          format: int32
-                          maximum: 86400
+                          format: int64
                           minimum: 0
                           type: integer
                         disableChunkedEncoding:
@@ -128,16 +128,35 @@ spec:
                           description: Value of the `Host` header in requests to the service.
                           maxLength: 255
                           type: string
+                        ipRules:
+                          description: Networks that the service `socks-proxy` may reach. The first matching entry decides.
+                          items:
+                            properties:
+                              allow:
+                                description: Whether matching connections are allowed.
+                                type: boolean
+                              ports:
+                                description: Ports to match. If unset, all match.
+                                items:
+                                  format: int64
+                                  type: integer
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              prefix:
+                                description: Address range, such as `10.0.0.0/8`.
+                                maxLength: 255
+                                type: string
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
                         keepAliveConnections:
                           description: Maximum number of idle connections to keep open to the service.
-                          format: int32
-                          maximum: 1000000
+                          format: int64
                           minimum: 0
                           type: integer
                         keepAliveTimeout:
                           description: Time after which an idle connection is closed, in seconds.
-                          format: int32
-                          maximum: 86400
+                          format: int64
                           minimum: 0
                           type: integer
                         matchSNItoHost:
@@ -153,27 +172,36 @@ spec:
                           description: Hostname that an HTTPS service's certificate must be valid for.
                           maxLength: 255
                           type: string
+                        proxyAddress:
+                          description: Address on which cloudflared's local proxy listens. Its default is 127.0.0.1.
+                          maxLength: 255
+                          type: string
+                        proxyPort:
+                          description: Port on which cloudflared's local proxy listens. 0 chooses an unused one.
+                          format: int32
+                          maximum: 65535
+                          minimum: 0
+                          type: integer
                         proxyType:
-                          description: Set to `socks` to run a SOCKS5 proxy for a TCP service.
+                          description: Set to `socks` to run a SOCKS5 proxy for a TCP service. An empty string overrides a tunnel-wide `socks`.
                           enum:
                           - socks
+                          - ""
                           type: string
                         tcpKeepAlive:
                           description: Interval between TCP keep-alive packets, in seconds.
-                          format: int32
-                          maximum: 86400
+                          format: int64
                           minimum: 0
                           type: integer
                         tlsTimeout:
                           description: Timeout for the TLS handshake with the service, in seconds.
-                          format: int32
-                          maximum: 86400
+                          format: int64
                           minimum: 0
                           type: integer
                       type: object
                     path:
                       description: Regular expression (Go syntax) to match against the request path, such as `^/api`. It matches anywhere in the path unless anchored. If unset, the rule matches every path.
-                      maxLength: 1024
+                      maxLength: 16384
                       type: string
                     service:
                       description: Service that receives matching requests, such as `http://web.apps.svc:80`, `https://…`, `tcp://…`, `ssh://…`, `unix:/…`, `http_status:503` or `hello_world`.

@@ -1,10 +1,10 @@
-# Generated from kinds/zone.toml (sha256 5fedc614b759a9da6e0c3ae3c0555a66f6d86ca0aa47e4a9d80affa8e26f9630) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 28c4524574f855698cdd6738d37545fa9fe46ff55c3317d7b4ba2adcf3ef1834) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 5fedc614b759a9da6e0c3ae3c0555a66f6d86ca0aa47e4a9d80affa8e26f9630) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 28c4524574f855698cdd6738d37545fa9fe46ff55c3317d7b4ba2adcf3ef1834) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zones.kflare.dev
 spec:
@@ -187,13 +187,20 @@ spec:
                 - pro
                 - business
                 - enterprise
+                - lite
+                - pro_plus
+                - partners_free
+                - partners_pro
+                - partners_business
+                - partners_enterprise
                 type: string
               type:
                 default: full
-                description: DNS setup of the zone. With `full`, Cloudflare serves the domain's DNS. With `partial`, another provider serves it and points individual hosts to Cloudflare with CNAME records.
+                description: DNS setup of the zone. With `full`, Cloudflare serves the domain's DNS. With `partial`, another provider serves it and points individual hosts to Cloudflare with CNAME records. With `secondary`, Cloudflare transfers the records from your primary name server.
                 enum:
                 - full
                 - partial
+                - secondary
                 type: string
             required:
             - accountRef

@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 7f272563c3f24d88c0df7baff3a25f4eb6628aa63a6028be93bdb8315ac3b3ef) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 a3eb3f4313c709f7d1cfe2864fa245f2d652bf193087939755aaa281d07ebb3c) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TunnelConfiguration
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 5fedc614b759a9da6e0c3ae3c0555a66f6d86ca0aa47e4a9d80affa8e26f9630) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 28c4524574f855698cdd6738d37545fa9fe46ff55c3317d7b4ba2adcf3ef1834) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

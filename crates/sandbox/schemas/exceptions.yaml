@@ -189,6 +189,34 @@
   why: The last rule is for every hostname, and may not name one.
   source: Cloudflare's Go SDK v0, type UnvalidatedIngressRule
 - operation: "*/cfd_tunnel/{}/configurations"
+  side: request
+  at:
+    - /body/config/originRequest/bastionMode
+    - /body/config/originRequest/ipRules
+    - /body/config/originRequest/proxyAddress
+    - /body/config/originRequest/proxyPort
+    - /body/config/ingress/*/originRequest/bastionMode
+    - /body/config/ingress/*/originRequest/ipRules
+    - /body/config/ingress/*/originRequest/proxyAddress
+    - /body/config/ingress/*/originRequest/proxyPort
+  flaw: unknown
+  why: The API stores these settings of cloudflared, although it does not document them.
+  source: cf-terraforming's recorded tunnel configuration
+- operation: "*/cfd_tunnel/{}/configurations"
+  side: answer
+  at:
+    - /result/config/originRequest/bastionMode
+    - /result/config/originRequest/ipRules
+    - /result/config/originRequest/proxyAddress
+    - /result/config/originRequest/proxyPort
+    - /result/config/ingress/*/originRequest/bastionMode
+    - /result/config/ingress/*/originRequest/ipRules
+    - /result/config/ingress/*/originRequest/proxyAddress
+    - /result/config/ingress/*/originRequest/proxyPort
+  flaw: unknown
+  why: The API stores these settings of cloudflared, although it does not document them.
+  source: cf-terraforming's recorded tunnel configuration
+- operation: "*/cfd_tunnel/{}/configurations"
   side: answer
   at: [/result/config/warp-routing]
   flaw: unknown

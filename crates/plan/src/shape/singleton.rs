@@ -13,7 +13,7 @@ use kinds::table::{Shape, Singleton};
 use serde_json::{Map, Value};
 
 use crate::model::context::{self, Context, Desired};
-use crate::model::policy;
+use crate::model::policy::{self, Adoption};
 use crate::model::request::request;
 use crate::model::step::{ApplyTask, Step};
 use crate::ownership::claim::ensure_no_conflict;
@@ -94,9 +94,21 @@ fn parent(member: &Member) -> &'static str {
 }
 
 /// Returns the adoption candidates in `found`. A singleton counts only if someone has configured it.
-pub(crate) fn adoption_candidates<'f>(member: &Member, found: &'f [Value]) -> Cow<'f, [Value]> {
+pub(crate) fn adoption_candidates<'f>(
+    member: &Member,
+    desired: &Desired,
+    found: &'f [Value],
+) -> Cow<'f, [Value]> {
+    // A list as short as the empty one, such as a single catch-all rule, need not be adopted, but can be if it is in sync.
+    let adopts = || {
+        policy::is_observed(member) || policy::adoption(&member.object).is_ok_and(|it| it != Adoption::Never)
+    };
+    let is_in_sync =
+        |live: &Value| (member.kind.hooks.compared)(live, &desired.body).is_some_and(|[a, b]| a == b);
     let is_configured = |shape: &Singleton, live: &Value| match shape {
-        Singleton::List { entries, empty } => length(live.pointer(entries)) > length(Some(&parsed(empty))),
+        Singleton::List { entries, empty } => {
+            length(live.pointer(entries)) > length(Some(&parsed(empty))) || adopts() && is_in_sync(live)
+        }
         Singleton::Switches => switches::is_any_on(member.kind, live),
     };
     match &member.kind.shape {

@@ -38,12 +38,20 @@ const TUNNEL: &str = "tunnelRef";
 /// The rule fields that select requests.
 const MATCHES: [&str; 2] = ["hostname", "path"];
 /// String-valued origin settings. cloudflared has its own defaults for those that are unset.
-const TEXTS: [&str; 4] = ["originServerName", "httpHostHeader", "caPool", "proxyType"];
+const TEXTS: [&str; 5] = ["originServerName", "httpHostHeader", "caPool", "proxyType", "proxyAddress"];
 const NUMBERS: [&str; 5] =
     ["connectTimeout", "tlsTimeout", "tcpKeepAlive", "keepAliveTimeout", "keepAliveConnections"];
 /// Boolean origin settings, which default to false.
-const FLAGS: [&str; 5] =
-    ["noHappyEyeballs", "noTLSVerify", "http2Origin", "disableChunkedEncoding", "matchSNItoHost"];
+const FLAGS: [&str; 6] = [
+    "noHappyEyeballs",
+    "noTLSVerify",
+    "http2Origin",
+    "disableChunkedEncoding",
+    "matchSNItoHost",
+    "bastionMode",
+];
+/// Origin settings for which 0 or an empty list is the default.
+const OTHERS: [&str; 2] = ["proxyPort", "ipRules"];
 
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     let rules = spec.get("ingress").and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
@@ -124,6 +132,12 @@ fn origin(wire: &Value) -> Map<String, Value> {
         origin.extend(value.map(|value| (name.to_owned(), value)));
     }
     copy_flags(&mut origin, wire, &FLAGS);
+    origin.extend(
+        OTHERS
+            .into_iter()
+            .filter(|name| is_set(&wire[name]))
+            .map(|name| (name.to_owned(), wire[name].clone())),
+    );
     if let Some(access) = present(wire, "access") {
         let mut said = Map::new();
         copy_flags(&mut said, access, &["required"]);
@@ -145,18 +159,20 @@ fn copy_flags(into: &mut Map<String, Value>, from: &Value, names: &[&str]) {
     into.extend(on.map(|name| ((*name).to_owned(), json!(true))));
 }
 
-fn export(wire: &Value, _export: &Export<'_>) -> Result<Option<Exported>, String> {
+fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let rules = items(&wire["config"], "ingress");
     let mut settings = rules.iter().filter_map(|rule| rule["originRequest"].as_object()).flatten();
     if let Some((name, _)) = settings.find(|(name, value)| !is_known(name) && is_set(value)) {
         return Err(format!(
-            "a rule has the origin setting {name:?}, which a TunnelConfiguration cannot keep"
+            "a rule has the origin setting {name:?}, which a TunnelConfiguration cannot hold"
         ));
     }
     let mut rules = overrides::exported(wire);
-    let last = rules.pop_if(|last| last.as_object().is_some_and(|members| members.len() == 1));
+    let mut last = rules.pop_if(|last| last.as_object().is_some_and(|members| members.len() == 1));
     if rules.is_empty() {
-        return Ok(None);
+        let default = &export.schema["properties"]["defaultService"]["default"];
+        let Some(only) = last.take().filter(|it| it["service"] != *default) else { return Ok(None) };
+        rules.push(json!({ "hostname": "*", "service": only["service"] }));
     }
     let mut spec = json!({ "ingress": rules });
     if let Some(last) = last {
@@ -318,7 +334,8 @@ mod tests {
             let differs = |wide, live, spec| {
                 compared(&config(wide, live), &config(&unset, spec)).is_some_and(|[a, b]| a != b)
             };
-            assert!(differs(&on, &off, &unset) && differs(&on, &unset, &off), "{name}");
+            assert_eq!(differs(&on, &off, &unset), !overrides::KEPT.contains(&name), "{name}");
+            assert!(differs(&on, &unset, &off), "{name}");
             assert!(!differs(&on, &off, &off) && !differs(&off, &off, &unset), "{name}");
             assert_eq!(differs(&on, &unset, &on), name == "access", "{name}");
             assert_eq!(overrides::exported(&config(&on, &off))[0]["originRequest"][name], off);
@@ -326,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn a_setting_without_a_spec_field_stays_with_its_rule_or_shows_as_lost() {
+    fn a_proxy_setting_that_the_spec_omits_stays_with_its_rule_or_shows_as_lost() {
         let config = |rule| json!({ "config": { "ingress": [rule] } });
         let live = config(json!({ "service": "tcp://a:1", "originRequest": { "proxyPort": 9 } }));
         let mut same = config(json!({ "service": "tcp://a:1" }));

@@ -3,16 +3,23 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{FLAGS, MATCHES, NUMBERS, TEXTS, origin, rule};
+use super::{FLAGS, MATCHES, NUMBERS, OTHERS, TEXTS, origin, rule};
 use crate::hooks::json_field::{items, text};
 use crate::hooks::put;
 
 const ORIGIN: &str = "originRequest";
 const ACCESS: &str = "access";
+const PROXY_ADDRESS: &str = "proxyAddress";
+
+/// The settings that a rule keeps unless its spec sets them. Dropping `ipRules` would change what a proxy may reach.
+pub(super) const KEPT: [&str; 4] = ["bastionMode", "ipRules", PROXY_ADDRESS, "proxyPort"];
+
+/// cloudflared's default, which version 4 of the Terraform provider writes into every rule.
+const PROXY_ADDRESS_DEFAULT: &str = "127.0.0.1";
 
 /// Whether a spec has a field for this origin setting.
 pub(super) fn is_known(name: &str) -> bool {
-    name == ACCESS || [&TEXTS[..], &NUMBERS, &FLAGS].iter().any(|names| names.contains(&name))
+    name == ACCESS || [&TEXTS[..], &NUMBERS, &FLAGS, &OTHERS].iter().any(|names| names.contains(&name))
 }
 
 pub(super) fn is_set(value: &Value) -> bool {
@@ -67,22 +74,32 @@ pub(super) fn compared(wire: &Value, body: &Value) -> Option<[Value; 2]> {
     )
 }
 
-/// Copies the settings that have no spec field, such as `ipRules`, from the rule with the same route.
+/// Copies the [`KEPT`] settings, and those that have no spec field, from the rule with the same route.
 pub(super) fn preserve(body: &mut Value, wire: &Value) {
+    let is_kept = |(name, _): &(&String, &Value)| KEPT.contains(&name.as_str()) || !is_known(name);
     let mut live: Vec<&Value> = items(&wire["config"], "ingress").iter().collect();
-    live.retain(|rule| settings(rule).any(|(name, _)| !is_known(name)));
+    live.retain(|rule| settings(rule).any(|it| is_kept(&it)));
     for rule in body.pointer_mut("/config/ingress").and_then(Value::as_array_mut).into_iter().flatten() {
         let same = live.iter().copied().find(|other| route(other) == route(rule));
-        for (name, value) in same.into_iter().flat_map(settings).filter(|(name, _)| !is_known(name)) {
-            put(rule, &format!("/{ORIGIN}/{name}"), value.clone());
+        for (name, value) in same.into_iter().flat_map(settings).filter(is_kept) {
+            if rule[ORIGIN][name].is_null() {
+                put(rule, &format!("/{ORIGIN}/{name}"), value.clone());
+            }
         }
     }
 }
 
 /// Returns the rules as a spec has them.
 pub(super) fn exported(wire: &Value) -> Vec<Value> {
-    let exported = |live| {
-        let mut rule = with_overrides(live, &wire["config"][ORIGIN], is_known);
+    let wide = &wire["config"][ORIGIN];
+    let exported = |live: &Value| {
+        let mut live = live.clone();
+        if live[ORIGIN][PROXY_ADDRESS] == PROXY_ADDRESS_DEFAULT
+            && ["", PROXY_ADDRESS_DEFAULT].contains(&text(wide, PROXY_ADDRESS))
+        {
+            live[ORIGIN][PROXY_ADDRESS] = Value::Null;
+        }
+        let mut rule = with_overrides(&live, wide, is_known);
         // Cloudflare requires both in a write, even if they are empty.
         if let Some(Value::Object(access)) = rule.pointer_mut("/originRequest/access") {
             access.entry("teamName").or_insert(json!(""));

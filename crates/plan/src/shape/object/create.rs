@@ -52,7 +52,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         return Ok(claim(member, desired, own));
     }
     let over = |intent: &CreateIntent| only_refused || began.is_some_and(|began| intent.is_over(began));
-    let mut standing = singleton::adoption_candidates(member, candidates);
+    let mut standing = singleton::adoption_candidates(member, desired, candidates);
     if let Some(former) = CreateIntent::former_key(member, desired) {
         standing.to_mut().retain(|object| full_key(member, object, &context.parents) != former);
     }

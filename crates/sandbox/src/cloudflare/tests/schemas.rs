@@ -202,6 +202,10 @@ async fn tunnels(scene: &Scene) {
         ],
         "originRequest": { "connectTimeout": 5, "access": { "teamName": "acme", "audTag": ["tag"] } },
     } });
+    let proxy = json!({ "bastionMode": false, "ipRules": [], "proxyAddress": "127.0.0.1", "proxyPort": 0 });
+    let undocumented =
+        json!({ "ingress": [{ "service": "bastion", "originRequest": proxy }], "originRequest": proxy });
+    assert_eq!(scene.ask("PUT", &configuration, json!({ "config": undocumented })).await.status, 200);
     assert_eq!(scene.ask("PUT", &configuration, config).await.status, 200);
     assert_eq!(scene.get(&configuration).await.status, 200);
     scene.cloudflare.connect_tunnel(&made.id(), 4).unwrap();

@@ -17,7 +17,7 @@ enum Kind {
     Flag,
     Number,
     Text,
-    Texts,
+    List(&'static Self),
     /// Members of these names and types; the names in the second list must be there.
     Object(&'static [(&'static str, Self)], &'static [&'static str]),
 }
@@ -39,9 +39,16 @@ const ORIGIN_REQUEST: &[(&str, Kind)] = &[
     ("proxyType", Kind::Text),
     ("tcpKeepAlive", Kind::Number),
     ("tlsTimeout", Kind::Number),
+    // Undocumented, but in a response that cf-terraforming recorded.
+    ("bastionMode", Kind::Flag),
+    ("ipRules", Kind::List(&Kind::Object(IP_RULE, &[]))),
+    ("proxyAddress", Kind::Text),
+    ("proxyPort", Kind::Number),
 ];
+const IP_RULE: &[(&str, Kind)] =
+    &[("allow", Kind::Flag), ("ports", Kind::List(&Kind::Number)), ("prefix", Kind::Text)];
 const ACCESS: &[(&str, Kind)] =
-    &[("audTag", Kind::Texts), ("required", Kind::Flag), ("teamName", Kind::Text)];
+    &[("audTag", Kind::List(&Kind::Text)), ("required", Kind::Flag), ("teamName", Kind::Text)];
 const RULE: &[(&str, Kind)] = &[
     ("hostname", Kind::Text),
     ("originRequest", Kind::Object(ORIGIN_REQUEST, &[])),
@@ -53,10 +60,10 @@ const CONFIG: &[(&str, Kind)] = &[
     (WARP_ROUTING, Kind::Object(&[("enabled", Kind::Flag)], &[])),
 ];
 
-/// Cloudflare API docs: schemes of a service. The words need no address, a socket has a path.
-const SCHEMES: [&str; 6] = ["http", "https", "tcp", "ssh", "rdp", "smb"];
+/// Cloudflare's API docs and cloudflared: schemes of a service. The words need no address, a socket has a path.
+const SCHEMES: [&str; 8] = ["http", "https", "ws", "wss", "tcp", "ssh", "rdp", "smb"];
 const SOCKETS: [&str; 2] = ["unix", "unix+tls"];
-const WORDS: [&str; 3] = ["hello_world", "hello-world", "bastion"];
+const WORDS: [&str; 4] = ["hello_world", "hello-world", "bastion", "socks-proxy"];
 const STATUS: &str = "http_status:";
 
 /// What is stored of a configuration: what was sent, without what the API does not know. Else why it is refused.
@@ -109,7 +116,10 @@ fn typed(path: &str, value: &Value, kind: Kind) -> Result<Value, TunnelRefusal> 
         Kind::Flag => value.is_boolean(),
         Kind::Number => value.is_i64() || value.is_u64(),
         Kind::Text => value.is_string(),
-        Kind::Texts => value.as_array().is_some_and(|list| list.iter().all(Value::is_string)),
+        Kind::List(item) => {
+            let items = value.as_array().ok_or_else(|| wrong_type(path))?;
+            return items.iter().map(|value| typed(path, value, *item)).collect();
+        }
         Kind::Object(known, required) => return members(path, value, known, required).map(Value::Object),
     };
     if fits { Ok(value.clone()) } else { Err(wrong_type(path)) }
