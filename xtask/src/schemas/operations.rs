@@ -59,9 +59,7 @@ const NOT_ASKED: &[&str] = &[
     "POST /accounts/{}/workers/scripts/{}/versions",
     "POST /accounts/{}/workers/scripts/{}/deployments",
     "PUT /accounts/{}/workflows/{}",
-    "GET /zones/{}/rulesets",
     // kflare never replaces a ruleset, because that would replace the rules of others.
     "PUT /zones/{}/rulesets/phases/{}/entrypoint",
-    "GET /zones/{}/rulesets/{}",
     "PUT /zones/{}/rulesets/{}",
 ];

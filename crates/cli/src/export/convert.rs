@@ -15,7 +15,7 @@ use serde_json::{Map, Value, json};
 use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, State};
 use super::verify::Verifier;
-use super::yaml;
+use super::{coverage, yaml};
 use crate::manifest::apply::is_too_large;
 use crate::output::progress::ProgressHandle;
 
@@ -46,7 +46,9 @@ pub(super) fn all(
     let verifier = Verifier::new(arguments.namespace.as_deref()).map_err(|status| anyhow!(status.message))?;
     let schemas = kinds::KINDS.iter().map(|kind| (kind.name, kind.spec_schema())).collect();
     let mut keys = BTreeMap::new();
-    inventory.objects.iter().for_each(|object| *keys.entry(scoped_key(object)).or_default() += 1);
+    for object in inventory.objects.iter().filter(|_| inventory.lines.is_none()) {
+        *keys.entry(scoped_key(object)).or_default() += 1;
+    }
     let mut converter = Converter { arguments, verifier, schemas, keys, targets: inventory.targets() };
     let (mut documents, total) = (Vec::new(), inventory.objects.len());
     for at in 0..total {
@@ -55,7 +57,10 @@ pub(super) fn all(
         match object.state {
             State::Assumed => converter.verifier.assume(object),
             State::Selected => match converter.convert(inventory, object) {
-                Ok(document) => documents.extend(document),
+                Ok(document) => {
+                    documents.extend(document);
+                    finish(inventory, at);
+                }
                 Err(why) => inventory.objects[at].state = State::Skipped(why),
             },
             State::Unselected | State::Skipped(_) => {}
@@ -70,6 +75,22 @@ pub(super) fn all(
     let rank = |name| kinds::KINDS.iter().position(|kind| kind.name == name);
     documents.sort_by_cached_key(|it| (it.zone.clone(), rank(it.kind.name), it.order.clone()));
     Ok(documents)
+}
+
+/// Records what the manifest of an object leaves out, and frees the object unless others need it.
+fn finish(inventory: &mut Inventory, at: usize) {
+    let object = &inventory.objects[at];
+    for setting in coverage::settings(object) {
+        let place = format!("{} {}", object.kind().name, inventory.title(object));
+        inventory
+            .uncovered
+            .entry(format!("{setting}, which kflare leaves as it is"))
+            .or_default()
+            .push(place);
+    }
+    if !object.kind().is_referenced() {
+        inventory.objects[at].wire = Value::Null;
+    }
 }
 
 /// The kind, parent and key of an object.
@@ -169,8 +190,8 @@ impl Converter<'_> {
             // An empty replacement would hide that the data is lost.
             (false, true) => (names::ADOPTION_POLICY, "adopt"),
         };
-        let is_ambiguous = !object.kind().has_key() || self.keys[&scoped_key(object)] > 1;
-        let id = (is_ambiguous && !inventory.is_from_file).then(|| (names::ADOPT_ID, object.id()));
+        let is_ambiguous = || !object.kind().has_key() || self.keys[&scoped_key(object)] > 1;
+        let id = (inventory.lines.is_none() && is_ambiguous()).then(|| (names::ADOPT_ID, object.id()));
         // The manifest may replace that of the resource that created the object, which then does not count as adopted.
         let retain = holds_data.then_some((names::DELETION_POLICY, "retain"));
         [policy]

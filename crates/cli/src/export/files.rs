@@ -1,7 +1,8 @@
-//! Writes the manifests as one stream, or as one file per zone and kind with a kustomization.
+//! Writes the manifests as one file per zone and kind with a kustomization.
 //!
 //! Paths consist of resource names and kinds only, never of text from Cloudflare.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Write};
@@ -11,7 +12,7 @@ use anyhow::{Context, bail};
 use plan::model::message::listed;
 
 use super::convert::Document;
-use crate::manifest::{self, Manifest};
+use crate::manifest;
 use crate::output::terminal::escaped;
 
 pub(super) const KUSTOMIZATION: &str = "kustomization.yaml";
@@ -19,20 +20,20 @@ pub(super) const KUSTOMIZATION: &str = "kustomization.yaml";
 const KUSTOMIZATION_HEAD: &str =
     "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources:\n";
 
-pub(super) fn stream(documents: &[Document]) -> String {
-    documents.iter().map(|document| document.text.as_str()).collect()
-}
+/// The parts of a file. Joining them would double the memory for a large zone.
+type Content<'d> = Vec<Cow<'d, str>>;
 
 /// Returns the path and the content of each file, the kustomization last.
-pub(super) fn layout(documents: &[Document]) -> Vec<(String, String)> {
+pub(super) fn layout(documents: &[Document]) -> Vec<(String, Content<'_>)> {
     let path = |it: &Document| match &it.zone {
         Some(zone) => format!("zones/{zone}/{}.yaml", it.kind.plural),
         None => format!("account/{}.yaml", it.kind.plural),
     };
     let groups = documents.chunk_by(|a, b| (&a.zone, a.kind.name) == (&b.zone, b.kind.name));
-    let mut files: Vec<(String, String)> = groups.map(|group| (path(&group[0]), stream(group))).collect();
+    let mut files: Vec<(String, Content<'_>)> =
+        groups.map(|group| (path(&group[0]), group.iter().map(|it| Cow::from(&it.text)).collect())).collect();
     let resources: String = files.iter().map(|(path, _)| format!("  - {path}\n")).collect();
-    files.push((KUSTOMIZATION.to_owned(), format!("{KUSTOMIZATION_HEAD}{resources}")));
+    files.push((KUSTOMIZATION.to_owned(), vec![KUSTOMIZATION_HEAD.into(), resources.into()]));
     files
 }
 
@@ -68,7 +69,7 @@ pub(super) fn write(directory: &Path, documents: &[Document], overwrites: bool) 
             files.iter().map(|(path, _)| path.clone()).filter(|it| !is_listed(it)).collect();
         match with_resources(&kustomization, &missing) {
             _ if missing.is_empty() => {}
-            Some(text) => files.push((KUSTOMIZATION.to_owned(), text)),
+            Some(text) => files.push((KUSTOMIZATION.to_owned(), vec![text.into()])),
             None => {
                 warnings +=
                     &format!("Warning: add {} to the resources in {KUSTOMIZATION}.\n", missing.join(", "))
@@ -76,12 +77,15 @@ pub(super) fn write(directory: &Path, documents: &[Document], overwrites: bool) 
         }
     }
     let mut dropped = Vec::new();
-    for (path, text) in &files {
-        if let Some(old) = old(path).filter(|old| old != text) {
-            dropped.extend(titles(&old).difference(&titles(text)).cloned());
+    for (path, content) in &files {
+        if let Some(mut old) = old(path).map(|old| titles(&old)) {
+            for title in content.iter().flat_map(|text| titles(text)) {
+                old.remove(&title);
+            }
+            dropped.extend(old);
         }
         let path = directory.join(path);
-        replace(&path, text).with_context(|| format!("cannot write {}", shown(&path)))?;
+        replace(&path, content).with_context(|| format!("cannot write {}", shown(&path)))?;
     }
     if !dropped.is_empty() {
         let dropped = listed(&dropped);
@@ -103,17 +107,18 @@ fn with_resources(kustomization: &str, paths: &[String]) -> Option<String> {
     Some([lines[..=key].concat(), entries, lines[key + 1..].concat()].concat())
 }
 
-/// The kind and name of each object in a file.
+/// The kind and name of each object in a file. Only one document is held at a time.
 fn titles(text: &str) -> BTreeSet<String> {
-    manifest::parse("", text).iter().flatten().map(Manifest::title).collect()
+    text.split("\n---\n").flat_map(|it| manifest::parse("", it)).flatten().map(|it| it.title()).collect()
 }
 
 /// Replaces a file in one step, so that a full disk does not destroy the old one and a link is not followed.
-fn replace(path: &Path, text: &str) -> io::Result<()> {
+fn replace(path: &Path, content: &[Cow<'_, str>]) -> io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
     let temporary = path.with_extension(format!("{}.tmp", std::process::id()));
-    let written =
-        File::create_new(&temporary)?.write_all(text.as_bytes()).and_then(|()| fs::rename(&temporary, path));
+    let mut file = File::create_new(&temporary)?;
+    let written = content.iter().try_for_each(|text| file.write_all(text.as_bytes()));
+    let written = written.and_then(|()| fs::rename(&temporary, path));
     written.inspect_err(|_| drop(fs::remove_file(&temporary)))
 }
 

@@ -2,32 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use std::slice;
 
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::names::ingress::CONTROLLER;
 use plan::routing::dns::owner_record;
 use serde_json::Value;
 
+use super::external_dns::{self, Claim, Records};
 use super::object::{Inventory, Object, RECORD, TUNNEL};
-
-/// The start of the content of external-dns's ownership records.
-const HERITAGE: &str = "heritage=external-dns";
-
-/// The types that external-dns manages by default. An ownership record that names no type covers all of them.
-const DEFAULT_TYPES: [&str; 3] = ["A", "AAAA", "CNAME"];
-
-/// The types that external-dns manages on request.
-const OTHER_TYPES: [&str; 4] = ["MX", "NS", "SRV", "TXT"];
 
 /// The members of `meta` that mark a record as belonging to another Cloudflare product, such as Email Routing.
 const READ_ONLY: [&str; 3] = ["read_only", "email_routing", "managed_by_apps"];
 
 const EXTERNAL_DNS: &str = "external-dns owns it";
 pub(super) const INGRESS: &str = "an Ingress controller owns it";
-
-/// The indexes of one zone's records, by name and type.
-type Records = BTreeMap<(String, String), Vec<usize>>;
 
 /// Returns the name of the tunnel that a record shows to be an Ingress controller's.
 pub(super) fn ingress_tunnel(record: &Value, zone: &str) -> Option<String> {
@@ -43,12 +31,13 @@ fn commented_tunnel(record: &Value) -> Option<String> {
 
 /// Gives each such object its obstacle.
 pub(super) fn mark(inventory: &mut Inventory) {
-    let mut zones: BTreeMap<usize, Records> = BTreeMap::new();
-    let (mut owned, mut tunnels, mut marks) = (Vec::new(), BTreeSet::new(), Vec::new());
+    let (mut zones, mut records, mut claims) = (BTreeMap::new(), Records::new(), Vec::new());
+    let (mut owned, mut tunnels, mut hosts) = (Vec::new(), BTreeSet::new(), Vec::new());
     for (at, object) in inventory.objects.iter().enumerate().filter(|(_, it)| it.kind().name == RECORD) {
         let (Some(zone), record) = (object.parent, object.canonical()) else { continue };
-        let key = (text(&record, "name").to_owned(), text(&record, "type").to_owned());
-        zones.entry(zone).or_default().entry(key).or_default().push(at);
+        if inventory.objects[zone].wire["type"] == "secondary" {
+            owned.push((at, "its zone is secondary, so the primary name server owns it"));
+        }
         if object.wire["locked"] == true || READ_ONLY.iter().any(|flag| object.wire["meta"][flag] == true) {
             owned.push((at, "it is read-only, because another Cloudflare product manages it"));
         }
@@ -56,21 +45,27 @@ pub(super) fn mark(inventory: &mut Inventory) {
             owned.push((at, INGRESS));
             tunnels.insert(tunnel);
         }
-        if record["type"] == "TXT" {
-            marks.push((at, zone, record));
-        }
-    }
-    for (at, zone, record) in marks {
-        let (name, content, records) = (text(&record, "name"), text(&record, "content"), &zones[&zone]);
-        if let Some((host, owner)) =
-            owner_record::read(name, content, &inventory.title(&inventory.objects[zone]))
-        {
-            owned.extend(find(records, &host, &["CNAME"]).into_iter().chain([at]).map(|at| (at, INGRESS)));
+        let zone = zones.entry(zone).or_insert_with(|| inventory.title(&inventory.objects[zone]));
+        let (name, content) =
+            (text(&record, "name"), if record["type"] == "TXT" { text(&record, "content") } else { "" });
+        if let Some((host, owner)) = owner_record::read(name, content, zone) {
+            owned.push((at, INGRESS));
+            hosts.push(host);
             tunnels.insert(owner.tunnel);
-        } else if content.trim_start_matches('"').starts_with(HERITAGE) {
-            owned.extend(of_external_dns(records, name).into_iter().chain([at]).map(|at| (at, EXTERNAL_DNS)));
+        } else if let Some(claim) = Claim::read(at, name, content, zone) {
+            claims.push(claim);
+        } else {
+            records
+                .entry(name.to_owned())
+                .or_insert_with(|| Vec::with_capacity(1))
+                .push((text(&record, "type").to_ascii_lowercase(), at));
         }
     }
+    let cnames = hosts
+        .iter()
+        .filter_map(|host| records.get(host))
+        .flat_map(|it| external_dns::of_types(it, &["cname"]));
+    owned.extend(cnames.map(|at| (at, INGRESS)));
     for (at, object) in inventory.objects.iter().enumerate() {
         if object.kind().name == TUNNEL && tunnels.contains(text(&object.wire, "name")) {
             owned.push((at, INGRESS));
@@ -78,6 +73,37 @@ pub(super) fn mark(inventory: &mut Inventory) {
     }
     for (at, why) in owned.into_iter().chain(shared_phases(&inventory.objects)) {
         inventory.objects[at].obstacle.get_or_insert_with(|| why.to_owned());
+    }
+    let zones = Vec::from_iter(zones.into_values());
+    claims.sort_by(|one, other| one.owner.cmp(&other.owner));
+    for claims in claims.chunk_by(|one, other| one.owner == other.owner) {
+        mark_external_dns(inventory, claims, &records, &zones);
+    }
+}
+
+/// Marks the records of one instance of external-dns, and adds a note for each ownership record that leaves a doubt.
+fn mark_external_dns(inventory: &mut Inventory, claims: &[Claim], records: &Records, zones: &[String]) {
+    let found = Vec::from_iter(claims.iter().zip(external_dns::owned(claims, records, zones)));
+    let credible: BTreeSet<&usize> =
+        found.iter().filter(|(claim, _)| claim.is_credible).flat_map(|(_, (owned, _))| owned).collect();
+    for (Claim { at, name, owner, is_credible }, (owned, is_certain)) in &found {
+        if !*is_credible && !owned.iter().any(|it| credible.contains(it)) {
+            continue;
+        }
+        let what = if owner.is_some() { "is an" } else { "looks like an encrypted" };
+        let doubt = match owned.first().map(|it| text(&inventory.objects[*it].wire, "name")) {
+            Some(_) if *is_certain && owner.is_some() => None,
+            Some(host) => Some(format!("probably for {host}; if not, write a manifest for that record")),
+            None => Some(
+                "but matches no record; if it stands for an exported one, remove that manifest".to_owned(),
+            ),
+        };
+        inventory.notes.extend(
+            doubt.map(|it| format!("the TXT record {name} {what} ownership record of external-dns, {it}")),
+        );
+        for at in owned.iter().chain((owner.is_some() || !owned.is_empty()).then_some(at)) {
+            inventory.objects[*at].obstacle.get_or_insert_with(|| EXTERNAL_DNS.to_owned());
+        }
     }
 }
 
@@ -95,46 +121,6 @@ fn shared_phases(objects: &[Object]) -> Vec<(usize, &'static str)> {
     };
     let rules = objects.iter().enumerate().filter(|(_, it)| phases.contains(&Rc::as_ptr(&it.list)));
     rules.map(|(at, rule)| (at, why(rule))).collect()
-}
-
-/// Returns the records that an ownership record of external-dns stands for. Its name is their name, after their type and
-/// a hyphen since version 0.12, and with a prefix or a suffix of the first label that users choose.
-fn of_external_dns(records: &Records, name: &str) -> Vec<usize> {
-    let (label, parent) = name.split_once('.').unwrap_or((name, ""));
-    let typed = name.match_indices('-').find_map(|(at, _)| {
-        let record_type = name[..at].rsplit(['-', '.', '_']).next()?.to_ascii_uppercase();
-        let record_type = DEFAULT_TYPES.iter().chain(&OTHER_TYPES).find(|it| **it == record_type)?;
-        Some((slice::from_ref(record_type), &name[at + 1..]))
-    });
-    let untyped = |host: &str| (&DEFAULT_TYPES[..], host.to_owned());
-    // The possible readings of the name, most likely first.
-    let mut readings = vec![untyped(name)];
-    match typed {
-        Some((types, host)) => {
-            readings.extend([host.to_owned()].into_iter().chain(unsuffixed(host)).map(|host| (types, host)));
-        }
-        None => readings.extend(label.match_indices('-').map(|(at, _)| untyped(&name[at + 1..]))),
-    }
-    readings.extend(unsuffixed(name).map(|host| untyped(&host)));
-    // A longer prefix than one label would match the apex for every record that no longer exists.
-    readings.extend(typed.is_none().then(|| untyped(parent)));
-    let mut found = readings.iter().map(|(types, host)| find(records, host, types));
-    found.find(|found| !found.is_empty()).unwrap_or_default()
-}
-
-/// Returns the name without each possible suffix of its first label, shortest suffix first.
-fn unsuffixed(name: &str) -> impl Iterator<Item = String> {
-    let (label, parent) = name.split_once('.').unwrap_or((name, ""));
-    label.rmatch_indices(['-', '_']).map(move |(at, _)| format!("{}.{parent}", &label[..at]))
-}
-
-fn find(records: &Records, name: &str, types: &[&str]) -> Vec<usize> {
-    types
-        .iter()
-        .filter_map(|it| records.get(&(name.to_owned(), (*it).to_owned())))
-        .flatten()
-        .copied()
-        .collect()
 }
 
 fn text<'v>(object: &'v Value, member: &str) -> &'v str {

@@ -3,10 +3,13 @@
 //!
 //! It lists the objects (`read`, or `zone_file`), names them (`names`), sets aside those that another tool owns
 //! (`foreign`), turns each into a resource and checks that applying it would write nothing (`convert`), and prints the
-//! result (`files`, `summary`). All of this follows the kind tables. It sends only reads.
+//! result (`files`, `summary`) with what no kind covers (`coverage`). Nearly all of this follows the kind tables.
+//! It sends only reads.
 
 mod arguments;
 mod convert;
+mod coverage;
+mod external_dns;
 mod files;
 mod foreign;
 mod names;
@@ -51,15 +54,13 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
         Some(path) if path.as_os_str() != "-" && (path.is_dir() || !path.exists()) => {
             bail!("{} is not a file: pass a zone file, or - for standard input", escaped(&source::name(path)))
         }
-        Some(path) => {
-            zone_file::read(&source::name(path), &manifest::read_text(path)?, arguments.only_zone()?)?
-        }
+        Some(path) => zone_file::read(path, &manifest::read_text(path)?, arguments.only_zone()?)?,
         None => read_account(arguments, &progress.handle())?,
     };
     let documents = convert::all(&mut inventory, arguments, &progress.handle())?;
     drop(progress);
     if documents.is_empty() {
-        eprint!("{}", summary::problems(&inventory));
+        eprint!("{}", summary::problems(&inventory, arguments) + &summary::notes(&inventory.notes));
         let is_account_unread = inventory.unread.iter().any(|it| it.parent.is_none());
         let hint = ": check that --account-id is the ID of an account that the token may read, not of a zone";
         bail!("found nothing to export{}", if is_account_unread { hint } else { "" });
@@ -68,8 +69,9 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     match &arguments.output {
         Some(directory) => summary.insert_str(0, &files::write(directory, &documents, arguments.force)?),
         None => {
-            let text = files::stream(&documents);
-            io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
+            let mut out = io::stdout().lock();
+            let written = documents.iter().try_for_each(|document| out.write_all(document.text.as_bytes()));
+            written.context("cannot write to standard output")?;
         }
     }
     eprint!("{summary}");

@@ -32,17 +32,26 @@ pub(super) fn assign(inventory: &mut Inventory, account: Option<&str>) {
             Some(parent) => candidates(&objects[at], &objects[parent]),
             None => vec![account.map_or_else(|| of_account(&objects[at]), str::to_owned)],
         };
-        let choices: Vec<(usize, Vec<String>)> = order.into_iter().map(|at| (at, choices(at))).collect();
+        // Only the best name of each is kept, because a large zone has few collisions.
+        let best: Vec<String> = order.iter().map(|at| choices(*at).swap_remove(0)).collect();
         let mut wanted: BTreeMap<&str, usize> = BTreeMap::new();
-        choices.iter().for_each(|(_, names)| *wanted.entry(&names[0]).or_default() += 1);
+        best.iter().filter(|_| !kind.has_key()).for_each(|name| *wanted.entry(name).or_default() += 1);
         let zones = objects.iter().filter(|it| it.kind().name == ZONE).map(|it| it.name.clone()).collect();
-        let mut taken = BTreeSet::new();
-        for (at, names) in &choices {
-            let is_shared = !kind.has_key() && wanted[names[0].as_str()] > 1;
-            let zone = inventory.objects[*at].parent.map(|parent| inventory.objects[parent].name.as_str());
-            let skipped = is_shared || zone.is_some_and(|zone| fits_another_zone(&names[0], zone, &zones));
-            let name = names.iter().skip(skipped.into()).find(|name| taken.insert(*name));
-            inventory.objects[*at].name = name.cloned().unwrap_or_default();
+        let mut taken = BTreeMap::new();
+        for (at, best) in order.into_iter().zip(&best) {
+            let is_shared = wanted.get(best.as_str()).is_some_and(|count| *count > 1);
+            let zone = objects[at].parent.map(|parent| objects[parent].name.as_str());
+            let name = match is_shared
+                || taken.contains_key(best)
+                || zone.is_some_and(|zone| fits_another_zone(best, zone, &zones))
+            {
+                true => choices(at).into_iter().skip(1).find(|name| !taken.contains_key(name)),
+                false => Some(best.clone()),
+            };
+            taken.extend(name.map(|name| (name, at)));
+        }
+        for (name, at) in taken {
+            inventory.objects[at].name = name;
         }
     }
 }

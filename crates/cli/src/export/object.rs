@@ -10,6 +10,7 @@ use kinds::{Kind, Resource};
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
+use super::zone_file::Lines;
 use crate::plan::titles;
 
 /// The kinds that the flags and the ownership records of other tools refer to.
@@ -116,8 +117,10 @@ pub(super) struct Inventory {
     pub(super) unread: Vec<Unread>,
     /// The kinds that are selected, or that an exported object asked for.
     pub(super) relevant: RefCell<BTreeSet<&'static str>>,
-    /// Whether the objects come from a zone file, and so may not exist in Cloudflare.
-    pub(super) is_from_file: bool,
+    /// The lines of the zone file, if the objects come from one and so may not exist in Cloudflare.
+    pub(super) lines: Option<Lines>,
+    /// The rules and settings that no manifest can hold, and where each was found.
+    pub(super) uncovered: BTreeMap<String, Vec<String>>,
     pub(super) notes: Vec<String>,
 }
 
@@ -139,7 +142,7 @@ impl Inventory {
     pub(super) fn title(&self, object: &Object) -> String {
         match object.parent.filter(|_| object.kind().traits().is_part_of_parent) {
             Some(parent) => self.title(&self.objects[parent]),
-            None => titles::of_object(object.kind(), &object.wire),
+            None => titles::of_object(object.kind(), &object.wire) + &object.partition(),
         }
     }
 

@@ -23,12 +23,12 @@ use serde_json::{Value, json};
 
 use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, RECORD, State, Unread, ZONE};
-use super::{foreign, names};
+use super::{coverage, foreign, names};
 use crate::output::progress::ProgressHandle;
 use crate::plan::TOKEN;
 
 /// The number of reads under way at once. The rate limit, not this number, decides how long a large export takes.
-const CONCURRENT_READS: usize = 8;
+pub(super) const CONCURRENT_READS: usize = 8;
 
 /// The page size for a kind that the operator never lists. It is the most that R2 allows.
 const PAGE_SIZE: u32 = 1_000;
@@ -74,6 +74,10 @@ pub(super) async fn account(
         reading.select_referenced(kind);
     }
     reading.mark_ingress_tunnels().await?;
+    if arguments.kinds.is_empty() {
+        progress.set_message(|| "listing rulesets".to_owned());
+        coverage::read_rulesets(reader, &mut reading.inventory).await;
+    }
     Ok(reading.inventory)
 }
 
@@ -281,10 +285,7 @@ impl Reading<'_> {
 /// objects by chance.
 fn refusal(kind: &Kind, fault: &ReadFault) -> anyhow::Result<String> {
     let permission = kind.permissions.read;
-    let why = match fault {
-        ReadFault::Api(error) => error.text(),
-        ReadFault::Cause(cause) => cause.to_string(),
-    };
+    let why = described(fault);
     match fault {
         _ if is_temporary(fault) => {
             Err(anyhow!("cannot read the {}, so nothing was written: {why}; try again", kind.plural))
@@ -296,6 +297,13 @@ fn refusal(kind: &Kind, fault: &ReadFault) -> anyhow::Result<String> {
         }
         ReadFault::Api(error) if error.class() == Class::Unauthorized => Err(rejected(error)),
         _ => Ok(format!("Cloudflare refused the read: {why}")),
+    }
+}
+
+pub(super) fn described(fault: &ReadFault) -> String {
+    match fault {
+        ReadFault::Api(error) => error.text(),
+        ReadFault::Cause(cause) => cause.to_string(),
     }
 }
 

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
-use plan::model::message::listed;
 
 use super::arguments::ExportArguments;
 use super::convert::Document;
+use super::coverage;
 use super::object::{Inventory, State, Unread, ZONE};
 use crate::output::terminal::{cut, harmless};
 
@@ -25,7 +25,7 @@ pub(super) fn render(inventory: &Inventory, documents: &[Document], arguments: &
             let _ = writeln!(out, "{count:>7}  {}", kind.name);
         }
     }
-    out.push_str(&problems(inventory));
+    out.push_str(&problems(inventory, arguments));
     out.push_str(&secrets(documents, arguments));
     let mut notes = inventory.notes.clone();
     for zone in inventory.objects.iter().filter(|it| it.kind().name == ZONE && it.state == State::Assumed) {
@@ -47,8 +47,7 @@ pub(super) fn render(inventory: &Inventory, documents: &[Document], arguments: &
                 .to_owned(),
         );
     }
-    out.extend((!notes.is_empty()).then_some("\n"));
-    out.extend(notes.iter().map(|note| format!("Note: {}.\n", harmless(note))));
+    out.push_str(&self::notes(&notes));
     let source = match arguments.output.as_ref().map(|directory| directory.display().to_string()) {
         Some(path) if path.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c)) => {
             format!("-k {path}")
@@ -60,15 +59,22 @@ pub(super) fn render(inventory: &Inventory, documents: &[Document], arguments: &
     out
 }
 
-/// Lists the objects that were skipped and the lists that Cloudflare refused.
-pub(super) fn problems(inventory: &Inventory) -> String {
+pub(super) fn notes(notes: &[String]) -> String {
+    let body: String = notes.iter().map(|note| format!("Note: {}.\n", harmless(note))).collect();
+    if body.is_empty() { body } else { format!("\n{body}") }
+}
+
+/// Lists everything that has no manifest.
+pub(super) fn problems(inventory: &Inventory, arguments: &ExportArguments) -> String {
     let mut skipped = Vec::new();
     for object in &inventory.objects {
         let State::Skipped(why) = &object.state else { continue };
         let place = match inventory.zone_of(object).filter(|_| !object.kind().has_key()) {
             Some(zone) => format!(" in {}", inventory.title(zone)),
-            None if inventory.is_from_file => format!(" (line {})", object.position),
-            None => String::new(),
+            None if object.kind().name == ZONE => " and everything in it".to_owned(),
+            None => {
+                inventory.lines.iter().map(|lines| format!(" ({})", lines.name(object.position))).collect()
+            }
         };
         skipped.push(format!(
             "{} {}{place}: {}",
@@ -90,9 +96,35 @@ pub(super) fn problems(inventory: &Inventory) -> String {
     }
     let unread = unread.into_iter().map(|((kind, why), places)| match places.is_empty() {
         true => format!("{kind}: {why}"),
-        false => format!("{kind} in {}: {why}", listed(&places)),
+        false => format!("{kind} in {}: {why}", places.join(", ")),
     });
-    section("Skipped:", skipped) + &section("Could not be read:", unread.collect())
+    section("Skipped:", skipped)
+        + &section("Could not be read:", unread.collect())
+        + &left_out(inventory, arguments)
+}
+
+/// Lists what the flags exclude from an account, and what no kind covers.
+fn left_out(inventory: &Inventory, arguments: &ExportArguments) -> String {
+    if inventory.lines.is_some() {
+        return String::new();
+    }
+    let mut unselected: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for object in inventory
+        .objects
+        .iter()
+        .filter(|it| it.state == State::Unselected && !it.kind().traits().is_part_of_parent)
+    {
+        unselected.entry(object.kind().name).or_default().push(inventory.title(object));
+    }
+    let unselected = unselected.iter().map(|(kind, titles)| format!("{kind} {}", titles.join(", ")));
+    let kinds = Vec::from_iter(kinds::KINDS.iter().filter(|it| !arguments.includes(it)).map(|it| it.name));
+    let kinds =
+        (!arguments.kinds.is_empty()).then(|| [kinds, vec!["rules in other phases"]].concat().join(", "));
+    let found = inventory.uncovered.iter().map(|(what, places)| format!("In {}: {what}", places.join(", ")));
+    section("Left out by --zone:", unselected.collect())
+        + &section("Left out by --kinds:", Vec::from_iter(kinds))
+        + &section("Not exported, because no kind or field covers it:", found.collect())
+        + &section("Not covered by kflare, and not read:", coverage::PRODUCTS.map(str::to_owned).into())
 }
 
 /// Prints the commands that create the missing Secrets. Each fails while its variables are not set.

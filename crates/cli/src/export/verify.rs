@@ -84,7 +84,7 @@ impl Verifier {
             text: "".into(),
             warnings: Vec::new(),
         };
-        let mut stored = self.admission.apply(&manifest, None).map_err(|error| {
+        let mut stored = self.admission.check(&manifest).map_err(|error| {
             let complaint = error.complaints().next().unwrap_or_default();
             invalid(complaint.strip_prefix(&format!("{}: ", manifest.title())).unwrap_or(complaint))
         })?;

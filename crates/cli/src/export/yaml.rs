@@ -1,4 +1,4 @@
-//! Formats a manifest as YAML that kubectl and kustomize read back unchanged.
+//! Formats a manifest as YAML that kubectl, kustomize and Flux read back unchanged.
 
 use serde::{Serialize, Serializer};
 use serde_json::Value;
@@ -7,11 +7,18 @@ use serde_saphyr::{DoubleQuoted, LitStr};
 use crate::manifest::{self, scalar};
 use crate::output::terminal::is_terminal_control;
 
+/// The annotation that turns off Flux's variable substitution, which replaces `${NAME}` and shortens `$$` to `$`.
+const SUBSTITUTE: &str = "kustomize.toolkit.fluxcd.io/substitute";
+
 /// Formats one document, with its separator.
 pub(super) fn document(object: &Value) -> Result<String, String> {
+    let (json, object) = (object.to_string(), &mut object.clone());
+    if json.contains("${") || json.contains("$$") {
+        object["metadata"]["annotations"][SUBSTITUTE] = "disabled".into();
+    }
     // kustomize converts to JSON and reads that as YAML, so it rejects or changes these even if they are escaped.
     let is_unreadable = |c: &char| matches!(c, '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}');
-    if let Some(c) = object.to_string().chars().find(is_unreadable) {
+    if let Some(c) = json.chars().find(is_unreadable) {
         return Err(format!("it contains the character U+{:04X}, which kustomize cannot read", u32::from(c)));
     }
     let is_same =

@@ -63,6 +63,18 @@ impl Admission {
             .map_err(|status| ValidationError::read(manifest, &status))
     }
 
+    /// Like [`Self::apply`] for a new object, but the server keeps neither the object nor its events.
+    pub(crate) fn check(&self, manifest: &Manifest) -> Result<Value, ValidationError> {
+        let stored = self.apply(manifest, None)?;
+        let text = |pointer: &str| stored.pointer(pointer).and_then(Value::as_str);
+        let (kind, name) = (text("/kind").unwrap_or_default(), text("/metadata/name").unwrap_or_default());
+        self.server
+            .delete(kind, text("/metadata/namespace"), name)
+            .map_err(|status| ValidationError::read(manifest, &status))?;
+        self.server.compact();
+        Ok(stored)
+    }
+
     /// Copies an object from the cluster into the in-memory server.
     fn seed(&self, base: &Value) -> Result<(), Status> {
         let text = |pointer: &str| base.pointer(pointer).and_then(Value::as_str).unwrap_or_default();

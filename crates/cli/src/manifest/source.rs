@@ -88,18 +88,21 @@ fn bounded(input: impl Read, path: &Path, budget: &mut Budget) -> Result<String,
     let mut bytes = Vec::new();
     let left = BYTES_MAX.saturating_sub(budget.bytes);
     budget.bytes += input.take(left as u64 + 1).read_to_end(&mut bytes).map_err(failed(path))?;
-    if budget.bytes > BYTES_MAX { Err(ManifestError::TooLarge(path.to_owned())) } else { Ok(decoded(&bytes)) }
+    if budget.bytes > BYTES_MAX { Err(ManifestError::TooLarge(path.to_owned())) } else { Ok(decoded(bytes)) }
 }
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. Invalid bytes become U+FFFD.
-fn decoded(bytes: &[u8]) -> String {
+fn decoded(bytes: Vec<u8>) -> String {
     let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
         String::from_utf16_lossy(&Vec::from_iter(rest.as_chunks().0.iter().copied().map(unit)))
     };
-    match bytes {
+    match bytes.as_slice() {
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => String::from_utf8_lossy(rest).into_owned(),
+        [0xef, 0xbb, 0xbf, rest @ ..] => String::from_utf8_lossy(rest).into_owned(),
+        _ => {
+            String::from_utf8(bytes).unwrap_or_else(|it| String::from_utf8_lossy(it.as_bytes()).into_owned())
+        }
     }
 }
 

@@ -121,6 +121,20 @@ fn status_records_what_cloudflare_says() {
 }
 
 #[test]
+fn replacing_the_items_of_a_list_is_no_warning() {
+    simulate(async {
+        let mut list = zone();
+        list["kind"] = json!("IPList");
+        list["spec"] = json!({"accountRef": list["spec"]["accountRef"], "name": "office", "items": [{"ip": "192.0.2.1"}]});
+        let mut world = world_with(&[list]).await;
+        world.advance(Duration::from_secs(60)).await;
+        let told = events(&world, "IPList", "example-com");
+        assert!(told.iter().any(|it| it[1] == "ReplacingItems") && told.iter().all(|it| it[0] == "Normal"), "{told:?}");
+    })
+    .unwrap();
+}
+
+#[test]
 fn events_are_normal_for_true_and_paused_and_warnings_for_false() {
     simulate(async {
         let mut world = world_with(&[zone(), record("www")]).await;

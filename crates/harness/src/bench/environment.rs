@@ -230,10 +230,10 @@ fn object_name(kind: &str, name: String) -> Option<ObjectName> {
 }
 
 /// A directory that goes when dropped.
-struct Scratch(PathBuf);
+pub(super) struct Scratch(pub(super) PathBuf);
 
 impl Scratch {
-    fn new() -> std::io::Result<Self> {
+    pub(super) fn new() -> std::io::Result<Self> {
         static MADE: AtomicUsize = AtomicUsize::new(0);
         let number = MADE.fetch_add(1, Ordering::Relaxed);
         let name = format!("kflare-bench-{}-{number}", std::process::id());

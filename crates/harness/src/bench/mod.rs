@@ -15,6 +15,7 @@ mod rules;
 mod scale;
 mod table;
 mod workload;
+mod zone_file;
 
 use sandbox::kubernetes::Status;
 use sandbox::serve::ServeError;
@@ -151,6 +152,13 @@ async fn measured(
     if is_sandbox && order.wants(&["config-maps"]) {
         tell("measuring memory with unrelated ConfigMaps".to_owned());
         table.rows.push(config_maps::measure().await?);
+    }
+    if is_sandbox && order.wants(&["zone-file"]) {
+        tell("converting a large zone file".to_owned());
+        let row = zone_file::measure().await;
+        table
+            .rows
+            .push(row.map_err(|error| BenchError::Process(format!("cannot run kflare export: {error}")))?);
     }
     if is_sandbox && order.wants(&["binary"]) {
         table.rows.push(rows::binary()?);

@@ -39,6 +39,7 @@ pub const ROWS: &[&str] = &[
     "memory",
     "ingress-memory",
     "config-maps",
+    "zone-file",
     "binary",
     "curve",
     "scale",

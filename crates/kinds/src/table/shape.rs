@@ -117,6 +117,11 @@ impl super::Kind {
     pub fn exclusive_value(&self) -> Option<&'static str> {
         self.shape.ruleset()?.exclusive
     }
+
+    /// The phases in which a rule kind has its rules.
+    pub fn phases(&self) -> impl Iterator<Item = &'static str> + use<> {
+        self.shape.ruleset().into_iter().flat_map(|it| it.phases).map(|(_, phase)| *phase)
+    }
 }
 
 impl Shape {

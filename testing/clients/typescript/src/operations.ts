@@ -259,7 +259,14 @@ export interface Operations {
   };
   'DELETE /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainDeleteResponse> };
   'PUT /accounts/{}/workflows/{}': { answer: Single<Partial<Workflows.WorkflowUpdateResponse>> };
-  'GET /zones/{}/rulesets': { answer: Many<Rulesets.RulesetListResponse> };
+  'GET /accounts/{}/rulesets': {
+    query: Without<Rulesets.RulesetListParams, InZone | InAccount>;
+    answer: Many<Rulesets.RulesetListResponse>;
+  };
+  'GET /zones/{}/rulesets': {
+    query: Without<Rulesets.RulesetListParams, InZone | InAccount>;
+    answer: Many<Rulesets.RulesetListResponse>;
+  };
   'POST /zones/{}/rulesets': {
     query: DryRun;
     body: Without<Rulesets.RulesetCreateParams, NotInRulesetBody>;

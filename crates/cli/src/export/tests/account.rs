@@ -37,8 +37,9 @@ fn a_zone_is_exported_with_what_it_uses() {
     in_world(Options::default(), async |world| {
         furnish(world);
         let output = export(world, "--zone Example.com. -n dns -o out").await.unwrap();
-        let files =
-            files::layout(&output.documents).into_iter().map(|(path, text)| format!("# {path}\n{text}"));
+        let files = files::layout(&output.documents)
+            .into_iter()
+            .map(|(path, text)| format!("# {path}\n{}", text.concat()));
         expect_file!["zone.golden"].assert_eq(&files.collect::<String>());
         expect![[r#"
             Exported 9 resources:
@@ -51,6 +52,16 @@ fn a_zone_is_exported_with_what_it_uses() {
                   1  DNSRecord
                   1  WAFCustomRule
                   1  WorkerRoute
+
+            Left out by --zone:
+              KVNamespace unused
+              Tunnel spare
+              Zone example.org
+
+            Not covered by kflare, and not read:
+              In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum
+              In the account: Access and the rest of Zero Trust, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members
+              The CORS, lifecycle and domains of buckets, all stored data, and any other product that has no kind
 
             The CloudflareAccount needs a token in this Secret, unless you have created it already:
               kubectl -n kflare-system create secret generic cloudflare-token --from-literal=CF_API_TOKEN="${CLOUDFLARE_API_TOKEN:?}"
@@ -143,7 +154,6 @@ fn what_others_own_or_no_spec_can_describe_is_skipped_and_listed() {
             &plan::routing::dns::owner_record::content(&mark, "app.example.com", "edge"),
         );
         world.cloudflare.put_tunnel(ACCOUNT_ID, &json!({"name": "by-file"})).unwrap();
-        put(world, "worker", ACCOUNT_ID, json!({"name": "ai", "bindings": [{"name": "AI", "type": "ai"}]}));
         put(world, "list", ACCOUNT_ID, json!({"name": "hosts", "kind": "hostname"}));
         let exception = json!({"phase": "http_request_firewall_managed", "action": "skip", "action_parameters": {"ruleset": "current"}});
         put(world, "rule", &zone, exception);
@@ -176,35 +186,8 @@ fn what_others_own_or_no_spec_can_describe_is_skipped_and_listed() {
               ManagedRuleset "true" in example.com: its action is "skip", which ManagedRuleset does not support
               Tunnel by-file: the tunnel is configured locally (config_src is local): its connectors read a file and ignore the settings in Cloudflare; migrate it in the dashboard, or create a new tunnel
               Tunnel edge: an Ingress controller owns it
-              TunnelConfiguration edge: its Tunnel is not exported
-              WorkerScript ai: its binding "AI" has the type "ai", which a WorkerScript cannot keep"#]].assert_eq(&lines.join("\n"));
+              TunnelConfiguration edge: its Tunnel is not exported"#]].assert_eq(&lines.join("\n"));
     });
-}
-
-#[test]
-fn each_name_format_of_external_dns_marks_its_own_record_only() {
-    for mark in [
-        "my-app",
-        "a-my-app",
-        "edns-my-app",
-        "edns-a-my-app",
-        "edns.my-app",
-        "edns.a-my-app",
-        "edns-a.my-app",
-        "my-app-edns",
-        "my-app_edns",
-        "my-app-owned-by-edns",
-        "a-my-app-edns",
-        "my-app-a-edns",
-        "my-app-edns-a",
-    ] {
-        let others = "@ A 192.0.2.1\nmy A 192.0.2.1\n";
-        let file = format!("{others}my-app A 192.0.2.1\n{mark} TXT \"heritage=external-dns\"\n");
-        let mut inventory = super::super::zone_file::read("a", &file, Some("example.com")).unwrap();
-        foreign::mark(&mut inventory);
-        let names = Output::of(inventory, &arguments("")).names();
-        assert_eq!(names, ["DNSRecord/example-com-a", "DNSRecord/example-com-my-a"], "{mark}");
-    }
 }
 
 #[test]
@@ -317,7 +300,7 @@ fn many_zones_take_one_list_per_product_within_the_rate_limit() {
         let kinds = kinds.filter(|kind| kind.routes.item.starts_with("/zones/"));
         let lists =
             kinds.flat_map(|kind| plan::shape::inventory::ObjectList::all(kind, "", "")).count() as u64;
-        assert_eq!((of_zones.len(), distinct as u64), (distinct, lists * ZONES));
+        assert_eq!((of_zones.len(), distinct as u64), (distinct, (lists + 1) * ZONES));
         assert!(lines.iter().all(|line| line.status != 429));
     });
 }

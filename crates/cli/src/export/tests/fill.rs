@@ -67,6 +67,12 @@ impl Filler<'_> {
             let zone = add_zone(self.world, name);
             self.records(&zone, name, &tunnel);
             self.rules(&zone);
+            put(
+                self.world,
+                "worker-domain",
+                &zone,
+                json!({"hostname": format!("worker.{name}"), "service": worker}),
+            );
             for (product, example, _) in examples().filter(|_| name == "example.com") {
                 put(self.world, product, if is_zone_scoped(product) { &zone } else { ACCOUNT_ID }, example);
             }
@@ -84,7 +90,9 @@ impl Filler<'_> {
                 json!({"enabled": ["add_visitor_location_headers"]}),
             );
         }
-        self.world.cloudflare.objects().iter().filter(|object| object.product != "ruleset").count()
+        // A custom domain stands for its read-only record.
+        let objects = self.world.cloudflare.objects();
+        objects.iter().filter(|it| it.product != "ruleset" && it.json["meta"]["read_only"] != true).count()
     }
 
     /// Returns a binding for each.

@@ -2,6 +2,9 @@
 
 mod account;
 mod again;
+mod bind;
+mod coverage;
+mod external_dns;
 mod fill;
 mod round_trip;
 mod zone_file;
@@ -26,7 +29,7 @@ impl Output {
     }
 
     fn text(&self) -> String {
-        files::stream(&self.documents)
+        self.documents.iter().map(|document| document.text.as_str()).collect()
     }
 
     fn objects(&self) -> Vec<Value> {

@@ -95,10 +95,12 @@ fn an_exported_worker_is_uploaded_after_an_edit_and_everything_is_kept_on_deleti
             (world.cloudflare.log().writes(), &worker(world)["compatibility_date"]),
             (1, &json!("2025-10-01"))
         );
-        for field in
-            ["modules", "main_module", "bindings", "schedules", "compatibility_flags", "observability"]
-        {
+        for field in ["modules", "main_module", "bindings", "schedules", "compatibility_flags"] {
             assert_eq!(worker(world)[field], before[field], "{field}");
+        }
+        // The upload also repeats the defaults that a read fills in.
+        for field in ["enabled", "head_sampling_rate"] {
+            assert_eq!(worker(world)["observability"][field], before["observability"][field], "{field}");
         }
         for document in &output.documents {
             world.kubernetes.delete(document.kind.name, None, &document.order.1).unwrap();

@@ -1,189 +1,212 @@
-//! Reads the records of a BIND zone file into the form in which Cloudflare returns them.
+//! Reads the records of a BIND zone file into the form in which Cloudflare returns them, and names the lines that
+//! Cloudflare would refuse or that probably do not mean what BIND reads.
 
+mod data;
 mod entries;
+mod generate;
+mod lines;
+mod load;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::rc::Rc;
 
-use anyhow::{Context, anyhow, bail};
-use domain::base::iana::Class;
-use domain::base::name::ToLabelIter;
-use domain::rdata::ZoneRecordData;
-use domain::zonefile::inplace::{self, ScannedDname, ScannedRecord, Zonefile};
+use anyhow::Context;
 use kinds::hooks::domain_name;
-use plan::model::message::listed;
 use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
-use self::entries::Entry;
+use self::entries::Entries;
+pub(super) use self::lines::Lines;
+use self::load::Record;
 use super::object::{Inventory, Object, RECORD, State, ZONE};
+use super::read::is_in_zone;
 use super::{foreign, names};
-use crate::output::terminal::{cut, escaped};
+use crate::manifest::source;
+use crate::output::terminal::escaped;
 
-/// Cloudflare's range of TTLs, besides 1 for automatic. Values below 60 need an Enterprise plan.
-const TTL_MIN: u32 = 30;
-const TTL_MIN_OF_EVERY_PLAN: u32 = 60;
+/// The TTL that means automatic, and the range of the others on every plan.
+const TTL_AUTOMATIC: u32 = 1;
+const TTL_MIN: u32 = 60;
 const TTL_MAX: u32 = 86_400;
 
-/// The most records in a file. It is what `kflare plan` reads at once.
-const RECORDS_MAX: usize = 50_000;
-
-/// The maximum length of the parser's message, which may quote the input.
-const MESSAGE_CHARACTERS: usize = 200;
+/// The longest comment and the most records in a new zone on the Free plan.
+const FREE_COMMENT_CHARACTERS: usize = 100;
+const FREE_RECORDS: usize = 200;
 
 /// Precedes the tags in a comment of Cloudflare's own export.
 const TAGS: &str = "cf_tags=";
 
 /// Reads the records of one zone. `zone` overrides the name that the file gives.
-pub(super) fn read(file: &str, text: &str, zone: Option<&str>) -> anyhow::Result<Inventory> {
-    let file = escaped(file);
-    let text = &text.replace("\r\n", "\n").replace('\r', "\n");
-    let entries = entries::split(text).map_err(|(line, problem)| anyhow!("{file}:{line}: {problem}"))?;
-    if entries.len() > RECORDS_MAX {
-        bail!("{file} has more than {RECORDS_MAX} records: split it into several files");
-    }
-    let zone = zone.map(str::to_owned).or_else(|| zone_name(&entries, text));
+pub(super) fn read(path: impl AsRef<Path>, text: &str, zone: Option<&str>) -> anyhow::Result<Inventory> {
+    let file = escaped(&source::name(path.as_ref()));
+    let zone = zone.map(str::to_owned).or_else(|| zone_name(text));
     let zone =
         zone.with_context(|| format!("{file} does not say which zone it is for: name its zone with --zone"))?;
-    let records = parse(&entries, &zone)
-        .map_err(|problem| anyhow!("{file}:{}", cut(&escaped(&problem), MESSAGE_CHARACTERS)))?;
+    let (records, mut lines) = load::load(path.as_ref(), text, &zone)?;
 
-    let mut inventory = Inventory { is_from_file: true, ..Inventory::default() };
+    let mut inventory =
+        Inventory { notes: check_together(&records, &zone, &mut lines), ..Inventory::default() };
     let list = |kind| {
         kinds::kind(kind).and_then(|kind| ObjectList::all(kind, "", "").pop()).map(Rc::new).context(kind)
     };
     let account = kinds::kind(ZONE).and_then(kinds::Kind::parent).context(ZONE)?.kind;
     inventory.objects.push(Object::new(&list(account)?, None, 0, json!({}), State::Assumed));
     inventory.objects.push(Object::new(&list(ZONE)?, Some(0), 0, json!({ "name": zone }), State::Assumed));
-    let (list, mut lines, mut adjusted) = (list(RECORD)?, BTreeMap::new(), Vec::new());
-    for (entry, record) in records {
-        let mut object = Object::new(&list, Some(1), entry.line, wire(entry, &record), State::Selected);
-        if object.wire["type"] == "SOA" {
+    let (list, is_from_cloudflare) = (list(RECORD)?, text.contains(TAGS) || text.contains(";; Domain:"));
+    for mut record in records {
+        let obstacle = obstacle(&record, &zone);
+        if record.record_type == "SOA" {
             // Cloudflare's export leaves out this name's final dot.
-            object.wire["name"] = json!(zone);
+            record.name.clone_from(&zone);
         }
+        let (wire, notes) = wire(&record, is_from_cloudflare);
+        notes.into_iter().filter(|_| obstacle.is_none()).for_each(|note| lines.note(record.position, note));
+        let mut object =
+            Object { obstacle, ..Object::new(&list, Some(1), record.position, wire, State::Selected) };
         // The key serves as the ID, so that names stay the same when lines move.
         object.wire["id"] = json!(format!("{:?}", object.key()));
-        let first = *lines.entry(object.key()).or_insert(entry.line);
-        object.obstacle = obstacle(&object.wire, &zone)
-            .or_else(|| (first != entry.line).then(|| format!("it repeats line {first}")));
-        if object.obstacle.is_none() && object.wire["ttl"] != record.ttl().as_secs() {
-            adjusted.push(format!("line {}", entry.line));
-        }
         inventory.objects.push(object);
     }
-    if !adjusted.is_empty() {
-        let range = format!("{TTL_MIN_OF_EVERY_PLAN} to {TTL_MAX} seconds");
-        inventory.notes.push(format!(
-            "the TTL was changed to fit Cloudflare's range of {range} in {}",
-            listed(&adjusted)
-        ));
-    }
+    mark_repeats(&mut inventory.objects, &lines);
+    inventory.notes.extend(lines.notes());
+    inventory.lines = Some(lines);
     names::assign(&mut inventory, None);
     foreign::mark(&mut inventory);
     Ok(inventory)
 }
 
-/// The owner of the SOA record, or else the first origin, or else the domain in the header of Cloudflare's export.
-fn zone_name(entries: &[Entry], text: &str) -> Option<String> {
-    let soa = entries
-        .iter()
-        .find(|entry| !entry.is_indented && entry.record().0 == "SOA")
-        .map(|entry| &entry.words[0]);
-    let origins = entries.iter().filter(|entry| entry.directive().is_some_and(|name| name == "$ORIGIN"));
-    let header = text.lines().find_map(|line| line.strip_prefix(";; Domain:")).map(str::trim);
-    let names = soa
-        .into_iter()
-        .chain(origins.filter_map(|entry| entry.words.get(1)))
-        .map(String::as_str)
-        .chain(header);
-    names.filter_map(|name| domain_name::parse(name).ok()).find(|name| name.contains('.'))
-}
-
-/// Returns each record with its entry. The error starts with a line number.
-fn parse<'e>(entries: &'e [Entry], zone: &str) -> Result<Vec<(&'e Entry, ScannedRecord)>, String> {
-    let is_unsupported =
-        |entry: &&Entry| entry.directive().is_some_and(|name| name != "$ORIGIN" && name != "$TTL");
-    if let Some(entry) = entries.iter().find(is_unsupported) {
-        return Err(format!(
-            "{}: {} is not supported: expand it first, for example with named-compilezone",
-            entry.line, entry.words[0]
-        ));
-    }
-    let mut parser = Zonefile::new();
-    parser.set_default_class(Class::IN);
-    parser.extend_from_slice(format!("$ORIGIN {zone}.\n").as_bytes());
-    entries.iter().for_each(|entry| parser.extend_from_slice(format!("{}\n", entry.normalized()).as_bytes()));
-    let (mut records, mut expected) =
-        (Vec::new(), entries.iter().filter(|entry| entry.directive().is_none()));
-    for parsed in parser {
-        match parsed {
-            Ok(inplace::Entry::Record(record)) => {
-                records.extend(expected.next().map(|entry| (entry, record)))
+/// The owner of the SOA record, or else the first origin, or else the domain in the header of a provider's export.
+fn zone_name(text: &str) -> Option<String> {
+    let valid = |name: &str| domain_name::parse(name).ok().filter(|name| name.contains('.'));
+    let (mut origin, mut first_origin) = (".", None);
+    for entry in Entries::new(text).flatten().take(load::RECORDS_MAX) {
+        match (entry.directive().as_deref(), entry.words.as_slice()) {
+            (Some("$ORIGIN"), [_, name]) => {
+                (origin, first_origin) = (name, first_origin.or_else(|| valid(name)))
             }
-            Ok(inplace::Entry::Include { .. }) => {}
-            Err(error) => return Err(located(&error.to_string(), entries, expected.next())),
+            (None, [owner, rest @ ..])
+                if !entry.is_indented && load::head(rest).is_ok_and(|it| it.1 == "SOA") =>
+            {
+                if let Some(name) = valid(owner).or_else(|| valid(&load::absolute(owner, origin).ok()?)) {
+                    return Some(name);
+                }
+            }
+            _ => {}
         }
     }
-    Ok(records)
+    let header = |line: &str| valid(line.trim_start_matches(';').strip_prefix(" Domain:")?.trim());
+    first_origin.or_else(|| text.split(['\r', '\n']).find_map(header))
 }
 
-/// Rewrites the parser's `LINE:COLUMN: PROBLEM`, whose lines are the entries after one added directive.
-fn located(message: &str, entries: &[Entry], next: Option<&Entry>) -> String {
-    let mut parts = message.splitn(3, ':');
-    let reported = parts.next().and_then(|line| entries.get(line.parse::<usize>().ok()?.checked_sub(2)?));
-    // After the last word of an entry, the parser has already counted the next line.
-    let entry = reported.into_iter().chain(next).min_by_key(|entry| entry.line).or(entries.last());
-    let (line, words) = entry.map(|entry| (entry.line, entry.words.join(" "))).unwrap_or_default();
-    format!("{line}: invalid zone file entry ({}): {words}", parts.nth(1).unwrap_or(message).trim())
+/// Checks what depends on other records. Returns the notes that are not shared by several lines.
+fn check_together(records: &[Record], zone: &str, lines: &mut Lines) -> Vec<String> {
+    let records = Vec::from_iter(records.iter().filter(|it| obstacle(it, zone).is_none()));
+    let names = |is_wanted: fn(&str) -> bool| -> BTreeSet<String> {
+        records
+            .iter()
+            .filter(|it| is_wanted(&it.record_type))
+            .map(|it| it.name.to_ascii_lowercase())
+            .collect()
+    };
+    let (all, aliases, delegated) = (names(|_| true), names(|it| it == "CNAME"), names(|it| it == "NS"));
+    let mut notes = Vec::new();
+    for record in &records {
+        if let Some(target) = record.doubtful_target.as_ref().filter(|it| !all.contains(*it)) {
+            let line = lines.name(record.position);
+            notes.push(format!("the target in {line} has no final dot, so it means {target}; add the dot if it is a full name"));
+        }
+        let name = record.name.to_ascii_lowercase();
+        let note = match record.record_type.as_str() {
+            "NS" | "DS" => continue,
+            _ if delegated.contains(&name) => {
+                "Cloudflare refuses the record in {} beside NS records of the same name; remove it"
+            }
+            "A" | "AAAA" if aliases.contains(&name) => {
+                "Cloudflare refuses the address in {} beside a CNAME of the same name; remove one of them"
+            }
+            "DNSKEY" if name == zone => {
+                "the key in {} is that of the old name servers; remove it unless they keep signing the zone"
+            }
+            _ => continue,
+        };
+        lines.note(record.position, note);
+    }
+    if records.len() > FREE_RECORDS {
+        notes.push(format!("a new zone holds {FREE_RECORDS} records on the Free plan and 3500 on paid plans; check your quota"));
+    }
+    notes
 }
 
-fn wire(entry: &Entry, record: &ScannedRecord) -> Value {
-    let (record_type, data) = entry.record();
-    let mut data = data.to_vec();
-    let target = match record.data() {
-        ZoneRecordData::Cname(it) => Some((0, it.cname())),
-        ZoneRecordData::Ns(it) => Some((0, it.nsdname())),
-        ZoneRecordData::Ptr(it) => Some((0, it.ptrdname())),
-        ZoneRecordData::Mx(it) => Some((1, it.exchange())),
-        ZoneRecordData::Https(it) => Some((1, it.target())),
-        ZoneRecordData::Svcb(it) => Some((1, it.target())),
-        ZoneRecordData::Srv(it) => Some((3, it.target())),
-        ZoneRecordData::Naptr(it) => Some((5, it.replacement())),
-        _ => None,
-    };
-    if let Some((word, name)) = target.and_then(|(at, name)| Some((data.get_mut(at)?, name))) {
-        *word = dotted(name);
+/// Skips each record that has the key of an earlier one.
+fn mark_repeats(objects: &mut [Object], lines: &Lines) {
+    let (mut firsts, mut repeats) = (BTreeMap::new(), Vec::new());
+    for (at, object) in objects.iter().enumerate().filter(|(_, it)| it.is_exportable()) {
+        let first = *firsts.entry(object.id()).or_insert(at);
+        repeats.extend((first != at).then_some((at, first)));
     }
-    if record_type == "TXT" {
-        data.iter_mut().filter(|word| !word.starts_with('"')).for_each(|word| *word = format!("\"{word}\""));
+    for (at, first) in repeats {
+        let (one, other, line) =
+            (objects[at].canonical(), objects[first].canonical(), lines.name(objects[first].position));
+        objects[at].obstacle =
+            Some(match ["content", "priority"].into_iter().find(|it| one[it] != other[it]) {
+                Some(field) => {
+                    format!("it differs from {line} only in its {field}, and Cloudflare allows one of them")
+                }
+                None => format!("it repeats {line}"),
+            });
     }
-    let has_priority = matches!(record_type.as_str(), "MX" | "URI") && !data.is_empty();
-    let priority = has_priority.then(|| data.remove(0));
-    let ttl = match record.ttl().as_secs() {
-        ttl @ (0 | 2..TTL_MIN) => ttl.max(TTL_MIN_OF_EVERY_PLAN),
-        ttl => ttl.min(TTL_MAX),
-    };
-    let (comment, tags) = entry.comment.rsplit_once(TAGS).unwrap_or((&entry.comment, ""));
+}
+
+/// Returns the record within the limits of every plan, and the notes for its line. Defaults are left out to save memory.
+fn wire(record: &Record, is_from_cloudflare: bool) -> (Value, Vec<&'static str>) {
+    let mut notes = Vec::new();
+    let ttl = if record.ttl == TTL_AUTOMATIC { record.ttl } else { record.ttl.clamp(TTL_MIN, TTL_MAX) };
+    if ttl != record.ttl {
+        notes.push("the TTL was changed to fit Cloudflare's range of 60 to 86400 seconds in {}");
+    } else if ttl == TTL_AUTOMATIC && !is_from_cloudflare {
+        notes.push("the TTL of 1 in {} means automatic to Cloudflare, which is 300 seconds");
+    }
+    let mut wire =
+        json!({ "type": record.record_type, "name": record.name, "content": record.data, "ttl": ttl });
+    if let ("MX" | "URI", Some((priority, content))) =
+        (record.record_type.as_str(), record.data.split_once(' '))
+    {
+        (wire["priority"], wire["content"]) = (json!(priority), json!(content));
+    }
+    let (comment, tags) = record.comment.rsplit_once(TAGS).unwrap_or((&record.comment, ""));
+    let mut comment = comment.trim();
+    match comment.char_indices().nth(FREE_COMMENT_CHARACTERS) {
+        Some(_) if is_from_cloudflare => {
+            notes.push("the comment in {} has over 100 characters, which needs a paid plan")
+        }
+        Some((end, _)) => {
+            notes.push("the comment in {} was cut to the 100 characters that every plan allows");
+            comment = comment[..end].trim_end();
+        }
+        None => {}
+    }
+    if !comment.is_empty() {
+        wire["comment"] = json!(comment);
+    }
     let (reserved, tags): (Vec<String>, Vec<String>) =
         split_tags(tags).into_iter().partition(|tag| tag.starts_with("cf-"));
-    let has = |tag: &str| reserved.iter().any(|it| it == tag);
-    json!({
-        "type": record_type, "name": dotted(record.owner()), "content": data.join(" "), "priority": priority, "ttl": ttl,
-        "proxied": has("cf-proxied:true"), "settings": { "flatten_cname": has("cf-flatten-cname") },
-        "comment": comment.trim(), "tags": tags,
-    })
-}
-
-/// Formats an absolute name without its final dot, except for the root.
-fn dotted(name: &ScannedDname) -> String {
-    // The library takes an @ in the data for a label before the origin.
-    let labels = name
-        .iter_labels()
-        .map(|label| String::from_utf8_lossy(label.as_slice()))
-        .skip_while(|label| label == "@");
-    let name = Vec::from_iter(labels.filter(|label| !label.is_empty())).join(".");
-    if name.is_empty() { ".".to_owned() } else { name }
+    for tag in reserved {
+        match tag.as_str() {
+            "cf-proxied:false" => {}
+            "cf-proxied:true" => wire["proxied"] = json!(true),
+            "cf-flatten-cname" => {
+                notes.push("the CNAME flattening in {} needs a paid plan");
+                wire["settings"]["flatten_cname"] = json!(true);
+            }
+            _ => notes.push("an unknown tag that starts with cf- was left out in {}"),
+        }
+    }
+    if !tags.is_empty() {
+        notes.push("the tags in {} need a paid plan");
+        wire["tags"] = json!(tags);
+    }
+    (wire, notes)
 }
 
 /// Splits tags at commas. A value with a comma or a quote is in quotes, with backslashes as escapes.
@@ -201,26 +224,33 @@ fn split_tags(text: &str) -> Vec<String> {
     tags.into_iter().chain([tag]).filter(|tag| !tag.is_empty()).collect()
 }
 
-fn obstacle(record: &Value, zone: &str) -> Option<String> {
-    let name = domain_name::canonical(record["name"].as_str().unwrap_or_default());
-    match record["type"].as_str().unwrap_or_default() {
-        "SOA" | "RRSIG" | "NSEC" | "NSEC3" | "NSEC3PARAM" => {
-            Some("Cloudflare maintains this record itself".to_owned())
+fn obstacle(record: &Record, zone: &str) -> Option<String> {
+    let name = domain_name::canonical(&record.name);
+    let why = match record.record_type.as_str() {
+        "SOA" | "RRSIG" | "NSEC" | "NSEC3" | "NSEC3PARAM" | "CDS" | "CDNSKEY" => {
+            "Cloudflare maintains this record itself"
         }
-        "SPF" => Some("the type SPF is obsolete; make sure that a TXT record has this content".to_owned()),
-        "ALIAS" | "ANAME" | "AWS" => Some(
-            "it is an alias; replace it with a CNAME, which Cloudflare also allows at the apex".to_owned(),
-        ),
-        "NS" if name == zone => Some("Cloudflare assigns the zone's name servers".to_owned()),
-        _ if name != zone && !name.ends_with(&format!(".{zone}")) => {
-            Some(format!("its name is outside {zone}"))
+        "SPF" => "the type SPF is obsolete; make sure that a TXT record has this content",
+        "ALIAS" | "ANAME" | "AWS" => {
+            "it is an alias; replace it with a CNAME, which Cloudflare also allows at the apex"
         }
-        _ if name
-            .strip_suffix(zone)
-            .is_some_and(|rest| format!(".{rest}").ends_with(&format!(".{zone}."))) =>
-        {
-            Some("its name has the zone twice; end the name in the file with a dot".to_owned())
+        other if data::fields(other).is_none() => "Cloudflare does not support this record type",
+        "NS" if name == zone => "Cloudflare assigns the zone's name servers",
+        _ if !is_in_zone(&name, zone) => return Some(format!("its name is outside {zone}")),
+        _ if is_in_zone(&name, &format!("{zone}.{zone}")) => {
+            "its name has the zone twice; end the name in the file with a dot"
         }
-        _ => None,
-    }
+        _ if name.contains('\\') => "its name has an escaped character that a DNSRecord cannot hold",
+        "CNAME" | "PTR" if record.data.contains('\\') => {
+            "its target has an escaped character that a DNSRecord cannot hold"
+        }
+        _ if record.data.contains(char::REPLACEMENT_CHARACTER) => {
+            "it is not valid UTF-8; save the file in that encoding"
+        }
+        _ if record.comment.starts_with("AWS routing=") => {
+            "it has a Route 53 routing policy, but Cloudflare would answer with every record; remove the comment from those to keep"
+        }
+        _ => return None,
+    };
+    Some(why.to_owned())
 }

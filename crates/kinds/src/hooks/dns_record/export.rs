@@ -28,8 +28,8 @@ pub(super) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exporte
     if !settings.is_empty() {
         spec.insert("settings".to_owned(), settings.into());
     }
-    if record["type"] == "TXT" && text::outgoing(content).is_err() {
-        spec.insert("content".to_owned(), json!(text::quoted(content.as_bytes(), usize::MAX)));
+    if record["type"] == "TXT" {
+        spec.insert("content".to_owned(), json!(text::exported(json_field::text(wire, "content"))));
     }
     let tunnel =
         content.strip_suffix(TUNNEL_HOSTS).filter(|_| record["type"] == "CNAME" && record["proxied"] == true);

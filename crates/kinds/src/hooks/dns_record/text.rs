@@ -61,6 +61,16 @@ pub(super) fn outgoing(written: &str) -> Result<String, TextError> {
     Ok(quoted.join(" "))
 }
 
+/// Returns the value for a spec: plain text, unless it needs quotes or its strings may be a list, as in DNS-SD. Strings
+/// are joined if only their length split them, or if a version tag shows SPF, DKIM or the like, whose readers join them.
+pub(super) fn exported(content: &str) -> String {
+    let (plain, strings) = (canonical(content), strings(content).unwrap_or_default());
+    if !plain.starts_with("v=") && strings.iter().rev().skip(1).any(|it| it.len() < STRING_BYTES_MAX) {
+        return Vec::from_iter(strings.iter().map(|it| quoted(it, usize::MAX))).join(" ");
+    }
+    if outgoing(&plain).is_ok() { plain } else { quoted(plain.as_bytes(), usize::MAX) }
+}
+
 fn within_wire_limit(strings: &[impl AsRef<[u8]>]) -> Result<(), TextError> {
     let wire = |bytes: usize| bytes + bytes.div_ceil(STRING_BYTES_MAX).max(1);
     let total = strings.iter().map(|string| wire(string.as_ref().len())).sum();

@@ -21,6 +21,7 @@ pub(super) use self::calls::{authorise, is_dry_run};
 pub(super) use self::error::bad_request;
 pub(super) use self::store::Rulesets;
 use super::{Product, open_route};
+use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::state::World;
 
 const RULESET: &str = "ruleset";
@@ -38,6 +39,8 @@ pub(super) const RULESET_PRODUCT: Product = Product {
     is_zone_scoped: true,
     permissions: phase::GROUPS,
     routes: &[
+        // The rulesets of an account are not simulated, so it has none.
+        open_route("GET", "/accounts/{account_id}/rulesets", |_, _, _| Ok(Reply::json("[]".to_owned()))),
         open_route("GET", RULESETS_PATH, calls::list),
         open_route("POST", RULESETS_PATH, calls::create),
         open_route("GET", ENTRY_POINT_PATH, calls::get_entry_point),

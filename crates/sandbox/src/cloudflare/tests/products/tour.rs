@@ -61,6 +61,7 @@ pub(in crate::cloudflare::tests) async fn whole_rulesets(scene: &Scene) {
     let body = json!({ "description": "All", "rules": [rulesets::block("a")] });
     let id = scene.ask("PUT", &scene.entry_point(rulesets::CUSTOM), body.clone()).await.id();
     scene.ask("PUT", &scene.rulesets(&format!("/{id}")), body).await.ok();
+    scene.get(&format!("/accounts/{ACCOUNT}/rulesets")).await.ok();
     for listed in scene.get(&scene.rulesets("")).await.ok().as_array().unwrap() {
         scene.get(&scene.rulesets(&format!("/{}", listed["id"].as_str().unwrap()))).await.ok();
     }

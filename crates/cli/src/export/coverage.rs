@@ -1,0 +1,101 @@
+//! Finds what an account has but no kind covers, so that an export does not look more complete than it is.
+
+use futures::{StreamExt, stream};
+use kinds::names::routing::CONFIGURATION_KIND;
+use kinds::table::Paging;
+use operator::cloudflare::reader::Reader;
+use plan::model::read::unexpected_response;
+use plan::model::snapshot::ReadFault;
+use serde_json::{Value, json};
+
+use super::object::{Inventory, Object, RECORD, ZONE};
+use super::read::{CONCURRENT_READS, described};
+
+/// The products that the export does not read.
+pub(super) const PRODUCTS: [&str; 3] = [
+    "In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum",
+    "In the account: Access and the rest of Zero Trust, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members",
+    "The CORS, lifecycle and domains of buckets, all stored data, and any other product that has no kind",
+];
+
+/// The settings that no spec has: the kind, their location, and their name in the summary.
+const SETTINGS: [(&str, &str, &str); 8] = [
+    (ZONE, "/paused", "paused"),
+    (ZONE, "/vanity_name_servers", "vanity_name_servers"),
+    (RECORD, "/private_routing", "private_routing"),
+    (CONFIGURATION_KIND, "/config/originRequest", "the tunnel-wide originRequest"),
+    (CONFIGURATION_KIND, "/config/warp-routing/enabled", "warp-routing"),
+    ("KVNamespace", "/jurisdiction", "jurisdiction"),
+    ("Queue", "/jurisdiction", "jurisdiction"),
+    ("Queue", "/settings/delivery_paused", "delivery_paused"),
+];
+
+/// The most rulesets that Cloudflare returns in one page.
+const PAGE_SIZE: u32 = 50;
+
+/// Names the settings of an object that its manifest leaves out.
+pub(super) fn settings(object: &Object) -> Vec<&'static str> {
+    let is_set =
+        |value: &Value| ![json!(null), json!(false), json!(""), json!([]), json!({})].contains(value);
+    let set = SETTINGS
+        .iter()
+        .filter(|(kind, at, _)| *kind == object.kind().name && object.wire.pointer(at).is_some_and(is_set));
+    let is_pulled =
+        object.wire["consumers"].as_array().into_iter().flatten().any(|it| it["type"] == "http_pull");
+    set.map(|(_, _, name)| *name).chain(is_pulled.then_some("its http_pull consumer")).collect()
+}
+
+/// Records the rulesets of the account and of the exported zones that no kind covers. No manifest depends on these
+/// reads, so a failure is only reported.
+pub(super) async fn read_rulesets(reader: &Reader, inventory: &mut Inventory) {
+    let scopes = inventory
+        .objects
+        .iter()
+        .filter(|it| it.parent.is_none() || it.kind().name == ZONE && it.is_exportable());
+    let read = async |scope: &Object| {
+        let place = scope.parent.map_or_else(|| "the account".to_owned(), |_| inventory.title(scope));
+        let found = rulesets(reader, scope).await.unwrap_or_else(|fault| {
+            vec![format!(
+                "any rules in phases that have no kind; the rulesets could not be listed ({})",
+                described(&fault)
+            )]
+        });
+        Vec::from_iter(found.into_iter().map(|what| (what, place.clone())))
+    };
+    let found = stream::iter(scopes).map(read).buffered(CONCURRENT_READS).concat().await;
+    for (what, place) in found {
+        inventory.uncovered.entry(what).or_default().push(place);
+    }
+}
+
+async fn rulesets(reader: &Reader, scope: &Object) -> Result<Vec<String>, ReadFault> {
+    let (all, one) = match scope.parent {
+        Some(_) => ("/zones/{parent}/rulesets", "/zones/{parent}/rulesets/{id}"),
+        None => ("/accounts/{parent}/rulesets", "/accounts/{parent}/rulesets/{id}"),
+    };
+    let mut list = (*scope.list).clone();
+    scope.id().clone_into(&mut list.parent);
+    let listed =
+        reader.list(&list.get(all, "").ok_or_else(unexpected_response)?, Paging::Cursor(PAGE_SIZE)).await?;
+    let mut found = Vec::new();
+    for ruleset in listed.iter() {
+        let [id, kind, phase, name] =
+            ["id", "kind", "phase", "name"].map(|it| ruleset[it].as_str().unwrap_or_default());
+        let mut phases = kinds::KINDS.iter().flat_map(|it| it.phases());
+        let what = match kind {
+            // Cloudflare's own rulesets are listed whether or not they are used.
+            "managed" => continue,
+            "zone" if phases.any(|covered| covered == phase) => continue,
+            "custom" => format!("the custom ruleset {name:?} of the phase {phase}"),
+            _ => format!("the phase {phase}"),
+        };
+        let read = reader.one(&list.get(one, id).ok_or_else(unexpected_response)?).await;
+        found.push(match read.map(|it| it["rules"].as_array().map_or(0, Vec::len)) {
+            Ok(0) => continue,
+            Ok(1) => format!("1 rule in {what}"),
+            Ok(count) => format!("{count} rules in {what}"),
+            Err(fault) => format!("any rules in {what}, which could not be read ({})", described(&fault)),
+        });
+    }
+    Ok(found)
+}
