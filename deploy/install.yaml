@@ -6763,7 +6763,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 9bf9108f11e36514fc907ee5fdfd03e92765efc7fccccdfef3d4f830f65594e1)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 8befb4d8bcf5c04bb333c8a565fe4f804832b489488ee23016ea5f525d51b877)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6875,6 +6875,7 @@ spec:
                       properties:
                         className:
                           description: Name of the exported class.
+                          maxLength: 4096
                           minLength: 1
                           type: string
                         scriptName:
@@ -6892,6 +6893,7 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                     jsonText:
                       description: Binds the JSON value that this text encodes.
+                      maxLength: 1048576
                       type: string
                     kvNamespaceID:
                       description: Binds the KV namespace with this Cloudflare ID.
@@ -6913,6 +6915,7 @@ spec:
                     name:
                       description: The name under which the code sees the binding,
                         such as `env.NAME`.
+                      maxLength: 4096
                       minLength: 1
                       type: string
                     plainText:
@@ -6965,6 +6968,7 @@ spec:
                         it, such as `{type: vectorize, index_name: docs}`. It must
                         not contain a secret. For the type `secret_key`, add a `secretKeyRef`
                         with the key in base64.'
+                      maxProperties: 256
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     secretKeyRef:
@@ -7038,6 +7042,7 @@ spec:
                   maxLength: 256
                   minLength: 1
                   type: string
+                maxItems: 1000
                 type: array
                 x-kubernetes-list-type: atomic
               crons:
@@ -7070,6 +7075,7 @@ spec:
                 description: The path of the main module, which ends in `.py` for
                   Python. Defaults to its key if there are `modules`, and otherwise
                   to `worker.js`.
+                maxLength: 4096
                 minLength: 1
                 type: string
               migrations:
@@ -7082,22 +7088,28 @@ spec:
                       description: The classes to delete. **This destroys the data
                         of all their objects.**
                       items:
+                        maxLength: 4096
                         minLength: 1
                         type: string
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                     newClasses:
                       description: The classes to create with key-value storage.
                       items:
+                        maxLength: 4096
                         minLength: 1
                         type: string
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                     newSqliteClasses:
                       description: The classes to create with SQLite storage.
                       items:
+                        maxLength: 4096
                         minLength: 1
                         type: string
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                     renamedClasses:
@@ -7106,20 +7118,24 @@ spec:
                         properties:
                           from:
                             description: The old name.
+                            maxLength: 4096
                             minLength: 1
                             type: string
                           to:
                             description: The new name.
+                            maxLength: 4096
                             minLength: 1
                             type: string
                         required:
                         - from
                         - to
                         type: object
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                     tag:
                       description: A unique name for the migration, such as `v1`.
+                      maxLength: 4096
                       minLength: 1
                       type: string
                     transferredClasses:
@@ -7129,6 +7145,7 @@ spec:
                         properties:
                           from:
                             description: The name of the class there.
+                            maxLength: 4096
                             minLength: 1
                             type: string
                           fromScript:
@@ -7139,6 +7156,7 @@ spec:
                             type: string
                           to:
                             description: Its name in this Worker.
+                            maxLength: 4096
                             minLength: 1
                             type: string
                         required:
@@ -7146,11 +7164,13 @@ spec:
                         - fromScript
                         - to
                         type: object
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                   required:
                   - tag
                   type: object
+                maxItems: 1000
                 type: array
                 x-kubernetes-list-type: atomic
               modules:
@@ -7166,6 +7186,7 @@ spec:
                     name:
                       description: The path under which the module is imported, such
                         as `lib/math.js`. Defaults to the key.
+                      maxLength: 4096
                       minLength: 1
                       type: string
                     type:
@@ -7231,12 +7252,14 @@ spec:
                   properties:
                     batchSize:
                       description: The most messages in one batch.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     deadLetterQueue:
                       description: The same by its name in Cloudflare. If it is empty,
                         such messages are discarded.
+                      maxLength: 256
                       type: string
                     deadLetterQueueRef:
                       description: The Queue for messages that keep failing.
@@ -7252,17 +7275,20 @@ spec:
                     maxConcurrency:
                       description: The most concurrent invocations. With 0, Cloudflare
                         chooses.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     maxRetries:
                       description: How often a failed message is retried.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     maxWaitTimeMs:
                       description: The milliseconds to wait for a batch to fill.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     queueRef:
@@ -7278,7 +7304,8 @@ spec:
                       type: object
                     retryDelay:
                       description: The seconds before a retry.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                   required:

@@ -1,10 +1,10 @@
-# Generated from kinds/worker_script.toml (sha256 9bf9108f11e36514fc907ee5fdfd03e92765efc7fccccdfef3d4f830f65594e1) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 8befb4d8bcf5c04bb333c8a565fe4f804832b489488ee23016ea5f525d51b877) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 9bf9108f11e36514fc907ee5fdfd03e92765efc7fccccdfef3d4f830f65594e1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 8befb4d8bcf5c04bb333c8a565fe4f804832b489488ee23016ea5f525d51b877) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:
@@ -97,6 +97,7 @@ spec:
                       properties:
                         className:
                           description: Name of the exported class.
+                          maxLength: 4096
                           minLength: 1
                           type: string
                         scriptName:
@@ -112,6 +113,7 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                     jsonText:
                       description: Binds the JSON value that this text encodes.
+                      maxLength: 1048576
                       type: string
                     kvNamespaceID:
                       description: Binds the KV namespace with this Cloudflare ID.
@@ -131,6 +133,7 @@ spec:
                       type: object
                     name:
                       description: The name under which the code sees the binding, such as `env.NAME`.
+                      maxLength: 4096
                       minLength: 1
                       type: string
                     plainText:
@@ -179,6 +182,7 @@ spec:
                       type: string
                     raw:
                       description: "Any other binding, as Cloudflare's API writes it, such as `{type: vectorize, index_name: docs}`. It must not contain a secret. For the type `secret_key`, add a `secretKeyRef` with the key in base64."
+                      maxProperties: 256
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     secretKeyRef:
@@ -241,6 +245,7 @@ spec:
                   maxLength: 256
                   minLength: 1
                   type: string
+                maxItems: 1000
                 type: array
                 x-kubernetes-list-type: atomic
               crons:
@@ -265,6 +270,7 @@ spec:
                 type: string
               mainModule:
                 description: The path of the main module, which ends in `.py` for Python. Defaults to its key if there are `modules`, and otherwise to `worker.js`.
+                maxLength: 4096
                 minLength: 1
                 type: string
               migrations:
@@ -274,22 +280,28 @@ spec:
                     deletedClasses:
                       description: The classes to delete. **This destroys the data of all their objects.**
                       items:
+                        maxLength: 4096
                         minLength: 1
                         type: string
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                     newClasses:
                       description: The classes to create with key-value storage.
                       items:
+                        maxLength: 4096
                         minLength: 1
                         type: string
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                     newSqliteClasses:
                       description: The classes to create with SQLite storage.
                       items:
+                        maxLength: 4096
                         minLength: 1
                         type: string
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                     renamedClasses:
@@ -298,20 +310,24 @@ spec:
                         properties:
                           from:
                             description: The old name.
+                            maxLength: 4096
                             minLength: 1
                             type: string
                           to:
                             description: The new name.
+                            maxLength: 4096
                             minLength: 1
                             type: string
                         required:
                         - from
                         - to
                         type: object
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                     tag:
                       description: A unique name for the migration, such as `v1`.
+                      maxLength: 4096
                       minLength: 1
                       type: string
                     transferredClasses:
@@ -320,6 +336,7 @@ spec:
                         properties:
                           from:
                             description: The name of the class there.
+                            maxLength: 4096
                             minLength: 1
                             type: string
                           fromScript:
@@ -329,6 +346,7 @@ spec:
                             type: string
                           to:
                             description: Its name in this Worker.
+                            maxLength: 4096
                             minLength: 1
                             type: string
                         required:
@@ -336,11 +354,13 @@ spec:
                         - fromScript
                         - to
                         type: object
+                      maxItems: 1000
                       type: array
                       x-kubernetes-list-type: atomic
                   required:
                   - tag
                   type: object
+                maxItems: 1000
                 type: array
                 x-kubernetes-list-type: atomic
               modules:
@@ -354,6 +374,7 @@ spec:
                       type: string
                     name:
                       description: The path under which the module is imported, such as `lib/math.js`. Defaults to the key.
+                      maxLength: 4096
                       minLength: 1
                       type: string
                     type:
@@ -407,11 +428,13 @@ spec:
                   properties:
                     batchSize:
                       description: The most messages in one batch.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     deadLetterQueue:
                       description: The same by its name in Cloudflare. If it is empty, such messages are discarded.
+                      maxLength: 256
                       type: string
                     deadLetterQueueRef:
                       description: The Queue for messages that keep failing.
@@ -426,17 +449,20 @@ spec:
                       type: object
                     maxConcurrency:
                       description: The most concurrent invocations. With 0, Cloudflare chooses.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     maxRetries:
                       description: How often a failed message is retried.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     maxWaitTimeMs:
                       description: The milliseconds to wait for a batch to fill.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                     queueRef:
@@ -452,7 +478,8 @@ spec:
                       type: object
                     retryDelay:
                       description: The seconds before a retry.
-                      format: int64
+                      format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                   required:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 9bf9108f11e36514fc907ee5fdfd03e92765efc7fccccdfef3d4f830f65594e1) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 8befb4d8bcf5c04bb333c8a565fe4f804832b489488ee23016ea5f525d51b877) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 d44cd957321472c929e258062ef1bd5429e5562b68be271fe7f2dade3e9e7cd4) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 0840a7c1cc18b8ae5ba235cd8a623cc91417d9c36d0237021361722b3dfa71f5) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones

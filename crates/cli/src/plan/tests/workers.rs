@@ -382,7 +382,20 @@ fn a_pending_migration_that_deletes_a_class_is_a_loss_of_data() {
         deploy(world, &first.replace("export", "export class Room {}; export")).await;
         let mut findings = ask(world, Ask::apply(&second)).await.unwrap();
         findings.refuse_data_loss();
-        expect![[""]].assert_eq(&text::changes(&findings, Style::default()));
+        expect![[r#"
+            ~ WorkerScript default/api  a.yaml:1
+                  script: "sha256:7632b2ac7c042c7c (51 bytes)" -> "sha256:09eef8f62359fbad (29 bytes)"
+                  migrations: "v1" -> [{"deletedClasses":["Room"],"tag":"v2"}]
+                  crons:
+                    + {"cron":"0 9 * * 1-5"}
+                  This change destroys data.
+                  Lost with it:
+                    - Durable Object class Room
+
+            Note: WorkerScript default/api: spec.crons: "0 9 * * 1-5" has a numeric weekday; unlike in a CronJob, 1 is Sunday and 0 is refused, so use names such as MON-FRI.
+            Note: --fail-on-data-loss: the change of WorkerScript default/api destroys data.
+            Plan: 0 to create, 1 to change, 0 to delete, 1 more object lost.
+        "#]].assert_eq(&text::changes(&findings, Style::default()));
         assert!(findings.is_refused && action(&findings, "api")[0]["lost"][0]["name"] == "Room");
         deploy(world, &second).await;
         let later = changes(world, Ask::apply(&second.replace("fetch()", "fetch(request)"))).await;

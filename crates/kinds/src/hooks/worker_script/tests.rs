@@ -94,7 +94,8 @@ fn a_replacement_drops_only_the_secrets_that_kflare_uploaded() {
 fn a_variable_that_becomes_a_secret_is_not_shown() {
     let bound = ["A", "OLD"].map(|name| json!({ "type": "plain_text", "name": name, "text": "hunter2" }));
     let mut upload = upload_with(&[secret("A")], "u", b"hunter2");
-    let changes = replace(&mut upload, &Resource::default(), &json!({}), &json!({ "bindings": bound }));
+    let resource = Resource { status: json!({ "appliedFields": ["bindings/OLD"] }), ..Resource::default() };
+    let changes = replace(&mut upload, &resource, &json!({}), &json!({ "bindings": bound }));
     let shown = format!("{changes:?}");
     assert!(shown.contains("OLD") && !shown.contains("hunter2"), "{shown}");
 }
