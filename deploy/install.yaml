@@ -4,7 +4,559 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda)
+    kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml (sha256
+      44854118951648f5c14baca2b90f0880cea404e84b05f031cdb05c5cedf6698e) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: cacheresponserules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: CacheResponseRule
+    listKind: CacheResponseRuleList
+    plural: cacheresponserules
+    shortNames:
+    - cfcacheresponse
+    singular: cacheresponserule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.action
+      name: Action
+      type: string
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A CacheResponseRule is one of a zone's cache response rules (phase
+          `http_response_cache_settings`). Depending on its action, it changes the
+          `Cache-Control` header of matching responses, changes their cache tags,
+          or strips headers. It takes precedence over a CacheRule. A Free zone can
+          have 10 cache response rules.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`CacheResponseRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the CacheResponseRule.
+            properties:
+              action:
+                description: What the rule changes.
+                enum:
+                - set_cache_control
+                - set_cache_tags
+                - set_cache_settings
+                type: string
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              immutable:
+                description: 'For `set_cache_control`: the directive `immutable`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                required:
+                - operation
+                type: object
+              maxAge:
+                description: 'For `set_cache_control`: the directive `max-age`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                  value:
+                    description: 'For `set`: the time, in seconds.'
+                    format: int64
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                required:
+                - operation
+                type: object
+                x-kubernetes-validations:
+                - message: 'value: goes with operation set; set it for that operation
+                    only'
+                  rule: (self.operation == 'set') == has(self.value)
+              mustRevalidate:
+                description: 'For `set_cache_control`: the directive `must-revalidate`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                required:
+                - operation
+                type: object
+              mustUnderstand:
+                description: 'For `set_cache_control`: the directive `must-understand`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                required:
+                - operation
+                type: object
+              noCache:
+                description: 'For `set_cache_control`: the directive `no-cache`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                  qualifiers:
+                    description: 'For `set`: the headers that it is limited to.'
+                    items:
+                      maxLength: 256
+                      type: string
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - operation
+                type: object
+              noStore:
+                description: 'For `set_cache_control`: the directive `no-store`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                required:
+                - operation
+                type: object
+              noTransform:
+                description: 'For `set_cache_control`: the directive `no-transform`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                required:
+                - operation
+                type: object
+              operation:
+                description: 'For `set_cache_tags`: whether the tags are added to
+                  the origin''s, removed from them, or replace them.'
+                enum:
+                - add
+                - remove
+                - set
+                type: string
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              private:
+                description: 'For `set_cache_control`: the directive `private`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                  qualifiers:
+                    description: 'For `set`: the headers that it is limited to.'
+                    items:
+                      maxLength: 256
+                      type: string
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - operation
+                type: object
+              proxyRevalidate:
+                description: 'For `set_cache_control`: the directive `proxy-revalidate`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                required:
+                - operation
+                type: object
+              public:
+                description: 'For `set_cache_control`: the directive `public`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                required:
+                - operation
+                type: object
+              sMaxage:
+                description: 'For `set_cache_control`: the directive `s-maxage`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                  value:
+                    description: 'For `set`: the time, in seconds.'
+                    format: int64
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                required:
+                - operation
+                type: object
+                x-kubernetes-validations:
+                - message: 'value: goes with operation set; set it for that operation
+                    only'
+                  rule: (self.operation == 'set') == has(self.value)
+              staleIfError:
+                description: 'For `set_cache_control`: the directive `stale-if-error`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                  value:
+                    description: 'For `set`: the time, in seconds.'
+                    format: int64
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                required:
+                - operation
+                type: object
+                x-kubernetes-validations:
+                - message: 'value: goes with operation set; set it for that operation
+                    only'
+                  rule: (self.operation == 'set') == has(self.value)
+              staleWhileRevalidate:
+                description: 'For `set_cache_control`: the directive `stale-while-revalidate`.'
+                properties:
+                  cloudflareOnly:
+                    description: Hide the change from browsers.
+                    type: boolean
+                  operation:
+                    description: What to do with it.
+                    enum:
+                    - set
+                    - remove
+                    type: string
+                  value:
+                    description: 'For `set`: the time, in seconds.'
+                    format: int64
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                required:
+                - operation
+                type: object
+                x-kubernetes-validations:
+                - message: 'value: goes with operation set; set it for that operation
+                    only'
+                  rule: (self.operation == 'set') == has(self.value)
+              stripEtags:
+                description: 'For `set_cache_settings`: remove the `ETag` header.'
+                type: boolean
+              stripLastModified:
+                description: 'For `set_cache_settings`: remove the `Last-Modified`
+                  header.'
+                type: boolean
+              stripSetCookie:
+                description: 'For `set_cache_settings`: remove the `Set-Cookie` header.'
+                type: boolean
+              values:
+                description: 'For `set_cache_tags`: the tags.'
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              valuesExpression:
+                description: 'For `set_cache_tags`: an expression that computes the
+                  tags.'
+                maxLength: 16384
+                minLength: 1
+                type: string
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - action
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'action: set_cache_control goes with directives such as maxAge;
+                set one for that action, and for no other'
+              rule: (self.action == 'set_cache_control') == (has(self.immutable) ||
+                has(self.maxAge) || has(self.mustRevalidate) || has(self.mustUnderstand)
+                || has(self.noCache) || has(self.noStore) || has(self.noTransform)
+                || has(self.private) || has(self.proxyRevalidate) || has(self.public)
+                || has(self.sMaxage) || has(self.staleIfError) || has(self.staleWhileRevalidate))
+            - message: 'action: set_cache_settings goes with stripEtags, stripLastModified
+                or stripSetCookie; set one for that action, and for no other'
+              rule: (self.action == 'set_cache_settings') == (has(self.stripEtags)
+                || has(self.stripLastModified) || has(self.stripSetCookie))
+            - message: 'operation: goes with action set_cache_tags; set it for that
+                action, and for no other'
+              rule: (self.action == 'set_cache_tags') == has(self.operation)
+            - message: 'values: goes with operation; set operation and exactly one
+                of values and valuesExpression, or none of them'
+              rule: 'has(self.operation) ? has(self.values) != has(self.valuesExpression)
+                : !has(self.values) && !has(self.valuesExpression)'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the CacheResponseRule.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -428,6 +980,13 @@ spec:
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
+              readTimeout:
+                description: How long to wait between two reads from the origin, in
+                  seconds. Needs an Enterprise plan.
+                format: int32
+                maximum: 6000
+                minimum: 100
+                type: integer
               respectStrongEtags:
                 description: Keep the origin's strong ETags instead of weakening them.
                 type: boolean
@@ -438,6 +997,17 @@ spec:
                     description: Do not serve an expired response while it is being
                       refreshed.
                     type: boolean
+                type: object
+              sharedDictionary:
+                description: Offers the response to browsers as a compression dictionary.
+                properties:
+                  matchPattern:
+                    description: The URLs that may use the dictionary.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                required:
+                - matchPattern
                 type: object
               vary:
                 description: The handling of the request headers that a response's
@@ -546,7 +1116,8 @@ spec:
                 has(self.cacheKey) || has(self.cacheReserve) || has(self.serveStale)
                 || has(self.respectStrongEtags) || has(self.originCacheControl) ||
                 has(self.originErrorPagePassthru) || has(self.originRangeRequests)
-                || has(self.additionalCacheablePorts) || has(self.vary)
+                || has(self.additionalCacheablePorts) || has(self.vary) || has(self.readTimeout)
+                || has(self.sharedDictionary)
           status:
             default:
               observedGeneration: -1
@@ -1211,7 +1782,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256
-      6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen,
+      1c5a52a6f5146eea7874a3100dbe6395c1677ebf9f446fe4cc73d204e72f91f8) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -1278,6 +1849,22 @@ spec:
               automaticHTTPSRewrites:
                 description: Rewrite HTTP links to HTTPS (Automatic HTTPS Rewrites).
                 type: boolean
+              autominify:
+                description: The files to minify (Auto Minify).
+                properties:
+                  css:
+                    default: false
+                    description: Minify CSS.
+                    type: boolean
+                  html:
+                    default: false
+                    description: Minify HTML.
+                    type: boolean
+                  js:
+                    default: false
+                    description: Minify JavaScript.
+                    type: boolean
+                type: object
               bic:
                 description: Check requests for abusive headers (Browser Integrity
                   Check).
@@ -1289,6 +1876,17 @@ spec:
                 description: Description of the rule, shown in the dashboard.
                 maxLength: 4096
                 type: string
+              disableApps:
+                description: 'Turn off Cloudflare Apps. Only for adopting an older
+                  rule: Cloudflare refuses to write it.'
+                enum:
+                - true
+                type: boolean
+              disablePayPerCrawl:
+                description: Turn off Pay Per Crawl.
+                enum:
+                - true
+                type: boolean
               disableRUM:
                 description: Turn off Real User Monitoring.
                 enum:
@@ -1322,12 +1920,17 @@ spec:
               hotlinkProtection:
                 description: Stop other sites from embedding images (Hotlink Protection).
                 type: boolean
+              mirage:
+                description: Optimize images for slow connections (Mirage). Deprecated
+                  by Cloudflare.
+                type: boolean
               opportunisticEncryption:
                 description: Offer encrypted connections for HTTP URLs (Opportunistic
                   Encryption).
                 type: boolean
               polish:
-                description: The compression of images (Polish). Needs a paid plan.
+                description: The compression of images (Polish). All but `off` need
+                  a paid plan.
                 enum:
                 - "off"
                 - lossless
@@ -1405,6 +2008,10 @@ spec:
                 - strict
                 - origin_pull
                 type: string
+              sxg:
+                description: 'Use Signed Exchanges. Only for adopting an older rule:
+                  Cloudflare refuses to write it.'
+                type: boolean
               webmcpEnabled:
                 description: Turn WebMCP on or off.
                 type: boolean
@@ -1447,11 +2054,277 @@ spec:
                 || has(self.redirectsForAITraining) || has(self.rocketLoader) || has(self.serverSideExcludes)
                 || has(self.disableRUM) || has(self.disableZaraz) || has(self.polish)
                 || has(self.requestBodyBuffering) || has(self.responseBodyBuffering)
-                || has(self.webmcpEnabled) || has(self.webmcpPacks)
+                || has(self.webmcpEnabled) || has(self.webmcpPacks) || has(self.disablePayPerCrawl)
+                || has(self.autominify) || has(self.mirage) || has(self.disableApps)
+                || has(self.sxg)
           status:
             default:
               observedGeneration: -1
             description: The observed state of the ConfigurationRule.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml (sha256
+      72fbcf7e37f6020b11ed1c2033e61e89a3a65608c1fc5de3fdfb14e17a7a0e89) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: customerrorrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: CustomErrorRule
+    listKind: CustomErrorRuleList
+    plural: customerrorrules
+    shortNames:
+    - cferror
+    singular: customerrorrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A CustomErrorRule is one of a zone's custom error rules (phase
+          `http_custom_errors`). It replaces matching error responses of the origin
+          or of Cloudflare. It needs a paid plan.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`CustomErrorRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the CustomErrorRule.
+            properties:
+              assetName:
+                description: Name of an existing custom error asset to use as the
+                  body.
+                maxLength: 1024
+                minLength: 1
+                type: string
+              content:
+                description: Body of the response.
+                maxLength: 10240
+                minLength: 1
+                type: string
+              contentType:
+                description: Media type of the response.
+                enum:
+                - text/html
+                - text/plain
+                - application/json
+                - text/xml
+                type: string
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              statusCode:
+                description: HTTP status of the response. If unset, the original status
+                  is kept.
+                format: int32
+                maximum: 999
+                minimum: 400
+                type: integer
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'content: set exactly one of content and assetName'
+              rule: has(self.content) != has(self.assetName)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the CustomErrorRule.
             properties:
               adoptedID:
                 description: The ID of the Cloudflare object, if kflare adopted it.
@@ -2624,7 +3497,624 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779)
+    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml (sha256 394ce903bf72be73abb21ad0995ed9da1459151abf09e82de2eb3e1429137fe9)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: logfieldsrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: LogFieldsRule
+    listKind: LogFieldsRuleList
+    plural: logfieldsrules
+    shortNames:
+    - cflogfields
+    singular: logfieldsrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A LogFieldsRule selects the headers and cookies that Logpush
+          adds to a zone's HTTP request logs (phase `http_log_custom_fields`). Set
+          its expression to `"true"`. It needs an Enterprise plan.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`LogFieldsRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the LogFieldsRule.
+            properties:
+              cookieFields:
+                description: Cookies to log.
+                items:
+                  properties:
+                    name:
+                      description: Name of the cookie.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              rawResponseFields:
+                description: Response headers to log, as the origin sent them.
+                items:
+                  properties:
+                    name:
+                      description: Name of the header, in lower case.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    preserveDuplicates:
+                      description: Log every value of a repeated header.
+                      type: boolean
+                  required:
+                  - name
+                  type: object
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              requestFields:
+                description: Request headers to log, as the client sent them.
+                items:
+                  properties:
+                    name:
+                      description: Name of the header, in lower case.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              responseFields:
+                description: Response headers to log, after transform rules.
+                items:
+                  properties:
+                    name:
+                      description: Name of the header, in lower case.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    preserveDuplicates:
+                      description: Log every value of a repeated header.
+                      type: boolean
+                  required:
+                  - name
+                  type: object
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              transformedRequestFields:
+                description: Request headers to log, after transform rules.
+                items:
+                  properties:
+                    name:
+                      description: Name of the header, in lower case.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'spec: the rule logs nothing; add a list, such as requestFields'
+              rule: has(self.requestFields) || has(self.transformedRequestFields)
+                || has(self.rawResponseFields) || has(self.responseFields) || has(self.cookieFields)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the LogFieldsRule.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml
+      (sha256 ca69c409abac6e55ee15c92ce74bed11d41663fab858b41fb89bae0bab43cb24) by
+      kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: managedrulesetexceptions.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: ManagedRulesetException
+    listKind: ManagedRulesetExceptionList
+    plural: managedrulesetexceptions
+    shortNames:
+    - cfexception
+    singular: managedrulesetexception
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A ManagedRulesetException is a `skip` rule in the phase `http_request_firewall_managed`.
+          It affects only the rulesets that are deployed after it. It shares one order
+          with the zone's ManagedRulesets, and comes before those of the same priority.
+          On a Free zone it reports `RulesetNotDeployed` while the phase is empty,
+          because an exception alone would turn off the ruleset that Cloudflare runs
+          by default.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`ManagedRulesetException`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the ManagedRulesetException.
+            properties:
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's
+                  Rules language. It is sent exactly as written. To match every request,
+                  write `"true"`, with the quotes. `$name` uses the list with that
+                  name, such as an IPList's. Regular expressions need a Business or
+                  Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              logging:
+                description: The logging of matching requests. If unset, they are
+                  logged.
+                properties:
+                  enabled:
+                    description: Whether matching requests appear in Security Events.
+                    type: boolean
+                required:
+                - enabled
+                type: object
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase,
+                  across all namespaces. Lower values come first, and unset means
+                  0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              rules:
+                additionalProperties:
+                  items:
+                    maxLength: 32
+                    pattern: ^[0-9a-f]{32}$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'rules: must be 32 lower-case hexadecimal digits'
+                      rule: self.matches("^[0-9a-f]{32}$")
+                  maxItems: 5000
+                  minItems: 1
+                  type: array
+                  x-kubernetes-list-type: set
+                description: Single rules to skip. Each key is a managed ruleset's
+                  ID, and its value lists the IDs of rules in that ruleset.
+                maxProperties: 32
+                type: object
+                x-kubernetes-validations:
+                - message: 'rules: is empty; add a ruleset or remove the field'
+                  rule: size(self) > 0
+              ruleset:
+                description: Skip all rulesets that are deployed after the exception.
+                enum:
+                - current
+                type: string
+              rulesets:
+                description: IDs of the managed rulesets to skip.
+                items:
+                  maxLength: 32
+                  pattern: ^[0-9a-f]{32}$
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'rulesets: must be 32 lower-case hexadecimal digits'
+                    rule: self.matches("^[0-9a-f]{32}$")
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'spec: the exception skips nothing; set ruleset, rulesets or
+                rules'
+              rule: has(self.ruleset) || has(self.rulesets) || has(self.rules)
+            - message: 'rulesets: cannot be combined with ruleset; remove one of the
+                two'
+              rule: '!has(self.rulesets) || !has(self.ruleset)'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the ManagedRulesetException.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2720,6 +4210,18 @@ spec:
                 x-kubernetes-validations:
                 - message: 'id: must be 32 lower-case hexadecimal digits'
                   rule: self.matches("^[0-9a-f]{32}$")
+              matchedData:
+                description: Logs the encrypted part of a request that matched a rule.
+                  Needs an Enterprise plan.
+                properties:
+                  publicKey:
+                    description: The public key to encrypt with.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                required:
+                - publicKey
+                type: object
               overrides:
                 description: Changes to the ruleset's defaults. A rule's override
                   takes precedence over its category's, and that over the whole ruleset's.
@@ -5859,7 +7361,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f)
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 006902c76831b56959249c67667c5afe39c940607396bb95eec25d93a4c447b4)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5935,6 +7437,7 @@ spec:
                 - managed_challenge
                 - skip
                 - log
+                - execute
                 type: string
               description:
                 description: Description of the rule, shown in the dashboard.
@@ -5944,6 +7447,24 @@ spec:
                 default: true
                 description: Whether the rule runs. A disabled rule keeps its place.
                 type: boolean
+              exposedCredentialCheck:
+                description: Limits the rule to requests whose credentials are known
+                  from a leak. Needs an Enterprise plan.
+                properties:
+                  passwordExpression:
+                    description: An expression that selects the password.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  usernameExpression:
+                    description: An expression that selects the user name.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                required:
+                - passwordExpression
+                - usernameExpression
+                type: object
               expression:
                 description: The requests that the rule applies to, in Cloudflare's
                   Rules language. It is sent exactly as written. To match every request,
@@ -5953,6 +7474,15 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
+              id:
+                description: 'For `execute`: ID of the zone''s custom ruleset to run.
+                  kflare does not manage its rules.'
+                maxLength: 32
+                pattern: ^[0-9a-f]{32}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'id: must be 32 lower-case hexadecimal digits'
+                  rule: self.matches("^[0-9a-f]{32}$")
               logging:
                 description: 'For `skip`: the logging of matching requests. If unset,
                   they are logged.'
@@ -6079,7 +7609,8 @@ spec:
                 - current
                 type: string
               rulesets:
-                description: 'For `skip`: IDs of the rulesets to skip.'
+                description: 'For `skip`: IDs of the rulesets to skip. For a managed
+                  ruleset, use a ManagedRulesetException.'
                 items:
                   maxLength: 32
                   pattern: ^[0-9a-f]{32}$
@@ -6150,6 +7681,9 @@ spec:
             - message: 'rulesets: cannot be combined with phases; remove one of the
                 two'
               rule: '!has(self.rulesets) || !has(self.phases)'
+            - message: 'id: goes with action execute; set it for that action, and
+                for no other'
+              rule: has(self.id) == (self.action == 'execute')
           status:
             default:
               observedGeneration: -1
@@ -7900,11 +9434,15 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
+    - customerrorrules
     - dnsrecords
+    - logfieldsrules
     - managedrulesets
+    - managedrulesetexceptions
     - managedtransforms
     - originrules
     - ratelimitrules
@@ -7931,11 +9469,15 @@ rules:
     - turnstilewidgets/status
     - workerscripts/status
     - zones/status
+    - cacheresponserules/status
     - cacherules/status
     - compressionrules/status
     - configurationrules/status
+    - customerrorrules/status
     - dnsrecords/status
+    - logfieldsrules/status
     - managedrulesets/status
+    - managedrulesetexceptions/status
     - managedtransforms/status
     - originrules/status
     - ratelimitrules/status
@@ -7960,11 +9502,15 @@ rules:
     - turnstilewidgets.kflare.dev
     - workerscripts.kflare.dev
     - zones.kflare.dev
+    - cacheresponserules.kflare.dev
     - cacherules.kflare.dev
     - compressionrules.kflare.dev
     - configurationrules.kflare.dev
+    - customerrorrules.kflare.dev
     - dnsrecords.kflare.dev
+    - logfieldsrules.kflare.dev
     - managedrulesets.kflare.dev
+    - managedrulesetexceptions.kflare.dev
     - managedtransforms.kflare.dev
     - originrules.kflare.dev
     - ratelimitrules.kflare.dev
@@ -8116,11 +9662,15 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
+    - customerrorrules
     - dnsrecords
+    - logfieldsrules
     - managedrulesets
+    - managedrulesetexceptions
     - managedtransforms
     - originrules
     - ratelimitrules
@@ -8159,11 +9709,15 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
+    - customerrorrules
     - dnsrecords
+    - logfieldsrules
     - managedrulesets
+    - managedrulesetexceptions
     - managedtransforms
     - originrules
     - ratelimitrules

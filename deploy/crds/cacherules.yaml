@@ -1,10 +1,10 @@
-# Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda) by kindgen, do not edit.
+# Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cacherules.kflare.dev
 spec:
@@ -387,6 +387,12 @@ spec:
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
+              readTimeout:
+                description: How long to wait between two reads from the origin, in seconds. Needs an Enterprise plan.
+                format: int32
+                maximum: 6000
+                minimum: 100
+                type: integer
               respectStrongEtags:
                 description: Keep the origin's strong ETags instead of weakening them.
                 type: boolean
@@ -396,6 +402,17 @@ spec:
                   disableStaleWhileUpdating:
                     description: Do not serve an expired response while it is being refreshed.
                     type: boolean
+                type: object
+              sharedDictionary:
+                description: Offers the response to browsers as a compression dictionary.
+                properties:
+                  matchPattern:
+                    description: The URLs that may use the dictionary.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                required:
+                - matchPattern
                 type: object
               vary:
                 description: The handling of the request headers that a response's `Vary` header names.
@@ -490,7 +507,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: "spec: the rule has no setting; add one, such as cache or edgeTTL"
-              rule: has(self.cache) || has(self.edgeTTL) || has(self.browserTTL) || has(self.cacheKey) || has(self.cacheReserve) || has(self.serveStale) || has(self.respectStrongEtags) || has(self.originCacheControl) || has(self.originErrorPagePassthru) || has(self.originRangeRequests) || has(self.additionalCacheablePorts) || has(self.vary)
+              rule: has(self.cache) || has(self.edgeTTL) || has(self.browserTTL) || has(self.cacheKey) || has(self.cacheReserve) || has(self.serveStale) || has(self.respectStrongEtags) || has(self.originCacheControl) || has(self.originErrorPagePassthru) || has(self.originRangeRequests) || has(self.additionalCacheablePorts) || has(self.vary) || has(self.readTimeout) || has(self.sharedDictionary)
           status:
             default:
               observedGeneration: -1

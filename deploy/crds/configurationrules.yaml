@@ -1,10 +1,10 @@
-# Generated from kinds/configuration_rule.toml (sha256 6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen, do not edit.
+# Generated from kinds/configuration_rule.toml (sha256 1c5a52a6f5146eea7874a3100dbe6395c1677ebf9f446fe4cc73d204e72f91f8) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256 6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256 1c5a52a6f5146eea7874a3100dbe6395c1677ebf9f446fe4cc73d204e72f91f8) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: configurationrules.kflare.dev
 spec:
@@ -61,6 +61,22 @@ spec:
               automaticHTTPSRewrites:
                 description: Rewrite HTTP links to HTTPS (Automatic HTTPS Rewrites).
                 type: boolean
+              autominify:
+                description: The files to minify (Auto Minify).
+                properties:
+                  css:
+                    default: false
+                    description: Minify CSS.
+                    type: boolean
+                  html:
+                    default: false
+                    description: Minify HTML.
+                    type: boolean
+                  js:
+                    default: false
+                    description: Minify JavaScript.
+                    type: boolean
+                type: object
               bic:
                 description: Check requests for abusive headers (Browser Integrity Check).
                 type: boolean
@@ -71,6 +87,16 @@ spec:
                 description: Description of the rule, shown in the dashboard.
                 maxLength: 4096
                 type: string
+              disableApps:
+                description: "Turn off Cloudflare Apps. Only for adopting an older rule: Cloudflare refuses to write it."
+                enum:
+                - true
+                type: boolean
+              disablePayPerCrawl:
+                description: Turn off Pay Per Crawl.
+                enum:
+                - true
+                type: boolean
               disableRUM:
                 description: Turn off Real User Monitoring.
                 enum:
@@ -99,11 +125,14 @@ spec:
               hotlinkProtection:
                 description: Stop other sites from embedding images (Hotlink Protection).
                 type: boolean
+              mirage:
+                description: Optimize images for slow connections (Mirage). Deprecated by Cloudflare.
+                type: boolean
               opportunisticEncryption:
                 description: Offer encrypted connections for HTTP URLs (Opportunistic Encryption).
                 type: boolean
               polish:
-                description: The compression of images (Polish). Needs a paid plan.
+                description: The compression of images (Polish). All but `off` need a paid plan.
                 enum:
                 - "off"
                 - lossless
@@ -174,6 +203,9 @@ spec:
                 - strict
                 - origin_pull
                 type: string
+              sxg:
+                description: "Use Signed Exchanges. Only for adopting an older rule: Cloudflare refuses to write it."
+                type: boolean
               webmcpEnabled:
                 description: Turn WebMCP on or off.
                 type: boolean
@@ -207,7 +239,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: "spec: the rule has no setting; add one, such as ssl or securityLevel"
-              rule: has(self.ssl) || has(self.securityLevel) || has(self.automaticHTTPSRewrites) || has(self.bic) || has(self.contentConverter) || has(self.emailObfuscation) || has(self.fonts) || has(self.hotlinkProtection) || has(self.opportunisticEncryption) || has(self.redirectsForAITraining) || has(self.rocketLoader) || has(self.serverSideExcludes) || has(self.disableRUM) || has(self.disableZaraz) || has(self.polish) || has(self.requestBodyBuffering) || has(self.responseBodyBuffering) || has(self.webmcpEnabled) || has(self.webmcpPacks)
+              rule: has(self.ssl) || has(self.securityLevel) || has(self.automaticHTTPSRewrites) || has(self.bic) || has(self.contentConverter) || has(self.emailObfuscation) || has(self.fonts) || has(self.hotlinkProtection) || has(self.opportunisticEncryption) || has(self.redirectsForAITraining) || has(self.rocketLoader) || has(self.serverSideExcludes) || has(self.disableRUM) || has(self.disableZaraz) || has(self.polish) || has(self.requestBodyBuffering) || has(self.responseBodyBuffering) || has(self.webmcpEnabled) || has(self.webmcpPacks) || has(self.disablePayPerCrawl) || has(self.autominify) || has(self.mirage) || has(self.disableApps) || has(self.sxg)
           status:
             default:
               observedGeneration: -1

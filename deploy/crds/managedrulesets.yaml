@@ -1,10 +1,10 @@
-# Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: managedrulesets.kflare.dev
 spec:
@@ -82,6 +82,17 @@ spec:
                 x-kubernetes-validations:
                 - message: "id: must be 32 lower-case hexadecimal digits"
                   rule: self.matches("^[0-9a-f]{32}$")
+              matchedData:
+                description: Logs the encrypted part of a request that matched a rule. Needs an Enterprise plan.
+                properties:
+                  publicKey:
+                    description: The public key to encrypt with.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                required:
+                - publicKey
+                type: object
               overrides:
                 description: Changes to the ruleset's defaults. A rule's override takes precedence over its category's, and that over the whole ruleset's.
                 properties:

@@ -1,10 +1,10 @@
-# Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f) by kindgen, do not edit.
+# Generated from kinds/waf_custom_rule.toml (sha256 006902c76831b56959249c67667c5afe39c940607396bb95eec25d93a4c447b4) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 006902c76831b56959249c67667c5afe39c940607396bb95eec25d93a4c447b4) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: wafcustomrules.kflare.dev
 spec:
@@ -70,6 +70,7 @@ spec:
                 - managed_challenge
                 - skip
                 - log
+                - execute
                 type: string
               description:
                 description: Description of the rule, shown in the dashboard.
@@ -79,11 +80,36 @@ spec:
                 default: true
                 description: Whether the rule runs. A disabled rule keeps its place.
                 type: boolean
+              exposedCredentialCheck:
+                description: Limits the rule to requests whose credentials are known from a leak. Needs an Enterprise plan.
+                properties:
+                  passwordExpression:
+                    description: An expression that selects the password.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  usernameExpression:
+                    description: An expression that selects the user name.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                required:
+                - passwordExpression
+                - usernameExpression
+                type: object
               expression:
                 description: The requests that the rule applies to, in Cloudflare's Rules language. It is sent exactly as written. To match every request, write `"true"`, with the quotes. `$name` uses the list with that name, such as an IPList's. Regular expressions need a Business or Enterprise plan.
                 maxLength: 4096
                 minLength: 1
                 type: string
+              id:
+                description: "For `execute`: ID of the zone's custom ruleset to run. kflare does not manage its rules."
+                maxLength: 32
+                pattern: "^[0-9a-f]{32}$"
+                type: string
+                x-kubernetes-validations:
+                - message: "id: must be 32 lower-case hexadecimal digits"
+                  rule: self.matches("^[0-9a-f]{32}$")
               logging:
                 description: "For `skip`: the logging of matching requests. If unset, they are logged."
                 properties:
@@ -198,7 +224,7 @@ spec:
                 - current
                 type: string
               rulesets:
-                description: "For `skip`: IDs of the rulesets to skip."
+                description: "For `skip`: IDs of the rulesets to skip. For a managed ruleset, use a ManagedRulesetException."
                 items:
                   maxLength: 32
                   pattern: "^[0-9a-f]{32}$"
@@ -256,6 +282,8 @@ spec:
               rule: "!has(self.rulesets) || !has(self.ruleset)"
             - message: "rulesets: cannot be combined with phases; remove one of the two"
               rule: "!has(self.rulesets) || !has(self.phases)"
+            - message: "id: goes with action execute; set it for that action, and for no other"
+              rule: has(self.id) == (self.action == 'execute')
           status:
             default:
               observedGeneration: -1

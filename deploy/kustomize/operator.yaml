@@ -58,11 +58,15 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
+    - customerrorrules
     - dnsrecords
+    - logfieldsrules
     - managedrulesets
+    - managedrulesetexceptions
     - managedtransforms
     - originrules
     - ratelimitrules
@@ -89,11 +93,15 @@ rules:
     - turnstilewidgets/status
     - workerscripts/status
     - zones/status
+    - cacheresponserules/status
     - cacherules/status
     - compressionrules/status
     - configurationrules/status
+    - customerrorrules/status
     - dnsrecords/status
+    - logfieldsrules/status
     - managedrulesets/status
+    - managedrulesetexceptions/status
     - managedtransforms/status
     - originrules/status
     - ratelimitrules/status
@@ -118,11 +126,15 @@ rules:
     - turnstilewidgets.kflare.dev
     - workerscripts.kflare.dev
     - zones.kflare.dev
+    - cacheresponserules.kflare.dev
     - cacherules.kflare.dev
     - compressionrules.kflare.dev
     - configurationrules.kflare.dev
+    - customerrorrules.kflare.dev
     - dnsrecords.kflare.dev
+    - logfieldsrules.kflare.dev
     - managedrulesets.kflare.dev
+    - managedrulesetexceptions.kflare.dev
     - managedtransforms.kflare.dev
     - originrules.kflare.dev
     - ratelimitrules.kflare.dev
@@ -274,11 +286,15 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
+    - customerrorrules
     - dnsrecords
+    - logfieldsrules
     - managedrulesets
+    - managedrulesetexceptions
     - managedtransforms
     - originrules
     - ratelimitrules
@@ -317,11 +333,15 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
+    - customerrorrules
     - dnsrecords
+    - logfieldsrules
     - managedrulesets
+    - managedrulesetexceptions
     - managedtransforms
     - originrules
     - ratelimitrules

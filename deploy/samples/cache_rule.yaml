@@ -1,4 +1,4 @@
-# Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda) by kindgen, do not edit.
+# Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: CacheRule
 metadata:

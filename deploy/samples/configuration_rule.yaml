@@ -1,4 +1,4 @@
-# Generated from kinds/configuration_rule.toml (sha256 6ab2f80789b04eb38f35039e72cb6067d1caa494396473903d215baf3821cd31) by kindgen, do not edit.
+# Generated from kinds/configuration_rule.toml (sha256 1c5a52a6f5146eea7874a3100dbe6395c1677ebf9f446fe4cc73d204e72f91f8) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ConfigurationRule
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ManagedRuleset
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f) by kindgen, do not edit.
+# Generated from kinds/waf_custom_rule.toml (sha256 006902c76831b56959249c67667c5afe39c940607396bb95eec25d93a4c447b4) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WAFCustomRule
 metadata:

@@ -36,3 +36,23 @@ apiVersion: kflare.dev/v1alpha1
 kind: CompressionRule
 metadata: {name: gzip, namespace: default}
 spec: {zoneRef: {name: example-com}, expression: "true", algorithms: [{name: gzip}]}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: ManagedRulesetException
+metadata: {name: scanner, namespace: default}
+spec: {zoneRef: {name: example-com}, expression: "true", ruleset: current}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: CacheResponseRule
+metadata: {name: no-etags, namespace: default}
+spec: {zoneRef: {name: example-com}, expression: "true", action: set_cache_settings, stripEtags: true}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: CustomErrorRule
+metadata: {name: outage, namespace: default}
+spec: {zoneRef: {name: example-com}, expression: "true", content: Sorry}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: LogFieldsRule
+metadata: {name: cart, namespace: default}
+spec: {zoneRef: {name: example-com}, expression: "true", cookieFields: [{name: cart}]}

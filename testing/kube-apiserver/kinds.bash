@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 0840a7c1cc18b8ae5ba235cd8a623cc91417d9c36d0237021361722b3dfa71f5) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 2b62297bc72a84a1e86e2070f24b85c067addbfdc9b0f413220d8e3c7dc4a9e7) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
@@ -31,6 +31,7 @@ invalid_edits() {
     rejects workerscript/counter '{"spec":{"script":"export default {}"}}' 'exactly one of script'
     rejects workerscript/hello '{"spec":{"bindings":[{"name":"A","plainText":"a","json":{}}]}}' 'exactly one of plainText'
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'
+    rejects cacheresponserule/stale-on-error '{"spec":{"stripEtags":true}}' 'set_cache_settings goes with'
     rejects cacherule/static-files '{"spec":{"edgeTTL":{"mode":"override_origin","default":null}}}' 'goes with mode override_origin'
     rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"auto"},{"name":"gzip"}]}}' 'must come last'
     rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"gzip"},{"name":"gzip"}]}}' 'listed twice'
@@ -41,6 +42,7 @@ invalid_edits() {
     rejects dnsrecord/www '{"spec":{"ttl":10}}' 'ttl'
     rejects dnsrecord/www '{"spec":{"data":{"flags":0}}}' 'exactly one'
     rejects managedruleset/free-managed-ruleset '{"spec":{"id":"free"}}' 'spec.id'
+    rejects managedrulesetexception/security-scanner '{"spec":{"rulesets":null}}' 'skips nothing'
     rejects managedtransform/example-com '{"spec":{"zoneRef":{"name":"other"}}}' 'is immutable'
     rejects originrule/preview-port '{"spec":{"origin":null}}' 'changes nothing'
     rejects ratelimitrule/login '{"spec":{"ratelimit":{"characteristics":["ip.src","http.host"]}}}' 'add cf.colo.id'

@@ -217,6 +217,9 @@ reasons! {
     /// Another rule already deploys this managed ruleset in the zone, and a zone can deploy it only once. Remove one of
     /// the two.
     RulesetConflict => Wait,
+    /// The Free zone deploys no managed ruleset, and a ManagedRulesetException alone would turn off the one that
+    /// Cloudflare runs by default. Add a ManagedRuleset.
+    RulesetNotDeployed => Look,
     /// Another ManagedTransform already manages this zone's managed transforms. Merge the two, and remove one.
     AlreadyConfigured => Wait,
     /// The rule named in `spec.position` does not exist in the phase, so nothing is written. Correct the ref or ID, or

@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs';
 import { before, test } from 'node:test';
 import Cloudflare from 'cloudflare';
 import type * as Rules from 'cloudflare/resources/rulesets/rules';
-import type { Phase } from 'cloudflare/resources/rulesets/rulesets';
+import type { Phase, RulesetGetResponse } from 'cloudflare/resources/rulesets/rulesets';
 import { apiURL, createToken, eventually, fixture, kubectl, reports, shown } from './sandbox.js';
 
 /** The SDK's response types leave `action` open, so only these reject a misspelled parameter. */
@@ -19,7 +19,8 @@ type Rule =
   | Rules.RouteRule
   | Rules.SetCacheSettingsRule
   | Rules.SetConfigRule
-  | Rules.SkipRule;
+  | Rules.SkipRule
+  | RulesetGetResponse.SetCacheControlRule;
 
 const cloudflare = new Cloudflare({ baseURL: apiURL, apiToken: await createToken('sdk'), maxRetries: 0 });
 const inZone = { zone_id: '' };
@@ -57,7 +58,24 @@ const EXPECTED = {
       ratelimit: { characteristics: ['cf.colo.id', 'ip.src'], period: 10, requests_per_period: 50, mitigation_timeout: 10 },
     },
   ],
+  http_response_cache_settings: [
+    {
+      ref: ref('CacheResponseRule', 'stale-on-error'),
+      description: 'Serve the last good copy while the origin fails',
+      expression: 'http.host eq "static.example.com"',
+      action: 'set_cache_control',
+      action_parameters: { 'stale-if-error': { operation: 'set', value: 3600, cloudflare_only: true } },
+    },
+  ],
   [MANAGED]: [
+    {
+      ref: ref('ManagedRulesetException', 'security-scanner'),
+      description: 'Let our scanner through',
+      expression: 'ip.src eq 192.0.2.44',
+      action: 'skip',
+      action_parameters: { rulesets: ['77454fe2d30c4220b5701f6fdfb893ba'] },
+      logging: { enabled: true },
+    },
     {
       ref: ref('ManagedRuleset', 'free-managed-ruleset'),
       description: 'Cloudflare Free Managed Ruleset',

@@ -1,7 +1,6 @@
 //! Finds the records, tunnels and rules that another tool owns. If kflare adopted them, the two would overwrite each other.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::names::ingress::CONTROLLER;
@@ -111,15 +110,18 @@ fn mark_external_dns(inventory: &mut Inventory, claims: &[Claim], records: &Reco
 /// priority for the others is known to keep the order.
 fn shared_phases(objects: &[Object]) -> Vec<(usize, &'static str)> {
     let is_ours = |it: &Object| it.kind().traits().has_ref && text(&it.wire, "ref").starts_with(REF_PREFIX);
-    let phases: BTreeSet<_> =
-        objects.iter().filter(|it| is_ours(it)).map(|it| Rc::as_ptr(&it.list)).collect();
+    let phase = |it: &Object| it.list.request().map(|(request, _)| request.uri());
+    let phases: BTreeSet<_> = objects.iter().filter(|it| is_ours(it)).map(phase).collect();
     let why = |rule| match is_ours(rule) {
         true => "a kflare resource created it",
         false => {
             "its phase has rules that kflare created, so adopt it by hand with a priority that keeps the order"
         }
     };
-    let rules = objects.iter().enumerate().filter(|(_, it)| phases.contains(&Rc::as_ptr(&it.list)));
+    let rules = objects
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.kind().traits().has_ref && phases.contains(&phase(it)));
     rules.map(|(at, rule)| (at, why(rule))).collect()
 }
 

@@ -123,7 +123,10 @@ impl Reading<'_> {
             let state = if is_selected { State::Selected } else { State::Unselected };
             let object = |(wire, position)| Object::new(&list, Some(parent), position, wire, state.clone());
             match result {
-                Ok(objects) => self.inventory.objects.extend(objects.into_iter().zip(1..).map(object)),
+                Ok(objects) => self
+                    .inventory
+                    .objects
+                    .extend(objects.into_iter().zip(1..).filter(|(it, _)| kind.covers(it)).map(object)),
                 // The default jurisdiction comes first, and shows whether the token may read the product.
                 Err(ReadFault::Api(error))
                     if error.has_code(NO_JURISDICTION) && done > 0 && !kind.routes.headers.is_empty() => {}

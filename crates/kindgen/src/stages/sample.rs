@@ -14,11 +14,13 @@ const NAMESPACE: &str = "default";
 
 pub(super) fn files(project: &Project) -> Vec<File> {
     let file = |kind: &Kind| {
-        let documents = kind.table.samples.iter().flat_map(|sample| documents(project, kind, sample));
+        let mut samples = kind.table.samples.iter().filter(|sample| !sample.paid).peekable();
+        samples.peek()?;
+        let documents = samples.flat_map(|sample| documents(project, kind, sample));
         let text = format!("# {}\n{}", origin(kind), documents.collect::<Vec<_>>().join("---\n"));
-        File { path: format!("deploy/samples/{}.yaml", kind.stem), text }
+        Some(File { path: format!("deploy/samples/{}.yaml", kind.stem), text })
     };
-    project.kinds.iter().map(file).collect()
+    project.kinds.iter().filter_map(file).collect()
 }
 
 /// A sample and, before it, the other objects that it needs.

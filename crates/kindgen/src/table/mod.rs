@@ -383,6 +383,9 @@ pub struct Sample {
     /// The token Secret and its namespace come before it.
     #[serde(default)]
     pub secret: bool,
+    /// It needs a paid plan, so it is only on the reference page.
+    #[serde(default)]
+    pub paid: bool,
     /// YAML of other objects that it needs, such as a ConfigMap.
     pub requires: Option<String>,
     /// The spec.

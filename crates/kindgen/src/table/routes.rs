@@ -96,6 +96,9 @@ pub struct Ruleset {
     /// Whether the entry point is deleted with its last rule.
     #[serde(default)]
     pub deletes_emptied: bool,
+    /// Whether the rules are exceptions to those of another kind in the phase.
+    #[serde(default)]
+    pub exempts: bool,
     /// JSON pointer to a value that only one rule of the entry point may have.
     pub exclusive: Option<String>,
 }

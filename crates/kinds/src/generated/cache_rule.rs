@@ -1,4 +1,4 @@
-// Generated from kinds/cache_rule.toml (sha256 2bbf14e469767df4df19880549ef4e03bcb41106d7978d643ca919bfe311bdda) by kindgen, do not edit.
+// Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775) by kindgen, do not edit.
 //! The metadata of CacheRule.
 
 use crate::Reason;
@@ -33,6 +33,7 @@ pub(crate) static KIND: Kind = Kind {
         phase_field: None,
         action: Some("set_cache_settings"),
         deletes_emptied: false,
+        exempts: false,
         exclusive: None,
     }),
     routes: Routes {
@@ -414,6 +415,38 @@ pub(crate) static KIND: Kind = Kind {
             write_only: false,
             listed: true,
             form: Form::Set { keep_order: false },
+        },
+        Field {
+            name: "readTimeout",
+            wire: "/action_parameters/read_timeout",
+            unset: WhenUnset::Required,
+            initial: None,
+            immutable: false,
+            own_call: None,
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            listed: true,
+            form: Form::Verbatim,
+        },
+        Field {
+            name: "sharedDictionary",
+            wire: "/action_parameters/shared_dictionary",
+            unset: WhenUnset::Required,
+            initial: None,
+            immutable: false,
+            own_call: None,
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            listed: true,
+            form: Form::Object(&[Member {
+                name: "matchPattern",
+                wire: "/match_pattern",
+                form: Form::Verbatim,
+            }]),
         },
         Field {
             name: "vary",

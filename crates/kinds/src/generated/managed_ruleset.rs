@@ -1,4 +1,4 @@
-// Generated from kinds/managed_ruleset.toml (sha256 dc9a7670806e448f6b9931eeaef1637e64f058d410e126dc63e6dc3d3f609779) by kindgen, do not edit.
+// Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d) by kindgen, do not edit.
 //! The metadata of ManagedRuleset.
 
 use crate::Reason;
@@ -33,6 +33,7 @@ pub(crate) static KIND: Kind = Kind {
         phase_field: None,
         action: Some("execute"),
         deletes_emptied: true,
+        exempts: false,
         exclusive: Some("/action_parameters/id"),
     }),
     routes: Routes {
@@ -191,6 +192,20 @@ pub(crate) static KIND: Kind = Kind {
                     ]),
                 },
             ]),
+        },
+        Field {
+            name: "matchedData",
+            wire: "/action_parameters/matched_data",
+            unset: WhenUnset::Required,
+            initial: None,
+            immutable: false,
+            own_call: None,
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            listed: true,
+            form: Form::Object(&[Member { name: "publicKey", wire: "/public_key", form: Form::Verbatim }]),
         },
     ],
     status: &[

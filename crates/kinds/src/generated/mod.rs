@@ -1,15 +1,19 @@
-// Generated from kinds/*.toml (sha256 0840a7c1cc18b8ae5ba235cd8a623cc91417d9c36d0237021361722b3dfa71f5) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 2b62297bc72a84a1e86e2070f24b85c067addbfdc9b0f413220d8e3c7dc4a9e7) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
+pub(crate) mod cache_response_rule;
 pub(crate) mod cache_rule;
 pub(crate) mod cloudflare_account;
 pub(crate) mod compression_rule;
 pub(crate) mod configuration_rule;
+pub(crate) mod custom_error_rule;
 pub(crate) mod d1_database;
 pub(crate) mod dns_record;
 pub(crate) mod ip_list;
 pub(crate) mod kv_namespace;
+pub(crate) mod log_fields_rule;
 pub(crate) mod managed_ruleset;
+pub(crate) mod managed_ruleset_exception;
 pub(crate) mod managed_transform;
 pub(crate) mod origin_rule;
 pub(crate) mod queue;
@@ -41,11 +45,15 @@ pub static KINDS: &[&Kind] = &[
     &turnstile_widget::KIND,
     &worker_script::KIND,
     &zone::KIND,
+    &cache_response_rule::KIND,
     &cache_rule::KIND,
     &compression_rule::KIND,
     &configuration_rule::KIND,
+    &custom_error_rule::KIND,
     &dns_record::KIND,
+    &log_fields_rule::KIND,
     &managed_ruleset::KIND,
+    &managed_ruleset_exception::KIND,
     &managed_transform::KIND,
     &origin_rule::KIND,
     &rate_limit_rule::KIND,
@@ -69,11 +77,15 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/turnstilewidgets.json"),
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
+    include_str!("crds/cacheresponserules.json"),
     include_str!("crds/cacherules.json"),
     include_str!("crds/compressionrules.json"),
     include_str!("crds/configurationrules.json"),
+    include_str!("crds/customerrorrules.json"),
     include_str!("crds/dnsrecords.json"),
+    include_str!("crds/logfieldsrules.json"),
     include_str!("crds/managedrulesets.json"),
+    include_str!("crds/managedrulesetexceptions.json"),
     include_str!("crds/managedtransforms.json"),
     include_str!("crds/originrules.json"),
     include_str!("crds/ratelimitrules.json"),

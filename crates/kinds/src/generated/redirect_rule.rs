@@ -33,6 +33,7 @@ pub(crate) static KIND: Kind = Kind {
         phase_field: None,
         action: Some("redirect"),
         deletes_emptied: false,
+        exempts: false,
         exclusive: None,
     }),
     routes: Routes {

@@ -37,6 +37,7 @@ pub(crate) static KIND: Kind = Kind {
         phase_field: Some("type"),
         action: Some("rewrite"),
         deletes_emptied: false,
+        exempts: false,
         exclusive: None,
     }),
     routes: Routes {

@@ -1,4 +1,4 @@
-// Generated from kinds/waf_custom_rule.toml (sha256 ac41a40b3d424cbf433e875b0e709459cdda2a199d8a79d0c2be0f742f09194f) by kindgen, do not edit.
+// Generated from kinds/waf_custom_rule.toml (sha256 006902c76831b56959249c67667c5afe39c940607396bb95eec25d93a4c447b4) by kindgen, do not edit.
 //! The metadata of WAFCustomRule.
 
 use crate::Reason;
@@ -33,6 +33,7 @@ pub(crate) static KIND: Kind = Kind {
         phase_field: None,
         action: None,
         deletes_emptied: false,
+        exempts: false,
         exclusive: None,
     }),
     routes: Routes {
@@ -257,6 +258,37 @@ pub(crate) static KIND: Kind = Kind {
             write_only: false,
             listed: true,
             form: Form::Object(&[Member { name: "enabled", wire: "/enabled", form: Form::Verbatim }]),
+        },
+        Field {
+            name: "id",
+            wire: "/action_parameters/id",
+            unset: WhenUnset::Required,
+            initial: None,
+            immutable: false,
+            own_call: None,
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            listed: true,
+            form: Form::Verbatim,
+        },
+        Field {
+            name: "exposedCredentialCheck",
+            wire: "/exposed_credential_check",
+            unset: WhenUnset::Required,
+            initial: None,
+            immutable: false,
+            own_call: None,
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            listed: true,
+            form: Form::Object(&[
+                Member { name: "usernameExpression", wire: "/username_expression", form: Form::Verbatim },
+                Member { name: "passwordExpression", wire: "/password_expression", form: Form::Verbatim },
+            ]),
         },
     ],
     status: &[

@@ -122,6 +122,22 @@ impl super::Kind {
     pub fn phases(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.shape.ruleset().into_iter().flat_map(|it| it.phases).map(|(_, phase)| *phase)
     }
+
+    /// Whether the objects of both kinds are in one list, as those of one kind and the rules of one phase are.
+    #[must_use]
+    pub fn shares_list_with(&self, other: &Self) -> bool {
+        let rulesets = self.shape.ruleset().zip(other.shape.ruleset());
+        rulesets.map_or(self.name == other.name, |(own, other)| own.phases == other.phases)
+    }
+
+    /// Whether an object in the kind's list is of this kind. An exception is known by its action.
+    #[must_use]
+    pub fn covers(&self, object: &serde_json::Value) -> bool {
+        let Some(own) = self.shape.ruleset() else { return true };
+        let sharing = crate::KINDS.iter().filter(|other| self.shares_list_with(other));
+        let mut rulesets = sharing.filter_map(|kind| kind.shape.ruleset());
+        own.exempts == rulesets.any(|it| it.exempts && it.action == object["action"].as_str())
+    }
 }
 
 impl Shape {
@@ -144,6 +160,8 @@ pub struct Ruleset {
     pub action: Option<&'static str>,
     /// Whether the entry point is deleted with its last rule, because an empty one disables Cloudflare's default.
     pub deletes_emptied: bool,
+    /// Whether the rules are exceptions to those of another kind in the phase, which they must precede.
+    pub exempts: bool,
     /// JSON pointer to a value that only one rule of the entry point may have. A second rule reports
     /// [`super::Identity::conflict`].
     pub exclusive: Option<&'static str>,

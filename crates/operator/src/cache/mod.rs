@@ -117,6 +117,12 @@ impl Cache {
         self.stores.values().map(|store| store.kind)
     }
 
+    /// Returns the cached kinds that are reconciled in the same units as this one, itself included.
+    pub fn kinds_sharing(&self, kind: &str) -> impl Iterator<Item = &'static str> {
+        let own = kinds::kind(kind);
+        self.kinds().filter(move |it| own.is_some_and(|own| own.shares_list_with(it))).map(|it| it.name)
+    }
+
     /// Stores a version of an object. Returns `None` if the cache already has this version or a newer one.
     pub fn apply(&mut self, kind: &'static Kind, resource: &Resource, source: Source) -> Option<Change> {
         let key = resource.key();
@@ -346,7 +352,7 @@ impl Cache {
         }
     }
 
-    /// Returns true if everything that a reconcile of `kind` reads has been listed: namespaces, the kind itself, the
+    /// Returns true if everything that a reconcile of `kind` reads has been listed: namespaces, the kinds of its unit, the
     /// kinds it references up to the account, and the kinds that reference it.
     #[must_use]
     pub fn is_ready_for(&self, kind: &'static str) -> bool {
@@ -364,7 +370,7 @@ impl Cache {
             }
         }
         self.namespaces_synced
-            && looked_at.into_iter().all(synced)
+            && looked_at.into_iter().chain(self.kinds_sharing(kind)).all(synced)
             && children.into_iter().all(|store| store.synced)
     }
 

@@ -205,7 +205,8 @@ fn adjust_members(state: &mut State, slice: &mut Slice, now: Instant) {
     if slice.members.is_empty() || kinds::kind(kind).is_none_or(|k| k.grouping != Grouping::ParentDocument) {
         return;
     }
-    let others = cache.all(kind).filter(|member| routing::unit_of(cache, member) == slice.unit);
+    let others = cache.kinds_sharing(kind).flat_map(|kind| cache.all(kind));
+    let others = others.filter(|member| routing::unit_of(cache, member) == slice.unit);
     let others: Vec<_> = others.filter(|member| !slice.members.contains_key(member)).collect();
     // The caller has already checked that the caches are synced.
     slice.complete = true;

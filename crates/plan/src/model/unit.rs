@@ -107,7 +107,7 @@ pub enum UnitKey {
     },
     /// All rules of one zone and Rulesets API phase.
     Phase {
-        /// The kind's name.
+        /// The name of the phase's first kind. The members can be of others.
         kind: &'static str,
         /// The zone's Cloudflare ID.
         zone: String,

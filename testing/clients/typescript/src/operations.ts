@@ -77,14 +77,18 @@ type Rule =
   | Rules.BlockRule
   | Rules.CompressResponseRule
   | Rules.ExecuteRule
+  | Rules.LogCustomFieldRule
   | Rules.LogRule
   | Rules.ManagedChallengeRule
   | Rules.RedirectRule
   | Rules.RewriteRule
   | Rules.RouteRule
+  | Rules.ServeErrorRule
   | Rules.SetCacheSettingsRule
   | Rules.SetConfigRule
   | Rules.SkipRule
+  | Rulesets.RulesetGetResponse.SetCacheControlRule
+  | Rulesets.RulesetGetResponse.SetCacheTagsRule
   | Rulesets.RulesetGetResponse.ChallengeRule
   | Rulesets.RulesetGetResponse.JavaScriptChallengeRule;
 type Ruleset = Single<Omit<Rulesets.RulesetGetResponse, 'rules'> & { rules: Rule[] }>;

@@ -42,6 +42,10 @@ const RULES: [&str; 3] = [
     include_str!("../../../../../scenarios/rules/headers.yaml"),
 ];
 
+/// Rules in Cloudflare's form, with every parameter of its SDK.
+const EVERY_PARAMETER: &str =
+    include_str!("../../../../sandbox/src/cloudflare/tests/products/rule_samples.json");
+
 pub(super) struct Filler<'w> {
     pub(super) world: &'w World,
     pub(super) random: Random,
@@ -245,6 +249,10 @@ impl Filler<'_> {
     }
 
     fn rules(&mut self, zone: &str) {
+        for mut sample in serde_json::from_str::<Vec<Value>>(EVERY_PARAMETER).unwrap() {
+            sample["rule"]["phase"] = sample["phase"].take();
+            put(self.world, "rule", zone, sample["rule"].take());
+        }
         let mut manifests = manifest::samples().unwrap();
         manifests.extend(RULES.iter().flat_map(|text| manifest::parse("rules.yaml", text).unwrap()));
         let mut deployed = Vec::new();

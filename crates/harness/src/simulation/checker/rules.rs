@@ -9,7 +9,7 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
-use super::oracle::{MANAGED_PHASE, RuleModel};
+use super::oracle::{EXCEPTION, MANAGED_PHASE, RuleModel};
 use super::ownership::{UNDER_WAY, was_released};
 use super::products::{has_exact_reads, is_cascade, json};
 use super::transforms::TRANSFORMS;
@@ -142,12 +142,12 @@ fn emptied(facts: &History) -> impl Iterator<Item = &Change> {
             other.object == ObjectKind::Zone && other.id == change.zone_id && other.after.is_none()
         };
         let until = facts.changes.iter().find(is_zone_deletion).map_or(Timestamp::MAX, |other| other.at);
-        // Any other ManagedRuleset may have been about to write its rule.
+        // Any other resource of the phase may have been about to write its rule.
         let excuses = |life: &Versions| {
             life.ended().is_none_or(|ended| {
                 ended >= until || ended >= change.at && was_released(facts, life, &change.id)
             })
         };
-        !facts.of_kind("ManagedRuleset").any(excuses)
+        !facts.of_kind("ManagedRuleset").chain(facts.of_kind(EXCEPTION)).any(excuses)
     })
 }

@@ -5,13 +5,17 @@ use serde_json::{Value, json};
 use crate::Kind;
 use crate::table::{Form, Member};
 
-/// The members that identify or place a rule, and are not part of its definition.
-const METADATA: [&str; 6] = ["id", "ref", "version", "last_updated", "ruleset_id", "position"];
+/// The members that identify, classify or place a rule, and are not part of its definition.
+const METADATA: [&str; 7] = ["id", "ref", "version", "last_updated", "categories", "ruleset_id", "position"];
 
-/// The values that Cloudflare fills in, as (JSON pointer, JSON): a skip rule logs its matches, and an execute rule runs
-/// the latest version.
-const DEFAULTS: [(&str, &str); 2] =
-    [("/logging/enabled", "true"), ("/action_parameters/version", "\"latest\"")];
+/// The values that Cloudflare fills in, as (JSON pointer, JSON): a skip rule logs its matches, an execute rule runs the
+/// latest version, and a rewrite has a flag that no request can set.
+const DEFAULTS: [(&str, &str); 4] = [
+    ("/logging/enabled", "true"),
+    ("/action_parameters/version", "\"latest\""),
+    ("/action_parameters/uri/origin", "false"),
+    ("/action_parameters/uri/origin", "true"),
+];
 
 /// The selections of query parameters in a custom cache key, which Cloudflare returns in several forms.
 const QUERY_SELECTIONS: [&str; 2] = [
@@ -24,6 +28,12 @@ pub(crate) fn canonical(kind: &Kind, wire: &Value) -> Value {
     let mut members = wire.as_object().cloned().unwrap_or_default();
     members.retain(|name, _| !METADATA.contains(&name.as_str()));
     let mut rule = Value::Object(members);
+    // An omitted type of file is not minified, so even an empty object is a setting.
+    if let Some(Value::Object(minified)) = rule.pointer_mut("/action_parameters/autominify") {
+        for files in ["css", "html", "js"] {
+            minified.insert(files.to_owned(), json!(minified.get(files) == Some(&json!(true))));
+        }
+    }
     prune(&mut rule);
     for pointer in QUERY_SELECTIONS {
         rule.pointer_mut(pointer).into_iter().for_each(query_selection);

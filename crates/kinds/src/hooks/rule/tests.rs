@@ -181,6 +181,7 @@ fn an_empty_query_is_a_value() {
     let spec = json!({ "uri": { "query": { "value": "" } } });
     assert_eq!(parameters("TransformRule", &spec), spec);
     assert!(!tolerates("TransformRule", &spec, "/action_parameters/uri/query", json!({})));
+    assert!(tolerates("TransformRule", &spec, "/action_parameters/uri/origin", json!(false)));
 }
 
 #[test]

@@ -28,7 +28,9 @@ pub fn unit_of(cache: &Cache, member: &MemberId) -> UnitKey {
         cache.external_id(kind, key)
     });
     match (parent.map(str::to_owned), cache.phase(member)) {
-        (Some(zone), Some(phase)) => UnitKey::Phase { kind: kind.name, zone, phase },
+        (Some(zone), Some(phase)) => {
+            UnitKey::Phase { kind: cache.kinds_sharing(kind.name).next().unwrap_or(kind.name), zone, phase }
+        }
         (Some(parent), None) => UnitKey::Children { kind: kind.name, parent },
         (None, _) => alone(),
     }

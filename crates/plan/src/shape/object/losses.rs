@@ -85,7 +85,11 @@ fn find(
     let mut search = Search { state, member, context, external, losses: Losses::default() };
     for kind in inventory::children(member.kind) {
         for list in ObjectList::all(kind, context.account, external) {
-            search.list(&list).iter().for_each(|object| search.add(kind, object));
+            search
+                .list(&list)
+                .iter()
+                .filter(|it| kind.covers(it))
+                .for_each(|object| search.add(kind, object));
         }
     }
     live.seen().into_iter().for_each(|live| search.add_parts(live));
@@ -104,7 +108,10 @@ impl Search<'_> {
             return None;
         };
         let response = self.state.responses.get(&(self.context.cred.clone(), read.0.uri()));
-        self.losses.pending.extend(response.is_none().then_some(read));
+        // The kinds of one phase ask for the same read.
+        if response.is_none() && !self.losses.pending.contains(&read) {
+            self.losses.pending.push(read);
+        }
         response.cloned()
     }
 

@@ -8,6 +8,7 @@ use kinds::Reason;
 use kinds::hooks::rule::REF_PREFIX;
 use serde_json::{Value, json};
 
+use super::exception::is_exception;
 use super::lifecycle::{ensure_due, proof};
 use super::order::{self, Position, Rule, State};
 use super::request::{POSITION, Target};
@@ -24,7 +25,7 @@ const APPLIED_PRIORITY: &str = "appliedPriority";
 pub(super) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
     let Some(target) = Target::of(snapshot) else { return };
     steps.sort_by_cached_key(|(id, member, step)| {
-        (kept_priority(member, step).unwrap_or(spec_priority(member)), *id)
+        (kept_priority(member, step).unwrap_or(spec_priority(member)), !is_exception(member), *id)
     });
     let (phase, live) = (&snapshot.phase, snapshot.phase.rules());
     let indexes: BTreeMap<&str, usize> =
@@ -38,7 +39,7 @@ pub(super) fn arrange(snapshot: &Snapshot, steps: &mut [MemberStep<'_>]) {
             (None, Err(_)) => (None, State::Fixed),
         };
         if !member.object.is_deleting() && (index.is_some() || state == State::Written) {
-            rules.push(Rule { index, anchor, state });
+            rules.push(Rule { index, anchor, state, starts_first: is_exception(member) && !live.is_empty() });
             owners.push(at);
         }
     }

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::adoption;
 use super::arrange::anchor;
 use super::difference::differences;
+use super::exception::ensure_default_stays;
 use super::lists::ensure_filled;
 use super::request::Target;
 use crate::model::api_error::hold_from_fault;
@@ -144,7 +145,7 @@ fn create(task: &ApplyTask<'_>, target: Target<'_>) -> Result<Step, Hold> {
     if member.progress.create.done {
         return Err(Hold::new(Reason::APIError, "Cloudflare accepted the rule but does not show it"));
     }
-    if let Err(hold) = ensure_filled(snapshot, member) {
+    if let Err(hold) = ensure_filled(snapshot, member).and_then(|()| ensure_default_stays(task)) {
         return take_back_create_intent(member).ok_or(hold);
     }
     ensure_due(member)?;

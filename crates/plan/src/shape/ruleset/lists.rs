@@ -4,6 +4,7 @@
 use kinds::{Kind, Reason, Resource};
 
 use super::arrange::spec_priority;
+use super::exception::is_exception;
 use crate::model::context::account_of;
 use crate::model::create_intent::CreateIntent;
 use crate::model::policy;
@@ -33,10 +34,10 @@ pub fn lacks_first_items(kind: &Kind, list: &Resource) -> bool {
 /// list, or because that rule's write is hanging or being retried. Only its own namespace counts, so that one tenant cannot hold up another.
 pub(super) fn ensure_filled(snapshot: &Snapshot, rule: &Member) -> Result<(), Hold> {
     ensure_own_filled(rule)?;
-    let rank = |rule: &Member| (spec_priority(rule), rule.object.key());
+    let rank = |rule: &Member| (spec_priority(rule), !is_exception(rule), rule.object.key());
     let is_awaited = |other: &Member| {
         let object = &other.object;
-        (object.spec["ruleset"] == "current" || object.spec["phase"] == "current")
+        (is_exception(other) || object.spec["ruleset"] == "current" || object.spec["phase"] == "current")
             && object.spec["enabled"] != false
             && !object.is_deleting()
             && object.metadata.namespace == rule.object.metadata.namespace
@@ -53,7 +54,8 @@ pub(super) fn ensure_filled(snapshot: &Snapshot, rule: &Member) -> Result<(), Ho
         Some(Hold::new(reason, format!("{id} exempts visitors from this rule and {state}; {advice}")))
     };
     let hold = snapshot.members.iter().filter(|(_, other)| is_awaited(other)).find_map(waits);
-    hold.filter(|_| !was_in_sync(rule) && !policy::is_observed(rule)).map_or(Ok(()), Err)
+    hold.filter(|_| !is_exception(rule) && !was_in_sync(rule) && !policy::is_observed(rule))
+        .map_or(Ok(()), Err)
 }
 
 fn has_open_write(rule: &Member) -> bool {

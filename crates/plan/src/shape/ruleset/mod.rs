@@ -15,6 +15,7 @@
 mod adoption;
 mod arrange;
 mod difference;
+mod exception;
 mod lifecycle;
 mod lists;
 mod observe;

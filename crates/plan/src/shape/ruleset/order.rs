@@ -35,6 +35,8 @@ pub(crate) struct Rule {
     /// The position in the spec. Rules with the same anchor, or without one, are ordered among themselves.
     pub(crate) anchor: Option<Position>,
     pub(crate) state: State,
+    /// If the rule is new, it precedes the foreign rules where it can, instead of following them.
+    pub(crate) starts_first: bool,
 }
 
 /// Returns a position for each rule that needs one, by its index in `rules`. A new rule without one is appended.
@@ -70,7 +72,7 @@ pub(crate) fn positions(rules: &[Rule], shared: &BTreeSet<usize>) -> BTreeMap<us
             let position = match anchor {
                 Some(Position::After(anchor)) => Some(Position::After(previous.unwrap_or(*anchor))),
                 Some(Position::Before(anchor)) => Some(Position::Before(next.unwrap_or(*anchor))),
-                None => between(previous, next, rank, rules[rank].index, &fixed),
+                None => between(previous, next, rank, rules[rank], &fixed),
             };
             positions.extend(position.map(|position| (rank, position)));
         }
@@ -88,19 +90,19 @@ fn adjacent(anchor: Position, group: &BTreeSet<usize>, passable: &BTreeSet<usize
 }
 
 /// Chooses the position between two rules that stay. The rule passes as few foreign rules as possible, and a new one
-/// starts at the end. It also passes the fixed rules in that range that its priority tells it to.
+/// starts at one end. It also passes the fixed rules in that range that its priority tells it to.
 fn between(
     previous: Option<usize>,
     next: Option<usize>,
     rank: usize,
-    index: Option<usize>,
+    Rule { index, starts_first, .. }: Rule,
     fixed: &BTreeMap<usize, usize>,
 ) -> Option<Position> {
     let is_between =
         |at: &usize| previous.is_none_or(|previous| previous < *at) && next.is_none_or(|next| *at < next);
-    if index.is_some() && index < previous {
+    if index.map_or(starts_first, |_| index < previous) {
         let earlier = fixed.range(..rank).map(|(_, at)| *at).filter(is_between);
-        earlier.chain(previous).max().map(Position::After)
+        Some(earlier.chain(previous).max().map_or(Position::Before(0), Position::After))
     } else {
         let later = fixed.range(rank..).map(|(_, at)| *at).filter(is_between);
         later.chain(next).min().map(Position::Before)

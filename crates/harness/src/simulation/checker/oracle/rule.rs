@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::Subject;
 use super::model::same;
-use super::rule_models::{RULE_MODELS, RuleModel, Variant};
+use super::rule_models::{EXCEPTION, RULE_MODELS, RuleModel, Variant};
 use crate::scenario::resource_ref;
 use crate::simulation::checker::reasons::is_paused;
 use crate::simulation::object::{is_ready, items, key, path, text};
@@ -69,9 +69,15 @@ impl<'s> Phase<'s> {
         items(self.entry_point, "/rules")
     }
 
+    /// The resources of the phase's kinds, in any zone.
+    fn resources(&self) -> Vec<Value> {
+        let models = RULE_MODELS.iter().filter(|model| model.phase == self.model.phase);
+        models.flat_map(|model| self.subject.world.kubernetes.list(model.kind)).collect()
+    }
+
     /// The resource of each rule in the phase. A foreign rule has none.
     fn owners(&self) -> Vec<Option<Value>> {
-        let resources = self.subject.world.kubernetes.list(self.model.kind);
+        let resources = self.resources();
         let owner = |rule: &Value| resources.iter().find(|resource| rule["ref"] == ref_of(resource)).cloned();
         self.rules().iter().map(owner).collect()
     }
@@ -106,7 +112,9 @@ impl<'s> Phase<'s> {
     fn check_place(&self, own: usize) -> Result<(), String> {
         let (resource, owners) = (self.subject.object, self.owners());
         let position = &resource["spec"]["position"];
-        let rank = |resource: &Value| (resource["spec"]["priority"].as_i64().unwrap_or(0), key(resource));
+        let rank = |resource: &Value| {
+            (resource["spec"]["priority"].as_i64().unwrap_or(0), resource["kind"] != EXCEPTION, key(resource))
+        };
         let is_peer =
             |other: &&Value| is_ready(other) && !is_paused(other) && other["spec"]["position"] == *position;
         if let Some(other) =
@@ -170,19 +178,20 @@ pub(super) fn mismatch(subject: &Subject<'_>) -> Result<(), String> {
 
 pub(super) fn explains(subject: &Subject<'_>, reason: &str, message: &str) -> bool {
     let Ok(phase) = Phase::of(subject) else { return false };
-    let names_a_resource = |name: &Value| {
-        subject.world.kubernetes.list(subject.kind).iter().any(|resource| *name == ref_of(resource))
-    };
+    let names_a_resource = |name: &Value| phase.resources().iter().any(|resource| *name == ref_of(resource));
     match reason {
         "TerminalError" => phase.is_refused(message),
         "IPListNotReady" => {
             let is_awaited =
                 |list: &Value| list["spec"]["name"] == LIST && (!is_ready(list) || is_paused(list));
-            let rules = subject.world.kubernetes.list(subject.kind);
-            let skips = rules.iter().filter(|rule| rule["spec"]["action"] == "skip" && !is_ready(rule));
+            let rules = phase.resources();
+            let skips = rules.iter().filter(|rule| {
+                (rule["spec"]["action"] == "skip" || rule["kind"] == EXCEPTION) && !is_ready(rule)
+            });
             skips.chain([subject.object]).any(|rule| text(rule, "/spec/expression").contains(LIST))
                 && subject.world.kubernetes.list("IPList").iter().any(is_awaited)
         }
+        "RulesetNotDeployed" => subject.kind == EXCEPTION && phase.rules().is_empty(),
         "RulesetConflict" => phase.has_rival(),
         "PositionNotFound" => phase.anchor_name().is_some() && phase.anchor().is_none(),
         "InvalidSpec" => phase.anchor_name().is_some_and(names_a_resource),

@@ -43,6 +43,9 @@ impl RuleModel {
 /// The phase of ManagedRulesets.
 pub(in crate::simulation) const MANAGED_PHASE: &str = "http_request_firewall_managed";
 
+/// The kind that shares it.
+pub(in crate::simulation) const EXCEPTION: &str = "ManagedRulesetException";
+
 const PLAIN: RuleModel = RuleModel { kind: "", phase: "", of_type: None, quota: [10, 25], variants: &[] };
 
 /// Every phase that a kind writes to.
@@ -245,6 +248,60 @@ pub(in crate::simulation) const RULE_MODELS: &[RuleModel] = &[
                 r#"{"action": "compress_response", "action_parameters": {"algorithms": [{"name": "gzip"}, {"name": "zstd"}]}}"#,
             ),
         ],
+        ..PLAIN
+    },
+    RuleModel {
+        kind: EXCEPTION,
+        phase: MANAGED_PHASE,
+        variants: &[
+            Variant(
+                "free",
+                r#"{"ruleset": "current"}"#,
+                r#"{"action": "skip", "action_parameters": {"ruleset": "current"}, "logging": {"enabled": true}}"#,
+            ),
+            Variant(
+                "free",
+                r#"{"rulesets": ["77454fe2d30c4220b5701f6fdfb893ba"], "logging": {"enabled": false}}"#,
+                r#"{"action": "skip", "action_parameters": {"rulesets": ["77454fe2d30c4220b5701f6fdfb893ba"]}, "logging": {"enabled": false}}"#,
+            ),
+        ],
+        ..PLAIN
+    },
+    RuleModel {
+        kind: "CacheResponseRule",
+        phase: "http_response_cache_settings",
+        variants: &[
+            Variant(
+                "free",
+                r#"{"action": "set_cache_settings", "stripEtags": true}"#,
+                r#"{"action": "set_cache_settings", "action_parameters": {"strip_etags": true}}"#,
+            ),
+            Variant(
+                "free",
+                r#"{"action": "set_cache_control", "sMaxage": {"operation": "set", "value": 0}}"#,
+                r#"{"action": "set_cache_control", "action_parameters": {"s-maxage": {"operation": "set", "value": 0}}}"#,
+            ),
+        ],
+        ..PLAIN
+    },
+    RuleModel {
+        kind: "CustomErrorRule",
+        phase: "http_custom_errors",
+        variants: &[Variant(
+            "pro",
+            r#"{"assetName": "outage", "statusCode": 503}"#,
+            r#"{"action": "serve_error", "action_parameters": {"asset_name": "outage", "status_code": 503}}"#,
+        )],
+        ..PLAIN
+    },
+    RuleModel {
+        kind: "LogFieldsRule",
+        phase: "http_log_custom_fields",
+        variants: &[Variant(
+            "enterprise",
+            r#"{"cookieFields": [{"name": "cart"}]}"#,
+            r#"{"action": "log_custom_field", "action_parameters": {"cookie_fields": [{"name": "cart"}]}}"#,
+        )],
         ..PLAIN
     },
 ];

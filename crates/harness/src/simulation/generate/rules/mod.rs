@@ -90,7 +90,11 @@ impl Rules {
             // The first three kinds have quotas and conflicts that the others lack.
             let among = if self.random.chance(20) { 3 } else { RULE_MODELS.len() };
             let phase = self.random.below(among);
-            (0..2 + self.random.below(RULES_MAX - 1)).for_each(|_| self.draw_resource(Some(phase)));
+            let sharing =
+                (0..RULE_MODELS.len()).filter(|it| RULE_MODELS[*it].phase == RULE_MODELS[phase].phase);
+            for model in sharing.cycle().take(2 + self.random.below(RULES_MAX - 1)) {
+                self.draw_resource(Some(model));
+            }
         }
         if self.random.chance(50) {
             (0..=self.random.below(2)).for_each(|_| self.draw_resource(None));

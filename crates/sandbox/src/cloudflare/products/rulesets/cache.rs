@@ -1,4 +1,4 @@
-//! The parameters of the `set_cache_settings` action.
+//! The parameters of the actions in the two cache phases.
 
 use serde_json::Value;
 
@@ -6,7 +6,7 @@ use super::error;
 use super::parameters::{PORT, TEXTS};
 use crate::cloudflare::plan::Plan;
 use crate::cloudflare::products::shape::Shape::{
-    AnyOf, Bool, Integer, List, Map, NonEmptyText, Object, OneOf, Refused, True, Where, Word,
+    AnyOf, Bool, Expression, Integer, List, Map, NonEmptyText, Object, OneOf, Refused, True, Where, Word,
 };
 use crate::cloudflare::products::shape::{Field, Shape, count_of, ensure, flag, items, optional, required};
 
@@ -46,7 +46,10 @@ const EDGE_TTL: Shape = Object(&[
 const INCLUDE: Field = optional("include", TEXTS);
 const CHECK_PRESENCE: Field = optional("check_presence", TEXTS);
 const ALL: Field = optional("all", True);
-const QUERY_STRING: Shape = OneOf(&[
+const QUERY_STRING: Shape = Where(&SELECTIONS, |query| {
+    ensure(count_of(query, &["include", "exclude"]) < 2, "it cannot have both include and exclude")
+});
+const SELECTIONS: Shape = Object(&[
     optional("include", OneOf(&[ALL, optional("list", TEXTS)])).needs(Plan::Enterprise),
     optional("exclude", OneOf(&[ALL, optional("list", TEXTS).needs(Plan::Enterprise)])),
 ]);
@@ -105,6 +108,41 @@ pub(super) const SETTINGS: Shape = AnyOf(&[
     response_only("strip_last_modified"),
     response_only("strip_set_cookie"),
     optional("vary", VARY).code(error::VARY),
+]);
+
+pub(super) const RESPONSE_SETTINGS: Shape =
+    AnyOf(&[flag("strip_etags"), flag("strip_last_modified"), flag("strip_set_cookie")]);
+
+pub(super) const TAGS: Shape = Where(
+    &Object(&[
+        required("operation", Word(&["add", "remove", "set"])),
+        optional("values", TEXTS),
+        optional("expression", Expression),
+    ]),
+    |tags| ensure(count_of(tags, &["values", "expression"]) == 1, "it needs either values or an expression"),
+);
+
+const OPERATION: Field = required("operation", Word(&["set", "remove"]));
+const HIDDEN: Field = flag("cloudflare_only");
+const DIRECTIVE: Shape = Object(&[OPERATION, HIDDEN]);
+const QUALIFIED: Shape = Object(&[OPERATION, HIDDEN, optional("qualifiers", TEXTS)]);
+const TIMED: Shape = Where(&Object(&[OPERATION, HIDDEN, optional("value", Integer(0, i64::MAX))]), |it| {
+    ensure((it["operation"] == "remove") == it["value"].is_null(), "set needs a value, and remove takes none")
+});
+pub(super) const CONTROL: Shape = AnyOf(&[
+    optional("immutable", DIRECTIVE),
+    optional("max-age", TIMED),
+    optional("must-revalidate", DIRECTIVE),
+    optional("must-understand", DIRECTIVE),
+    optional("no-cache", QUALIFIED),
+    optional("no-store", DIRECTIVE),
+    optional("no-transform", DIRECTIVE),
+    optional("private", QUALIFIED),
+    optional("proxy-revalidate", DIRECTIVE),
+    optional("public", DIRECTIVE),
+    optional("s-maxage", TIMED),
+    optional("stale-if-error", TIMED),
+    optional("stale-while-revalidate", TIMED),
 ]);
 
 fn default_ttl(ttl: &Value) -> Result<(), &'static str> {

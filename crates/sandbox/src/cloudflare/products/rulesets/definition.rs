@@ -88,7 +88,8 @@ impl Validator<'_> {
             return false;
         };
         let plan = match (*action, self.target.phase) {
-            ("log", _) => Plan::Enterprise,
+            ("log" | "log_custom_field", _) => Plan::Enterprise,
+            ("serve_error", _) => Plan::Pro,
             ("challenge" | "js_challenge" | "managed_challenge", Phase::RateLimit) => Plan::Pro,
             _ => Plan::Free,
         };

@@ -1,4 +1,4 @@
-//! The parameters of each action except `set_cache_settings`, and the conditions between them.
+//! The parameters of each action outside the cache phases, and the conditions between them.
 
 use std::collections::BTreeSet;
 
@@ -10,23 +10,26 @@ use super::{cache, error};
 use crate::cloudflare::envelope::NO_CODE;
 use crate::cloudflare::plan::Plan;
 use crate::cloudflare::products::shape::Shape::{
-    AnyOf, Expression, Integer, List, Map, NonEmptyText, Object, OneOf, Refused, Text, True, Where, Word,
+    AnyOf, Expression, Integer, List, Map, NonEmptyText, Object, OneOf, Refused, Text, TextUpTo, True, Where,
+    Word,
 };
 use crate::cloudflare::products::shape::{Field, Shape, count_of, ensure, flag, items, optional, required};
 
 /// Bytes of a custom response in a WAF custom rule and in a rate limiting rule.
 const CUSTOM_RESPONSE_MAX: usize = 2048;
 const RATE_LIMIT_RESPONSE_MAX: usize = 30 * 1024;
+/// Bytes of the response in a custom error rule.
+const ERROR_RESPONSE_MAX: usize = 10 * 1024;
 /// Headers that one rule can change.
 const HEADERS_MAX: usize = 30;
 
 pub(super) const PORT: Shape = Integer(1, u16::MAX as i64);
 pub(super) const TEXTS: Shape = List(&NonEmptyText);
 
+const CONTENT_TYPE: Shape = Word(&["application/json", "text/html", "text/plain", "text/xml"]);
 const RESPONSE: Shape = Object(&[
     required("status_code", Integer(400, 499)).code(error::RESPONSE_STATUS),
-    required("content_type", Word(&["application/json", "text/html", "text/plain", "text/xml"]))
-        .code(error::RESPONSE_TYPE),
+    required("content_type", CONTENT_TYPE).code(error::RESPONSE_TYPE),
     required("content", NonEmptyText).code(error::RESPONSE_EMPTY),
 ]);
 const BLOCK: Shape = Object(&[optional("response", RESPONSE)]);
@@ -50,8 +53,10 @@ const SKIP_CONFLICTS: [(&str, &str, u32); 4] = [
     ("rulesets", "phases", NO_CODE),
 ];
 
-const NEW_ACTION: Field =
-    optional("action", Word(&["block", "challenge", "js_challenge", "managed_challenge", "log"]));
+const NEW_ACTION: Field = optional(
+    "action",
+    Word(&["block", "challenge", "js_challenge", "managed_challenge", "log", "ddos_dynamic"]),
+);
 const SENSITIVITY: Field = optional("sensitivity_level", Word(&["default", "medium", "low", "eoff"]));
 const CATEGORY_OVERRIDE: Shape =
     Object(&[required("category", NonEmptyText), NEW_ACTION, flag("enabled"), SENSITIVITY]);
@@ -137,6 +142,26 @@ const ALGORITHMS: Shape = Where(&List(&ALGORITHM), |list| {
 });
 const COMPRESS: Shape = Object(&[required("algorithms", ALGORITHMS)]);
 
+const SERVE_ERROR: Shape = Where(
+    &Object(&[
+        optional("content", TextUpTo(ERROR_RESPONSE_MAX)),
+        optional("asset_name", NonEmptyText),
+        optional("content_type", CONTENT_TYPE),
+        optional("status_code", Integer(400, 999)),
+    ]),
+    |it| ensure(count_of(it, &["content", "asset_name"]) == 1, "it needs either content or an asset_name"),
+);
+
+const NAMES: Shape = List(&Object(&[required("name", NonEmptyText)]));
+const REPEATABLE: Shape = List(&Object(&[required("name", NonEmptyText), flag("preserve_duplicates")]));
+const LOG_FIELDS: Shape = AnyOf(&[
+    optional("cookie_fields", NAMES),
+    optional("raw_response_fields", REPEATABLE),
+    optional("request_fields", NAMES),
+    optional("response_fields", REPEATABLE),
+    optional("transformed_request_fields", NAMES),
+]);
+
 const SET_CONFIG: Shape = AnyOf(&[
     flag("automatic_https_rewrites"),
     optional("autominify", Object(&[flag("html"), flag("css"), flag("js")])),
@@ -151,7 +176,7 @@ const SET_CONFIG: Shape = AnyOf(&[
     flag("hotlink_protection"),
     flag("mirage"),
     flag("opportunistic_encryption"),
-    optional("polish", Word(&["off", "lossless", "lossy", "webp"])).needs(Plan::Pro),
+    optional("polish", Word(&["off", "lossless", "lossy", "webp"])),
     flag("redirects_for_ai_training"),
     optional("request_body_buffering", Word(&["none", "standard", "full"])),
     optional("response_body_buffering", Word(&["none", "standard"])),
@@ -195,6 +220,11 @@ impl Validator<'_> {
             ("route", _) => (&ROUTE, NO_CODE),
             ("compress_response", _) => (&COMPRESS, NO_CODE),
             ("set_config", _) => (&SET_CONFIG, NO_CODE),
+            ("serve_error", _) => (&SERVE_ERROR, NO_CODE),
+            ("log_custom_field", _) => (&LOG_FIELDS, NO_CODE),
+            ("set_cache_control", _) => (&cache::CONTROL, NO_CODE),
+            ("set_cache_tags", _) => (&cache::TAGS, NO_CODE),
+            ("set_cache_settings", Phase::CacheResponse) => (&cache::RESPONSE_SETTINGS, NO_CODE),
             ("set_cache_settings", _) => (&cache::SETTINGS, NO_CODE),
             _ => (&Object(&[]), NO_CODE),
         };
@@ -205,6 +235,11 @@ impl Validator<'_> {
             "block" => self.custom_response(&format!("{pointer}/response"), &parameters["response"]),
             "skip" => self.skip(pointer, parameters),
             "execute" => self.deployment(pointer, parameters),
+            "set_config"
+                if parameters.get("polish").is_some_and(|it| it != "off") && self.plan < Plan::Pro =>
+            {
+                self.problems.plain(NO_CODE, &format!("{pointer}/polish"), "not entitled to use polish");
+            }
             "set_config" if parameters["security_level"] == "off" && self.plan < Plan::Enterprise => {
                 let pointer = format!("{pointer}/security_level");
                 self.problems.plain(NO_CODE, &pointer, "not entitled to use the security_level off");

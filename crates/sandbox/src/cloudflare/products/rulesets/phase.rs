@@ -15,8 +15,17 @@ const CONFIG: &PermissionGroup = &PermissionGroup::zone("Config Rules Read", "Co
 const ORIGIN: &PermissionGroup = &PermissionGroup::zone("Origin Rules Read", "Origin Rules Edit", RULES);
 const COMPRESSION: &PermissionGroup =
     &PermissionGroup::zone("Response Compression Read", "Response Compression Edit", RULES);
+const ERRORS: &PermissionGroup =
+    &PermissionGroup::zone("Custom Error Rules Read", "Custom Error Rules Edit", RULES);
+const LOGS: &PermissionGroup = &PermissionGroup::zone("Logs Read", "Logs Edit", "analytics_and_logs");
+const DDOS: &PermissionGroup = &PermissionGroup::zone(
+    "HTTP DDoS Managed Ruleset Read",
+    "HTTP DDoS Managed Ruleset Edit",
+    "app_security",
+);
+const SANITIZE: &PermissionGroup = &PermissionGroup::zone("Sanitize Read", "Sanitize Edit", RULES);
 pub(super) const GROUPS: &[&PermissionGroup] =
-    &[WAF, TRANSFORM, REDIRECT, CACHE, CONFIG, ORIGIN, COMPRESSION];
+    &[WAF, TRANSFORM, REDIRECT, CACHE, CONFIG, ORIGIN, COMPRESSION, ERRORS, LOGS, DDOS, SANITIZE];
 
 /// A stage of request processing. A zone has at most one entry point ruleset in each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,6 +41,12 @@ pub(super) enum Phase {
     Cache,
     ResponseHeaders,
     Compression,
+    CacheResponse,
+    Errors,
+    LogFields,
+    Ddos,
+    Sanitize,
+    ManagedResponse,
 }
 
 /// The name, permission and actions of each phase, in the order of [`Phase`].
@@ -44,7 +59,7 @@ const PHASES: &[(Phase, &str, &PermissionGroup, &[&str])] = &[
         Phase::Custom,
         "http_request_firewall_custom",
         WAF,
-        &["block", "challenge", "js_challenge", "managed_challenge", "log", "skip"],
+        &["block", "challenge", "js_challenge", "managed_challenge", "log", "skip", "execute"],
     ),
     (
         Phase::RateLimit,
@@ -57,6 +72,17 @@ const PHASES: &[(Phase, &str, &PermissionGroup, &[&str])] = &[
     (Phase::Cache, "http_request_cache_settings", CACHE, &["set_cache_settings"]),
     (Phase::ResponseHeaders, "http_response_headers_transform", TRANSFORM, &["rewrite"]),
     (Phase::Compression, "http_response_compression", COMPRESSION, &["compress_response"]),
+    (
+        Phase::CacheResponse,
+        "http_response_cache_settings",
+        CACHE,
+        &["set_cache_settings", "set_cache_control", "set_cache_tags"],
+    ),
+    (Phase::Errors, "http_custom_errors", ERRORS, &["serve_error"]),
+    (Phase::LogFields, "http_log_custom_fields", LOGS, &["log_custom_field"]),
+    (Phase::Ddos, "ddos_l7", DDOS, &["execute"]),
+    (Phase::Sanitize, "http_request_sanitize", SANITIZE, &["execute"]),
+    (Phase::ManagedResponse, "http_response_firewall_managed", WAF, &["execute", "skip", "log"]),
 ];
 
 impl Phase {

@@ -45,7 +45,7 @@ impl Validator<'_> {
         };
         for name in uses.lists {
             if !(self.target.has_list)(name) {
-                refuse(error::BAD_EXPRESSION, &format!("could not find list {name}"));
+                refuse(error::BAD_EXPRESSION, &format!("the list {name} is unknown"));
             }
             self.target.lists.insert(name.to_owned());
         }

@@ -65,6 +65,19 @@ async fn each_invalid_rule_gets_its_code_and_pointer() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_free_zone_can_turn_polish_off_and_override_rules_that_the_catalogue_lacks() {
+    let scene = Scene::new(Plan::Free);
+    let rule = |action, parameters| json!({ "action": action, "expression": "true", "action_parameters": parameters });
+    scene.add_rule("http_config_settings", rule("set_config", json!({ "polish": "off" }))).await.ok();
+    let (free, id) = ("77454fe2d30c4220b5701f6fdfb893ba", "9f7e454e4cad45abbcc40696037f70df");
+    let overrides = json!({
+        "rules": [{ "id": id, "enabled": false }], "categories": [{ "category": "cve-2021-44228", "enabled": false }],
+    });
+    scene.add_rule(MANAGED, rule("skip", json!({ "rules": { free: [id] } }))).await.ok();
+    scene.add_rule(MANAGED, rule("execute", json!({ "id": free, "overrides": overrides }))).await.ok();
+}
+
+#[tokio::test(start_paused = true)]
 async fn long_texts_are_refused() {
     let scene = Scene::new(Plan::Pro);
     assert_eq!(scene.add_rule(CUSTOM, block(&"r".repeat(129))).await.code(), 20166);
@@ -147,7 +160,8 @@ async fn a_list_cannot_be_deleted_while_a_rule_of_its_account_uses_it() {
     scene.cloudflare.add_account(&other, "Other");
     let others_list = scene.cloudflare.put_object("list", &other, &json!({ "name": "office" })).unwrap();
     let rule = json!({ "action": "block", "expression": "ip.src in $office" });
-    assert_eq!(scene.add_rule(CUSTOM, rule.clone()).await.code(), 20127);
+    let refused = scene.add_rule(CUSTOM, rule.clone()).await;
+    assert!(refused.code() == 20127 && refused.text.contains("office is unknown"), "{}", refused.text);
     let list = account(&format!("rules/lists/{}", scene.put("list", json!({ "name": "office" }))));
     let added = scene.add_rule(CUSTOM, rule).await;
     assert_eq!(scene.delete(&list).await.code(), 10041);

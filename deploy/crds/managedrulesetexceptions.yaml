@@ -1,0 +1,259 @@
+# Generated from kinds/managed_ruleset_exception.toml (sha256 ca69c409abac6e55ee15c92ce74bed11d41663fab858b41fb89bae0bab43cb24) by kindgen, do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml (sha256 ca69c409abac6e55ee15c92ce74bed11d41663fab858b41fb89bae0bab43cb24) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  name: managedrulesetexceptions.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: ManagedRulesetException
+    listKind: ManagedRulesetExceptionList
+    plural: managedrulesetexceptions
+    shortNames:
+    - cfexception
+    singular: managedrulesetexception
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A ManagedRulesetException is a `skip` rule in the phase `http_request_firewall_managed`. It affects only the rulesets that are deployed after it. It shares one order with the zone's ManagedRulesets, and comes before those of the same priority. On a Free zone it reports `RulesetNotDeployed` while the phase is empty, because an exception alone would turn off the ruleset that Cloudflare runs by default.
+        properties:
+          apiVersion:
+            description: "`kflare.dev/v1alpha1`."
+            type: string
+          kind:
+            description: "`ManagedRulesetException`."
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the ManagedRulesetException.
+            properties:
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: The requests that the rule applies to, in Cloudflare's Rules language. It is sent exactly as written. To match every request, write `"true"`, with the quotes. `$name` uses the list with that name, such as an IPList's. Regular expressions need a Business or Enterprise plan.
+                maxLength: 4096
+                minLength: 1
+                type: string
+              logging:
+                description: The logging of matching requests. If unset, they are logged.
+                properties:
+                  enabled:
+                    description: Whether matching requests appear in Security Events.
+                    type: boolean
+                required:
+                - enabled
+                type: object
+              position:
+                description: Places the rule directly before or after a rule that no resource in this cluster manages. Rules with the same position are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: "position: set exactly one of before and after"
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among kflare's rules in the same zone and phase, across all namespaces. Lower values come first, and unset means 0. Rules with the same priority are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              rules:
+                additionalProperties:
+                  items:
+                    maxLength: 32
+                    pattern: "^[0-9a-f]{32}$"
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "rules: must be 32 lower-case hexadecimal digits"
+                      rule: self.matches("^[0-9a-f]{32}$")
+                  maxItems: 5000
+                  minItems: 1
+                  type: array
+                  x-kubernetes-list-type: set
+                description: Single rules to skip. Each key is a managed ruleset's ID, and its value lists the IDs of rules in that ruleset.
+                maxProperties: 32
+                type: object
+                x-kubernetes-validations:
+                - message: "rules: is empty; add a ruleset or remove the field"
+                  rule: size(self) > 0
+              ruleset:
+                description: Skip all rulesets that are deployed after the exception.
+                enum:
+                - current
+                type: string
+              rulesets:
+                description: IDs of the managed rulesets to skip.
+                items:
+                  maxLength: 32
+                  pattern: "^[0-9a-f]{32}$"
+                  type: string
+                  x-kubernetes-validations:
+                  - message: "rulesets: must be 32 lower-case hexadecimal digits"
+                    rule: self.matches("^[0-9a-f]{32}$")
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              zoneRef:
+                description: Reference to the Zone that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - expression
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: "spec: the exception skips nothing; set ruleset, rulesets or rules"
+              rule: has(self.ruleset) || has(self.rulesets) || has(self.rules)
+            - message: "rulesets: cannot be combined with ruleset; remove one of the two"
+              rule: "!has(self.rulesets) || !has(self.ruleset)"
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the ManagedRulesetException.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on every change.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "The condition type: `Ready` or `Stalled`."
+                      maxLength: 316
+                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
