@@ -99,8 +99,13 @@ impl Reading<'_> {
         Ok(())
     }
 
-    /// Lists a kind under each of its parents.
+    /// Lists a kind under each of its parents. Kinds that share a list are read with the first of them.
     async fn list(&mut self, kind: &'static Kind) -> anyhow::Result<()> {
+        let included = kinds::KINDS.iter().copied().filter(|it| self.arguments.includes(it));
+        let sharing: Vec<_> = included.filter(|it| it.shares_list_with(kind)).collect();
+        if sharing.first().is_some_and(|first| first.name != kind.name) {
+            return Ok(());
+        }
         let parent_kind = kind.parent().map(|parent| parent.kind);
         let is_read =
             |it: &Object| it.obstacle.is_none() && (it.kind().name != ZONE || it.state == State::Selected);
@@ -112,7 +117,7 @@ impl Reading<'_> {
         let lists: Vec<(usize, ObjectList)> = lists.collect();
         let is_in_zone = kind.name == ZONE || parent_kind == Some(ZONE);
         let is_selected = is_in_zone || self.arguments.zone.is_empty() || !self.arguments.kinds.is_empty();
-        self.inventory.relevant.get_mut().extend(is_selected.then_some(kind.name));
+        self.inventory.relevant.get_mut().extend(sharing.iter().filter(|_| is_selected).map(|it| it.name));
         let (reader, total) = (self.reader, lists.len());
         let read =
             async |(parent, list): (usize, ObjectList)| (parent, objects(reader, &list).await, Rc::new(list));
@@ -121,12 +126,15 @@ impl Reading<'_> {
         while let Some((done, (parent, result, list))) = results.next().await {
             self.progress.set_message(|| format!("listing {}: {} of {total}", kind.plural, done + 1));
             let state = if is_selected { State::Selected } else { State::Unselected };
-            let object = |(wire, position)| Object::new(&list, Some(parent), position, wire, state.clone());
+            let object = |(wire, position)| {
+                let mut list = Rc::clone(&list);
+                if !kind.covers(&wire) {
+                    Rc::make_mut(&mut list).kind = sharing.iter().copied().find(|it| it.covers(&wire))?;
+                }
+                Some(Object::new(&list, Some(parent), position, wire, state.clone()))
+            };
             match result {
-                Ok(objects) => self
-                    .inventory
-                    .objects
-                    .extend(objects.into_iter().zip(1..).filter(|(it, _)| kind.covers(it)).map(object)),
+                Ok(objects) => self.inventory.objects.extend(objects.into_iter().zip(1..).filter_map(object)),
                 // The default jurisdiction comes first, and shows whether the token may read the product.
                 Err(ReadFault::Api(error))
                     if error.has_code(NO_JURISDICTION) && done > 0 && !kind.routes.headers.is_empty() => {}

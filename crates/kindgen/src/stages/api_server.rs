@@ -12,11 +12,21 @@ pub(super) fn files(project: &Project) -> Vec<File> {
         let (table, singular) = (&kind.table, &kind.table.singular);
         referenced.extend(project.dependents(&table.kind).next().map(|_| table.plural.as_str()));
         let Some(sample) = table.samples.last() else { continue };
+        if sample.paid {
+            // Without its Zone, the resource causes no request to Cloudflare.
+            let mut manifest = json!({
+                "apiVersion": format!("{}/{}", project.manager.group, project.manager.version),
+                "kind": table.kind, "metadata": { "name": sample.name }, "spec": sample.spec,
+            });
+            manifest["spec"]["zoneRef"]["name"] = json!("missing");
+            invalid += &format!("    quietly create -f - <<<{}\n", quoted(&manifest.to_string()));
+        }
         for case in &table.invalid {
             let name = case.sample.as_ref().unwrap_or(&sample.name);
             let patch = quoted(&format!(r#"{{"spec":{}}}"#, case.patch));
             invalid += &format!("    rejects {singular}/{name} {patch} {}\n", quoted(&case.message));
         }
+        invalid.extend(sample.paid.then(|| format!("    quietly delete {singular}/{}\n", sample.name)));
         let Some(stock) = &table.scenarios else { continue };
         let (name, product) = (&sample.name, &stock.product);
         let patch = quoted(&json!({ "spec": stock.edit }).to_string());

@@ -298,8 +298,9 @@ fn many_zones_take_one_list_per_product_within_the_rate_limit() {
         let distinct = std::collections::BTreeSet::from_iter(&of_zones).len();
         let kinds = plan::shape::inventory::children(kinds::kind("Zone").unwrap());
         let kinds = kinds.filter(|kind| kind.routes.item.starts_with("/zones/"));
-        let lists =
-            kinds.flat_map(|kind| plan::shape::inventory::ObjectList::all(kind, "", "")).count() as u64;
+        let lists = kinds.flat_map(|kind| plan::shape::inventory::ObjectList::all(kind, ACCOUNT_ID, "z"));
+        let lists = std::collections::BTreeSet::from_iter(lists.map(|it| it.request().unwrap().0.uri()));
+        let lists = lists.len() as u64;
         assert_eq!((of_zones.len(), distinct as u64), (distinct, (lists + 1) * ZONES));
         assert!(lines.iter().all(|line| line.status != 429));
     });

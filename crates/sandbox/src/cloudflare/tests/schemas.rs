@@ -429,3 +429,19 @@ fn a_batch_is_checked_though_the_document_lacks_it() {
         json!({ "success": true, "errors": [], "messages": [], "result": { "posts": [{ "id": 1 }] } });
     assert!(!looked_at("curl/8", Method::POST, &batch, &Value::Null, &answer).is_empty());
 }
+
+#[test]
+fn an_undocumented_member_excuses_none_beside_it() {
+    let origin = json!({ "config": { "originRequest": { "proxyPort": 1, "invented": 1 } } });
+    for (path, result, pointer) in [
+        ("/cfd_tunnel/t/configurations", origin, "/result/config/originRequest/invented"),
+        ("/workers/scripts/w/settings", json!({ "cache_options": {}, "invented": 1 }), "/result/invented"),
+        ("/queues/q", json!({ "invented": 1 }), "/result/invented"),
+        ("", json!({ "legacy_flags": {}, "invented": 1 }), "/result/invented"),
+    ] {
+        let answer = json!({ "success": true, "errors": [], "messages": [], "result": result });
+        let uri = format!("/accounts/{ACCOUNT}{path}");
+        let violations = looked_at("curl/8", Method::GET, &uri, &Value::Null, &answer);
+        assert!(violations.iter().any(|it| it.pointer == pointer), "{path}: {violations:?}");
+    }
+}

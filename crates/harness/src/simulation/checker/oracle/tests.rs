@@ -101,6 +101,15 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         settle
         crash
         cf set worker api vars.KV=left"#;
+    let flag = r#"patch workerscript/it {"spec": {"compatibilityFlags": ["nodejs_compat"]}}
+        start
+        settle
+        crash
+        patch workerscript/it {"spec": {"compatibilityFlags": null}}
+        start
+        settle
+        crash
+        cf set worker api {"compatibility_flags": ["nodejs_compat"]}"#;
     for (line, kind, lie) in [
         (
             r#"cf set tunnel edge {"config": {"ingress": [{"service": "http_status:404"}]}}"#,
@@ -122,6 +131,7 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         ),
         (&code, "WorkerScript", "code"),
         (&secret, "WorkerScript", "binding KEY.text"),
+        (flag, "WorkerScript", "set of flags"),
         (dropped, "WorkerScript", "still has the binding"),
         ("cf set worker api schedules=[]", "WorkerScript", "crons"),
     ] {
