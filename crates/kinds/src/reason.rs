@@ -217,7 +217,7 @@ reasons! {
     /// Another rule already deploys this managed ruleset in the zone, and a zone can deploy it only once. Remove one of
     /// the two.
     RulesetConflict => Wait,
-    /// The Free zone deploys no managed ruleset, and a ManagedRulesetException alone would turn off the one that
+    /// The Free zone deploys no managed ruleset, and a ManagedRulesetException alone turns off the one that
     /// Cloudflare runs by default. Add a ManagedRuleset.
     RulesetNotDeployed => Look,
     /// Another ManagedTransform already manages this zone's managed transforms. Merge the two, and remove one.

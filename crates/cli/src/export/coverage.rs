@@ -12,14 +12,15 @@ use super::object::{Inventory, Object, RECORD, ZONE};
 use super::read::{CONCURRENT_READS, described};
 
 /// The products that the export does not read.
-pub(super) const PRODUCTS: [&str; 3] = [
+pub(super) const PRODUCTS: [&str; 4] = [
     "In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum",
     "In the account: Access and the rest of Zero Trust, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members",
+    "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",
     "The CORS, lifecycle and domains of buckets, all stored data, and any other product that has no kind",
 ];
 
 /// The settings that no spec has: the kind, their location, and their name in the summary.
-const SETTINGS: [(&str, &str, &str); 8] = [
+const SETTINGS: [(&str, &str, &str); 9] = [
     (ZONE, "/paused", "paused"),
     (ZONE, "/vanity_name_servers", "vanity_name_servers"),
     (RECORD, "/private_routing", "private_routing"),
@@ -28,6 +29,7 @@ const SETTINGS: [(&str, &str, &str); 8] = [
     ("KVNamespace", "/jurisdiction", "jurisdiction"),
     ("Queue", "/jurisdiction", "jurisdiction"),
     ("Queue", "/settings/delivery_paused", "delivery_paused"),
+    ("WorkerScript", "/has_assets", "its upload of static assets"),
 ];
 
 /// The most rulesets that Cloudflare returns in one page.

@@ -21,7 +21,9 @@ pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> 
     // The output for the kinds of the first release keeps the names of Cloudflare's API.
     for field in kind.filter(|kind| !is_core(kind.name)).map_or(&[][..], |kind| kind.fields) {
         let top = field.wire.split('/').nth(1).unwrap_or_default();
-        if let Some(given) = whole.pointer(field.wire) {
+        // A reference is sent as the plain name, which has its own field.
+        let is_repeated = kind.and_then(Kind::named_reference).is_some_and(|it| it.field == field.name);
+        if let Some(given) = whole.pointer(field.wire).filter(|_| !is_repeated) {
             lines.push(format!("{}: {}", field.name, value(given)));
             body.as_object_mut().and_then(|members| members.remove(top));
         }

@@ -111,7 +111,10 @@ fn last_known(member: &Member, id: &str, parents: &Parents<'_>) -> Option<Value>
 
 fn all_fields(member: &Member, before: Option<&Value>, after: Option<&Value>) -> Fields {
     Fields::of(
-        member.kind.fields.iter().map(|field| (field.name, at(before, field.wire), at(after, field.wire))),
+        member
+            .kind
+            .fields_of(&member.object)
+            .map(|field| (field.name, at(before, field.wire), at(after, field.wire))),
     )
 }
 

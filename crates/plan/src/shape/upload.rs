@@ -253,7 +253,7 @@ fn prepare(
     Ok((call.body(upload.metadata).form(Form::new(files.collect(), upload.secrets)), why))
 }
 
-/// Fails if an upload would move data out of an object that another namespace manages.
+/// Fails if an upload would move or bind the data of an object that another namespace manages.
 pub(crate) fn ensure_nothing_is_taken(task: &ApplyTask<'_>, live: &Value) -> Result<(), Hold> {
     let ApplyTask { snapshot, id, member, .. } = *task;
     let is_foreign = |source: &&str| {
@@ -262,7 +262,7 @@ pub(crate) fn ensure_nothing_is_taken(task: &ApplyTask<'_>, live: &Value) -> Res
     let sources = (member.kind.hooks.takes_from)(&member.object.spec, live);
     let Some(source) = sources.into_iter().find(is_foreign) else { return Ok(()) };
     Err(refusal(format!(
-        "the spec transfers data from {source}, which a {} in another namespace manages; remove the transfer, or move \
+        "the spec transfers or binds a class of {source}, which a {} in another namespace manages; remove it, or move \
          that resource to this namespace",
         member.kind.name
     )))

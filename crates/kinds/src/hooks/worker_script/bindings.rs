@@ -151,12 +151,13 @@ fn public(binding: &Value, parents: &Parents<'_>, place: &str) -> Option<Value> 
     Some(with(wire, "entrypoint", service.get("entrypoint").and_then(Value::as_str)))
 }
 
-/// Whether a Worker's settings bind the storage `id` of a resource of `kind`.
+/// Whether a Worker's settings bind the object `id` of a resource of `kind`.
 pub(super) fn binds(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool {
     let jurisdiction = |of: &Value| present(of, "jurisdiction").filter(|it| *it != "default").cloned();
     items(settings, "bindings").iter().any(|binding| match (kind, text(binding, "type")) {
         ("KVNamespace", "kv_namespace") => binding["namespace_id"] == id,
         ("D1Database", "d1") => binding["database_id"] == id || binding["id"] == id,
+        ("WorkerScript", _) => binding["service"] == id || binding["script_name"] == id,
         ("Queue", "queue") => binding["queue_name"] == resource.spec["name"],
         ("R2Bucket", "r2_bucket") => {
             binding["bucket_name"] == id && jurisdiction(binding) == jurisdiction(&resource.spec)

@@ -76,7 +76,11 @@ pub(super) fn destroys(metadata: &Value) -> Vec<(&'static str, String)> {
 
 pub(super) fn takes_from<'s>(spec: &'s Value, wire: &Value) -> Vec<&'s str> {
     let pending = pending(items(spec, "migrations"), wire).unwrap_or_default();
-    pending.iter().flat_map(|it| items(it, "transferredClasses")).map(|it| text(it, "fromScript")).collect()
+    let transfers = pending.iter().flat_map(|it| items(it, "transferredClasses"));
+    let bound = items(spec, "bindings")
+        .iter()
+        .filter_map(|it| it["durableObject"]["scriptName"].as_str().or(it["raw"]["script_name"].as_str()));
+    transfers.map(|it| text(it, "fromScript")).chain(bound).collect()
 }
 
 /// Names the classes that a Worker may have although it binds none. Other Workers can bind them.

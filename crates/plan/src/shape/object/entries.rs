@@ -13,7 +13,7 @@ use crate::model::step::{Planned, Step};
 use crate::ownership::claim::proof_of;
 use crate::{FieldDiff, Hold, Member, Write};
 
-fn lists(member: &Member) -> impl Iterator<Item = &'static Field> {
+pub(super) fn lists(member: &Member) -> impl Iterator<Item = &'static Field> {
     sub_resource::managed(member).filter(|(_, call, _)| call.entries.is_some()).map(|(field, ..)| field)
 }
 
@@ -57,8 +57,8 @@ pub(crate) fn next(
     Some(Planned { write, call, batchable: false, why, proof: proof_of(member, external) })
 }
 
-/// Returns the step that deletes an entry that `desired` lacks, or without it any entry. Cloudflare rejects the object's
-/// deletion while it has entries, and new content that cannot serve them.
+/// Returns the step that deletes an entry of a list that `desired` empties, or without it of any list. Cloudflare rejects
+/// the object's deletion while it has entries, and new content that cannot serve them.
 pub(crate) fn removal(
     member: &Member,
     context: &Context<'_>,
@@ -72,7 +72,13 @@ pub(crate) fn removal(
         Some(desired) => differences(member.kind, &member.object, &[], desired, &live, &context.parents),
         None => lists(member).map(all).collect(),
     };
-    let mut planned = diffs.iter().filter_map(|diff| next(member, context, external, diff));
+    // A list that keeps entries changes after the upload, which may be rejected.
+    let is_emptied = |diff: &&FieldDiff| {
+        let wanted = desired.zip(member.kind.field(diff.field));
+        wanted.and_then(|(desired, field)| desired.body.pointer(field.wire)?.get(0)).is_none()
+    };
+    let mut planned =
+        diffs.iter().filter(is_emptied).filter_map(|diff| next(member, context, external, diff));
     let Some(delete) = planned.find(|it| it.call.method == Method::Delete) else { return Ok(None) };
     ensure_update_applied(member, &delete.why)?;
     Ok(Some(Step::Cloudflare(context.cred.clone(), vec![delete])))

@@ -186,15 +186,19 @@ impl Search<'_> {
 
     fn add_users(&mut self) {
         let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
+        // Cloudflare refuses to delete a bound Worker, but by then its entries would be gone.
+        let has_entries = super::entries::lists(self.member).next().is_some();
         let can_bind = |user: &&&Kind| {
-            user.traits().has_bindings && user.references.iter().any(|it| it.kind == kind.name)
+            user.traits().has_bindings
+                && (has_entries || user.references.iter().any(|it| it.kind == kind.name))
         };
         for list in
             kinds::KINDS.iter().filter(can_bind).flat_map(|user| ObjectList::all(user, account, account))
         {
             for user in self.list(&list) {
                 let id = list.kind.id_of(&user).unwrap_or_default();
-                let settings = self.settings(list.kind, id);
+                let is_other = (list.kind.name, id) != (kind.name, self.external);
+                let settings = self.settings(list.kind, id).filter(|_| is_other);
                 if settings.is_some_and(|it| (list.kind.hooks.binds)(&it, kind.name, resource, self.external))
                 {
                     self.losses.users.push(format!("Worker {id}"));

@@ -1,7 +1,9 @@
 //! What differs for a rule that exempts requests from the managed rulesets after it.
 
 use kinds::Reason;
+use kinds::hooks::rule::REF_PREFIX;
 
+use crate::model::phase::text;
 use crate::model::step::ApplyTask;
 use crate::{Hold, Member};
 
@@ -12,15 +14,17 @@ pub(super) fn is_exception(member: &Member) -> bool {
     member.kind.shape.ruleset().is_some_and(|ruleset| ruleset.exempts)
 }
 
-/// Fails if creating the rule would leave a Free zone unprotected: Cloudflare runs its default ruleset only while the
-/// phase has no entry point.
+/// Fails if the rule leaves a Free zone unprotected, or would: Cloudflare runs its default ruleset only while the phase
+/// has no entry point. An adopted or observed rule was someone else's decision.
 pub(super) fn ensure_default_stays(task: &ApplyTask<'_>) -> Result<(), Hold> {
     let mut zones = task.member.references.values().filter_map(|zone| zone.found());
     let is_paid = zones.any(|zone| zone.status_str(PLAN).is_some_and(|plan| plan != "free"));
-    if !is_exception(task.member) || is_paid || !task.snapshot.phase.rules().is_empty() {
+    let is_foreign = task.member.live.seen().is_some_and(|rule| !text(rule, "ref").starts_with(REF_PREFIX));
+    let is_deployed = || task.snapshot.phase.rules().iter().any(|rule| rule["action"] == "execute");
+    if !is_exception(task.member) || is_paid || is_foreign || is_deployed() {
         return Ok(());
     }
-    let message = "an exception alone would turn off the Free Managed Ruleset for all requests; add a ManagedRuleset \
-                   with id 77454fe2d30c4220b5701f6fdfb893ba to the zone";
+    let message = "an exception alone turns off the Free Managed Ruleset for all requests; add a ManagedRuleset with \
+                   id 77454fe2d30c4220b5701f6fdfb893ba to the zone, or delete its exceptions";
     Err(Hold::new(Reason::RulesetNotDeployed, message))
 }

@@ -57,7 +57,7 @@ pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let canonical = (member.kind.hooks.canonical)(live, &context.parents);
     let why = differences(member.kind, &canonical, &desired.canonical);
     if why.is_empty() {
-        return anchored.map(|()| Step::Done);
+        return anchored.and_then(|()| ensure_default_stays(task)).map(|()| Step::Done);
     }
     // Without its anchor, an edit could take effect in the wrong place. Drift is still corrected.
     if !was_in_sync(member) {

@@ -191,7 +191,9 @@ pub(super) fn explains(subject: &Subject<'_>, reason: &str, message: &str) -> bo
             skips.chain([subject.object]).any(|rule| text(rule, "/spec/expression").contains(LIST))
                 && subject.world.kubernetes.list("IPList").iter().any(is_awaited)
         }
-        "RulesetNotDeployed" => subject.kind == EXCEPTION && phase.rules().is_empty(),
+        "RulesetNotDeployed" => {
+            subject.kind == EXCEPTION && phase.rules().iter().all(|rule| rule["action"] == "skip")
+        }
         "RulesetConflict" => phase.has_rival(),
         "PositionNotFound" => phase.anchor_name().is_some() && phase.anchor().is_none(),
         "InvalidSpec" => phase.anchor_name().is_some_and(names_a_resource),
