@@ -1,10 +1,10 @@
-# Generated from kinds/managed_ruleset_exception.toml (sha256 ca69c409abac6e55ee15c92ce74bed11d41663fab858b41fb89bae0bab43cb24) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset_exception.toml (sha256 6308fd692903bb4781b7ee1eba4515d36989662cf9e60274997b7176d436ac84) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml (sha256 ca69c409abac6e55ee15c92ce74bed11d41663fab858b41fb89bae0bab43cb24) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml (sha256 6308fd692903bb4781b7ee1eba4515d36989662cf9e60274997b7176d436ac84) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: managedrulesetexceptions.kflare.dev
 spec:
@@ -45,7 +45,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A ManagedRulesetException is a `skip` rule in the phase `http_request_firewall_managed`. It affects only the rulesets that are deployed after it. It shares one order with the zone's ManagedRulesets, and comes before those of the same priority. On a Free zone it reports `RulesetNotDeployed` while the phase is empty, because an exception alone would turn off the ruleset that Cloudflare runs by default.
+        description: A ManagedRulesetException is a `skip` rule in the phase `http_request_firewall_managed`. It affects only the rulesets that are deployed after it. It shares one order with the zone's ManagedRulesets, and comes before those of the same priority. On a Free zone it reports `RulesetNotDeployed` while no ruleset is deployed, because an exception alone turns off the ruleset that Cloudflare runs by default.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

@@ -1,10 +1,10 @@
-# Generated from kinds/worker_script.toml (sha256 8befb4d8bcf5c04bb333c8a565fe4f804832b489488ee23016ea5f525d51b877) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 a9ff1108947eaca3ebf6f391db716f3f674a9d309bf4eccb42d909f1eccbff72) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 8befb4d8bcf5c04bb333c8a565fe4f804832b489488ee23016ea5f525d51b877) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 a9ff1108947eaca3ebf6f391db716f3f674a9d309bf4eccb42d909f1eccbff72) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:
@@ -67,7 +67,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes, its custom domains and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                       rule: self == oldSelf
                 required:
                 - name
@@ -101,7 +101,7 @@ spec:
                           minLength: 1
                           type: string
                         scriptName:
-                          description: The Worker that has the class, if it is another one.
+                          description: The Worker that has the class, if it is another one. Another namespace must not manage it.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -403,7 +403,7 @@ spec:
                 pattern: "^[a-z0-9_][a-z0-9_-]*$"
                 type: string
                 x-kubernetes-validations:
-                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes, its custom domains and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
                 - message: "name: must be lowercase letters, digits, _ and -, not starting with -"
                   rule: self.matches("^[a-z0-9_][a-z0-9_-]*$")

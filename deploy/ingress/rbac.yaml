@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 2b62297bc72a84a1e86e2070f24b85c067addbfdc9b0f413220d8e3c7dc4a9e7) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 58d5c0bcdb96025ffc35c3bd6b493f4d0f82422b48cba1d2938e8c5e822892d0) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

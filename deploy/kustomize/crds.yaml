@@ -3822,7 +3822,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml
-      (sha256 ca69c409abac6e55ee15c92ce74bed11d41663fab858b41fb89bae0bab43cb24) by
+      (sha256 6308fd692903bb4781b7ee1eba4515d36989662cf9e60274997b7176d436ac84) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -3872,9 +3872,9 @@ spec:
         description: A ManagedRulesetException is a `skip` rule in the phase `http_request_firewall_managed`.
           It affects only the rulesets that are deployed after it. It shares one order
           with the zone's ManagedRulesets, and comes before those of the same priority.
-          On a Free zone it reports `RulesetNotDeployed` while the phase is empty,
-          because an exception alone would turn off the ruleset that Cloudflare runs
-          by default.
+          On a Free zone it reports `RulesetNotDeployed` while no ruleset is deployed,
+          because an exception alone turns off the ruleset that Cloudflare runs by
+          default.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -8297,7 +8297,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 8befb4d8bcf5c04bb333c8a565fe4f804832b489488ee23016ea5f525d51b877)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 a9ff1108947eaca3ebf6f391db716f3f674a9d309bf4eccb42d909f1eccbff72)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8372,9 +8372,10 @@ spec:
                     x-kubernetes-validations:
                     - message: 'name: is immutable; delete and recreate the resource
                         to change it. That deletes its object in Cloudflare, which
-                        also deletes its routes, its custom domains and any secrets
-                        that were set outside kflare. To keep the object, first set
-                        the annotation kflare.dev/deletion-policy: retain'
+                        also deletes its routes, its custom domains, its Durable Objects
+                        and any secrets that were set outside kflare. To keep the
+                        object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
                       rule: self == oldSelf
                 required:
                 - name
@@ -8414,7 +8415,7 @@ spec:
                           type: string
                         scriptName:
                           description: The Worker that has the class, if it is another
-                            one.
+                            one. Another namespace must not manage it.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -8754,9 +8755,9 @@ spec:
                 x-kubernetes-validations:
                 - message: 'name: is immutable; delete and recreate the resource to
                     change it. That deletes its object in Cloudflare, which also deletes
-                    its routes, its custom domains and any secrets that were set outside
-                    kflare. To keep the object, first set the annotation kflare.dev/deletion-policy:
-                    retain'
+                    its routes, its custom domains, its Durable Objects and any secrets
+                    that were set outside kflare. To keep the object, first set the
+                    annotation kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
                 - message: 'name: must be lowercase letters, digits, _ and -, not
                     starting with -'

@@ -1,4 +1,4 @@
-# Generated from kinds/managed_ruleset_exception.toml (sha256 ca69c409abac6e55ee15c92ce74bed11d41663fab858b41fb89bae0bab43cb24) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset_exception.toml (sha256 6308fd692903bb4781b7ee1eba4515d36989662cf9e60274997b7176d436ac84) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ManagedRulesetException
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 8befb4d8bcf5c04bb333c8a565fe4f804832b489488ee23016ea5f525d51b877) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 a9ff1108947eaca3ebf6f391db716f3f674a9d309bf4eccb42d909f1eccbff72) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 2b62297bc72a84a1e86e2070f24b85c067addbfdc9b0f413220d8e3c7dc4a9e7) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 58d5c0bcdb96025ffc35c3bd6b493f4d0f82422b48cba1d2938e8c5e822892d0) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
@@ -36,11 +36,17 @@ invalid_edits() {
     rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"auto"},{"name":"gzip"}]}}' 'must come last'
     rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"gzip"},{"name":"gzip"}]}}' 'listed twice'
     rejects configurationrule/plain-docs '{"spec":{"ssl":"on"}}' 'spec.ssl'
+    quietly create -f - <<<'{"apiVersion":"kflare.dev/v1alpha1","kind":"CustomErrorRule","metadata":{"name":"outage"},"spec":{"content":"We will be back soon.","contentType":"text/plain","description":"Explain an outage","expression":"http.response.code ge 500","zoneRef":{"name":"missing"}}}'
+    rejects customerrorrule/outage '{"spec":{"assetName":"outage"}}' 'exactly one of content'
+    quietly delete customerrorrule/outage
     rejects dnsrecord/www '{"spec":{"type":"AAAA","content":"2001:db8::1"}}' 'is immutable'
     rejects dnsrecord/www '{"spec":{"name":"other"}}' 'is immutable'
     rejects dnsrecord/www '{"spec":{"proxied":true}}' 'automatic'
     rejects dnsrecord/www '{"spec":{"ttl":10}}' 'ttl'
     rejects dnsrecord/www '{"spec":{"data":{"flags":0}}}' 'exactly one'
+    quietly create -f - <<<'{"apiVersion":"kflare.dev/v1alpha1","kind":"LogFieldsRule","metadata":{"name":"request-id"},"spec":{"expression":"true","requestFields":[{"name":"x-request-id"}],"zoneRef":{"name":"missing"}}}'
+    rejects logfieldsrule/request-id '{"spec":{"requestFields":null}}' 'logs nothing'
+    quietly delete logfieldsrule/request-id
     rejects managedruleset/free-managed-ruleset '{"spec":{"id":"free"}}' 'spec.id'
     rejects managedrulesetexception/security-scanner '{"spec":{"rulesets":null}}' 'skips nothing'
     rejects managedtransform/example-com '{"spec":{"zoneRef":{"name":"other"}}}' 'is immutable'

@@ -646,3 +646,25 @@
   facts: document
   why: The region is newer than the document.
   source: Cloudflare's SDK of 2026
+- operation: "*/rulesets*"
+  side: request
+  at: [/path]
+  flaw: enum
+  got: '"http_response_cache_settings"'
+  why: The phase is newer than the document.
+  source: Cloudflare's SDK of 2026
+- operation: "*/rulesets*"
+  side: answer
+  at: [/result/rules/*/action_parameters/no-cache/value, /result/rules/*/action_parameters/private/value]
+  flaw: missing
+  why: The SDK gives the types of all directives one name, so TypeScript merges them. These two have no value.
+  source: Cloudflare's SDK of 2026
+- operation: "*/rulesets*"
+  side: request
+  at: [
+    /body/action_parameters/no-cache/value, /body/rules/*/action_parameters/no-cache/value,
+    /body/action_parameters/private/value, /body/rules/*/action_parameters/private/value,
+    ]
+  flaw: missing
+  why: The SDK gives the types of all directives one name, so TypeScript merges them. These two have no value.
+  source: Cloudflare's SDK of 2026

@@ -117,8 +117,9 @@ impl Check {
         } else if gaps.is_empty() {
             report.add(Verdict::Passed, "CRDs", "installed and up to date");
         } else {
-            // The operator turns off the kinds that are not installed, and serves the others.
-            let is_usable = outdated.is_empty() && !missing.iter().any(|kind| optional::is_core(kind.name));
+            // The operator turns off the kinds that are not installed, and serves the others without their newer fields.
+            let is_usable = !outdated.iter().any(crds::OutdatedCrd::is_fatal)
+                && !missing.iter().any(|kind| optional::is_core(kind.name));
             let verdict = if is_usable { Verdict::Warning } else { Verdict::Failed };
             report.add(verdict, "CRDs", format!("{}; {UPGRADE}", listed(&gaps)));
         }

@@ -99,7 +99,7 @@ pub struct Hooks {
     pub needs_version: fn(wire: &Value, settings: &Value) -> bool,
     /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
     pub destroys: fn(body: &Value) -> Vec<(&'static str, String)>,
-    /// Returns the IDs of the other objects of the kind from which the spec would move data into this object.
+    /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
     pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
     /// Returns the entries of the object `id` in one item of a separate list that has pages.
     pub entries: fn(item: Value, id: &str) -> Vec<Value>,
