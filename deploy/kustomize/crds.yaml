@@ -6467,7 +6467,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      a3eb3f4313c709f7d1cfe2864fa245f2d652bf193087939755aaa281d07ebb3c) by kindgen,
+      db7506b7c4fd78faf3bebeb8a3c91e4b94b65bdf7646c30fe0554c5a5361676e) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6592,6 +6592,7 @@ spec:
                               items:
                                 maxLength: 255
                                 type: string
+                              maxItems: 10000
                               type: array
                               x-kubernetes-list-type: atomic
                             required:
@@ -6616,6 +6617,7 @@ spec:
                         connectTimeout:
                           description: Timeout for connecting to the service, in seconds.
                           format: int64
+                          maximum: 9007199254740991
                           minimum: 0
                           type: integer
                         disableChunkedEncoding:
@@ -6641,8 +6643,11 @@ spec:
                               ports:
                                 description: Ports to match. If unset, all match.
                                 items:
-                                  format: int64
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 0
                                   type: integer
+                                maxItems: 65535
                                 type: array
                                 x-kubernetes-list-type: atomic
                               prefix:
@@ -6650,18 +6655,21 @@ spec:
                                 maxLength: 255
                                 type: string
                             type: object
+                          maxItems: 10000
                           type: array
                           x-kubernetes-list-type: atomic
                         keepAliveConnections:
                           description: Maximum number of idle connections to keep
                             open to the service.
                           format: int64
+                          maximum: 9007199254740991
                           minimum: 0
                           type: integer
                         keepAliveTimeout:
                           description: Time after which an idle connection is closed,
                             in seconds.
                           format: int64
+                          maximum: 9007199254740991
                           minimum: 0
                           type: integer
                         matchSNItoHost:
@@ -6704,12 +6712,14 @@ spec:
                           description: Interval between TCP keep-alive packets, in
                             seconds.
                           format: int64
+                          maximum: 9007199254740991
                           minimum: 0
                           type: integer
                         tlsTimeout:
                           description: Timeout for the TLS handshake with the service,
                             in seconds.
                           format: int64
+                          maximum: 9007199254740991
                           minimum: 0
                           type: integer
                       type: object

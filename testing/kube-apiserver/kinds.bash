@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 58d5c0bcdb96025ffc35c3bd6b493f4d0f82422b48cba1d2938e8c5e822892d0) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 ea58bc918a58b1d1c380808c23f130d650fac15a075b05357175a224a084092e) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones

@@ -14,7 +14,9 @@ const TEXT_MAX: u64 = 20_000;
 
 /// All sequences, one for each field that has a schema.
 pub(crate) fn sequences(root: &Path) -> anyhow::Result<Vec<Sequence>> {
-    let (mut all, samples) = (Vec::new(), pair::manifests(&root.join("deploy/samples"))?);
+    let (mut all, mut samples) = (Vec::new(), pair::manifests(&root.join("deploy/samples"))?);
+    // The kinds that need a paid plan have no sample.
+    samples.extend(pair::manifests(&root.join("scenarios/faults"))?);
     for definition in pair::definitions(root)? {
         let names = &definition["spec"]["names"];
         let plural = names["plural"].as_str().unwrap_or_default();

@@ -183,6 +183,7 @@ pub(crate) fn manifests(home: &Path) -> anyhow::Result<Vec<Value>> {
     for entry in std::fs::read_dir(home).with_context(|| format!("could not list {}", home.display()))? {
         paths.push(entry?.path());
     }
+    paths.retain(|path| path.extension().is_some_and(|it| it == "yaml"));
     paths.sort();
     let mut all = Vec::new();
     for path in paths {

@@ -357,7 +357,10 @@ spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
                 tokio::time::sleep(POLL_INTERVAL).await;
                 watch.poll(&world);
             }
-            assert!(kinds::KINDS.iter().all(|kind| watch.rows.iter().any(|row| row.kind == kind.name)));
+            let kinds = kinds::KINDS.iter().map(|kind| kind.name);
+            let absent: Vec<_> =
+                kinds.filter(|kind| watch.rows.iter().all(|row| row.kind != *kind)).collect();
+            assert_eq!(absent, ["CustomErrorRule", "LogFieldsRule"], "only these need a paid plan");
             verdict(&watch.rows).unwrap();
             let secret = "replace-with-a-random-key";
             assert!(world.cloudflare.objects().iter().any(|it| it.json.to_string().contains(secret)));

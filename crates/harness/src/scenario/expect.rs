@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use sandbox::cloudflare::Cloudflare;
-use serde_json::Value;
+use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::environment::{Environment, resources};
@@ -160,7 +160,10 @@ fn counted(found: &[Value], count: Option<usize>, fields: &BTreeMap<String, Valu
     let fits = |object: &Value| {
         fields.iter().all(|(name, wanted)| {
             let pointer = format!("/{}", name.replace('.', "/"));
-            equal(object.pointer(&pointer), Some(wanted)).is_ok()
+            let found = object.pointer(&pointer);
+            // A CNAME without settings reports this, and `settings="{}"` expects such a record.
+            let is_unset = found == Some(&json!({ "flatten_cname": false }));
+            equal(found, Some(wanted)).is_ok() || is_unset && *wanted == json!({})
         })
     };
     if right_count && found.iter().all(fits) {

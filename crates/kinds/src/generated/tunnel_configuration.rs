@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel_configuration.toml (sha256 a3eb3f4313c709f7d1cfe2864fa245f2d652bf193087939755aaa281d07ebb3c) by kindgen, do not edit.
+// Generated from kinds/tunnel_configuration.toml (sha256 db7506b7c4fd78faf3bebeb8a3c91e4b94b65bdf7646c30fe0554c5a5361676e) by kindgen, do not edit.
 //! The metadata of TunnelConfiguration.
 
 use crate::Reason;

@@ -76,6 +76,16 @@ fn a_tree_from_nothing_is_made_as_it_was_planned() {
     });
 }
 
+#[test]
+fn a_bucket_that_was_not_planned_is_no_race() {
+    in_world(Options::default(), async |world| {
+        let bucket = include_str!("../../../../../deploy/samples/r2_bucket.yaml");
+        let planned = ask(world, Ask::apply(bucket)).await.unwrap();
+        apply(world, &bucket.replace("media", "other"));
+        assert!(!agree(world, planned).await.unwrap_err().has_race);
+    });
+}
+
 /// Two classes and their Tunnels in a namespace of their own, and an Ingress of each.
 pub(super) const TUNNELS: &str = concat!(
     "{apiVersion: v1, kind: Namespace, metadata: {name: edge}}\n---\n",
@@ -200,7 +210,7 @@ struct Mismatch {
     text: String,
     /// The resources whose manifest or write was rejected, which may explain it.
     rejected: BTreeSet<ResourceName>,
-    /// Whether the run depends on which resource comes first, as when two create the same zone.
+    /// Whether the run depends on which resource comes first, as when two create the same zone or bucket.
     has_race: bool,
 }
 
@@ -284,7 +294,9 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
     compare_writes(world, &planned, &sent).await.map_err(|text| Mismatch {
         text,
         rejected,
-        has_race: rejections.iter().any(|line| line.path.ends_with("/zones")),
+        has_race: rejections
+            .iter()
+            .any(|line| line.path.ends_with("/zones") || line.path.ends_with("/r2/buckets")),
     })
 }
 

@@ -241,10 +241,10 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
                   Deleting it destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one.
             - WorkerScript default/counter  a.yaml:94
                   will delete counter from Cloudflare
-                  Deleting it also deletes its routes, its custom domains and any secrets that were set outside kflare.
+                  Deleting it also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare.
             - WorkerScript default/hello  a.yaml:129
                   will delete hello from Cloudflare
-                  Deleting it also deletes its routes, its custom domains and any secrets that were set outside kflare.
+                  Deleting it also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare.
             - Zone default/example-com  a.yaml:145
                   will delete example.com from Cloudflare
                   Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.

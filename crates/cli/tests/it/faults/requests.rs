@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use harness::world::Side;
-use kinds::table::{Kind, Update};
+use kinds::table::{Kind, OwnMethod, Update};
 
 use crate::repository::scenarios;
 
@@ -59,7 +59,18 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
         Some(("DELETE", routes.item)),
     ];
     for call in kind.fields.iter().filter_map(|field| field.own_call) {
-        calls.extend([Some(("PUT", call.path)), call.read.map(|_| ("GET", call.path))]);
+        let method = match call.method {
+            OwnMethod::Put => "PUT",
+            OwnMethod::Post => "POST",
+            OwnMethod::Patch => "PATCH",
+        };
+        match call.entries {
+            Some(it) => {
+                calls.extend([("POST", it.collection), (method, it.item), ("DELETE", it.item)].map(Some))
+            }
+            None => calls.push(Some((method, call.path))),
+        }
+        calls.push(call.read.map(|_| ("GET", call.path)));
         calls.push(call.operation.map(|operation| ("GET", operation.path)));
     }
     let calls = calls.into_iter().flatten().map(|(method, route)| request(method, route));

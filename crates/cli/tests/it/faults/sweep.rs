@@ -16,12 +16,13 @@ use crate::repository::root;
 
 /// The scenarios in `scenarios/faults` that are swept, each with the routes to hit, with or without a method. An empty
 /// list means all. Together with the stock scenarios and those of `rule_plans`, they make every request that kflare makes.
-const SCENARIOS: [(&str, &[&str]); 11] = [
+const SCENARIOS: [(&str, &[&str]); 12] = [
     ("life.txt", &[]),
     ("tunnel.txt", &TUNNELS),
     ("tunnel_configuration.txt", &CONFIGURATIONS),
     ("ingress.txt", &INGRESSES),
     ("workers.txt", &[]),
+    ("triggers.txt", &TRIGGERS),
     ("tunnel_taken.txt", &["PATCH /apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}"]),
     ("account_token.txt", &["/accounts/{account_id}/tokens/verify"]),
     // Nothing older can be shown to who reads but once.
@@ -29,6 +30,11 @@ const SCENARIOS: [(&str, &[&str]); 11] = [
     ("listed_again.txt", &LISTS),
     ("two_replicas.txt", &LEASES),
     ("not_served.txt", &UNSERVED),
+];
+const TRIGGERS: [&str; 3] = [
+    "/accounts/{account_id}/queues/{queue_id}/consumers",
+    "/accounts/{account_id}/queues/{queue_id}/consumers/{consumer_id}",
+    "/accounts/{account_id}/workers/scripts/{script_name}/subdomain",
 ];
 const TUNNELS: [&str; 8] = [
     "/accounts/{account_id}/cfd_tunnel",
