@@ -301,6 +301,15 @@ reasons! {
     /// Event on an Ingress: plain HTTP is sent to port 443 or to a port named `https`. If the port expects TLS, set the
     /// `backend-protocol` annotation to `https`.
     PlainHTTP => None,
+    /// Event on a GatewayClass, Gateway or HTTPRoute: kflare does not accept it, or one of its listeners or parents. The
+    /// message and its `Accepted` condition name the field to correct.
+    NotAccepted => None,
+    /// Event on an HTTPRoute: it is served without its `timeouts`, `retry` or `sessionPersistence`, which cloudflared
+    /// does not support. If you need them, publish another controller's Gateway.
+    FieldIgnored => None,
+    /// Event on a published Gateway: an unpublished Gateway with the same address has a route for a published host, so
+    /// that route may be public too. Use another host, or give that Gateway its own proxy.
+    SharedAddress => None,
     /// Event on an Ingress: kflare cannot create the DNS record for a host, usually because a record that it does not
     /// manage already exists. Use another host. If the record is no longer needed, annotate the Ingress with
     /// `kflare.dev/adoption-policy: adopt` to replace it for good.

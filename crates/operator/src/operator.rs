@@ -11,6 +11,7 @@ use kinds::Kind;
 use kinds::names::ingress::OLD_LEASE;
 use kube::Client;
 use plan::model::settings::Settings;
+use plan::routing::source::Role;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -39,9 +40,9 @@ use crate::state::Shared;
 use crate::telemetry::metrics::Metrics;
 use crate::timings::Timings;
 use crate::timings::deadline::Parked;
-use crate::watch::informer;
 use crate::watch::scope::Scope;
 use crate::watch::timeout::bounded;
+use crate::watch::{gateways, informer};
 
 /// The reporting instance of Events when leader election is disabled.
 const INSTANCE: &str = "kflare";
@@ -272,8 +273,8 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     let mut index = config.ingress.clone().map(Index::new);
     if let Some(index) = &mut index {
         index.deletion_guards = !config.settings.skips_deletion_guards;
-        index.scope.namespaces.clone_from(&config.scope.namespaces);
-        index.scope.has_selector = !config.scope.selector.is_null();
+        index.topology.scope.namespaces.clone_from(&config.scope.namespaces);
+        index.topology.scope.has_selector = !config.scope.selector.is_null();
     }
     let shared = Shared::new(cache, queue, index, metrics);
     shared.lock().budgets = Arc::clone(&config.budgets);
@@ -291,8 +292,11 @@ fn initial_metrics(config: &Config) -> Arc<Metrics> {
         metrics.concurrency(kind.name, config.concurrency.min(config.concurrency_per_kind));
         metrics.expect_drift(kind.name);
     }
-    if config.ingress.is_some() {
-        plan::routing::source::SOURCES.iter().for_each(|source| metrics.expect_drift(source.owner.kind));
+    if let Some(routing) = &config.ingress {
+        let owners = Watched::all().filter(|of| matches!(of.role, Role::Owner | Role::Parent));
+        owners
+            .filter(|of| !of.is_optional || routing.sources.gateway_controller.is_some())
+            .for_each(|of| metrics.expect_drift(of.kind));
     }
     Arc::new(metrics)
 }
@@ -316,7 +320,10 @@ fn watch_all(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut J
 fn watch_ingress_side(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut JoinSet<()>) {
     let Some(ingress) = &config.ingress else { return };
     let (timings, seed) = (&config.timings, config.seed);
-    for of in Watched::all() {
+    if ingress.sources.gateway_controller.is_some() {
+        tasks.spawn(gateways::watch(kube.clone(), config.clone(), Arc::clone(shared)));
+    }
+    for of in Watched::all().filter(|of| !of.is_optional) {
         let shared = Arc::clone(shared);
         tasks.spawn(informer::watch_ingress_side(kube.clone(), of, shared, timings.clone(), seed));
     }

@@ -84,7 +84,7 @@ pub(crate) async fn check_ingresses(
     server: &str,
     config: &Config,
 ) -> Result<(), ClusterError> {
-    for of in Watched::all() {
+    for of in Watched::all().filter(|of| !of.is_optional) {
         let apis = scope::ingress_apis(client, of, &config.scope.namespaces);
         list_one(server, &watched_resource(of).plural, apis).await?;
     }

@@ -143,6 +143,7 @@ impl IngressArguments {
             sources: SourceSettings {
                 ingress_class: self.ingress_class.clone(),
                 controller_class: self.controller_class.clone(),
+                gateway_controller: Some(kinds::names::gateway::CONTROLLER.to_owned()),
             },
             flags,
             namespace: namespace.to_owned(),

@@ -17,7 +17,7 @@ use operator::watch::scope::{self, EVERYWHERE};
 use plan::predict::placeholder_id;
 use plan::routing::backend::SERVICE;
 use plan::routing::source::ingress::INGRESS_CLASS;
-use plan::routing::source::{Objects, Role, RouteSource, Selection, class_tunnels};
+use plan::routing::source::{Objects, Role, RouteSource, Selection, SourceSettings, Topology};
 use plan::{MemberId, OwnerKey};
 use serde_json::{Value, json};
 
@@ -57,7 +57,7 @@ impl Live {
         handle: &ProgressHandle,
     ) -> Result<Self, ClusterError> {
         let mut live = Self::default();
-        for of in Watched::all() {
+        for of in Watched::all().filter(|of| !of.is_optional) {
             let resource = watched_resource(of);
             let name = match resource.group.as_str() {
                 "" => resource.plural.clone(),
@@ -205,7 +205,7 @@ impl Overlaid {
         ingress: &RoutingConfig,
         objects: &[(&'static Kind, Resource)],
     ) -> BTreeSet<MemberId> {
-        let named = class_tunnels(&self.objects, &ingress.sources);
+        let named = Topology::of(ingress, &self.objects).tunnels();
         let is_to_come = |(kind, object): &&(&'static Kind, Resource)| {
             kind.name == PARAMETERS_KIND && named.contains(&object.key()) && kind.shown_id(object).is_none()
         };
@@ -215,7 +215,8 @@ impl Overlaid {
     /// The tunnel IDs in the status addresses of Ingresses that have kflare's finalizer and are not paused.
     pub(super) fn addressed(&self) -> BTreeSet<String> {
         let active = owners(&self.objects).filter(|(source, owner)| {
-            source.is_prepared(owner) && owner.annotation(kinds::names::PAUSED) != Some("true")
+            source.is_prepared(owner, &SourceSettings::default())
+                && owner.annotation(kinds::names::PAUSED) != Some("true")
         });
         active.filter_map(|(source, owner)| addressed_tunnel(source, owner)).map(str::to_owned).collect()
     }
@@ -224,7 +225,7 @@ impl Overlaid {
     pub(super) fn traffic(&self, extent: Extent) -> IngressObjects {
         let named = self.named.keys().map(|owner| (owner.kind, owner.key()));
         let replaced = resources(named.filter_map(|name| self.live.get_key_value(&name)));
-        IngressObjects { objects: Some(self.objects.clone()), replaced, extent }
+        IngressObjects { objects: Some(self.objects.clone()), replaced, extent, hides_gateways: false }
     }
 
     /// The objects without the manifests applied, as input for a dry run that only needs to know which tunnels
@@ -242,7 +243,7 @@ impl Overlaid {
             if keeps_records {
                 object.metadata.annotations.insert(DELETION_POLICY.to_owned(), "retain".to_owned());
             }
-            source.is_prepared(object)
+            source.is_prepared(object, &SourceSettings::default())
         });
         self
     }
@@ -250,13 +251,14 @@ impl Overlaid {
     /// Drops the Ingresses that another operator may serve: those whose class refers to a Tunnel, and those of another
     /// class that have a tunnel's address.
     pub(super) fn of_default_tunnel(mut self, config: &RoutingConfig) -> Self {
+        let topology = Topology::of(config, &self.objects);
         let others = owners(&self.objects).filter(|(source, owner)| {
-            match (source.select)(owner, &self.objects, &config.sources) {
-                Selection::Tunnel(_) | Selection::NoTunnel(_) => true,
+            (source.select)(owner, &topology).iter().any(|one| match one.selection {
+                Selection::Tunnel(_) | Selection::NoTunnel(_) | Selection::Pending => true,
                 Selection::Foreign => addressed_tunnel(source, owner).is_some(),
                 // No operator serves an Ingress whose class was deleted.
                 Selection::ClassMissing | Selection::DefaultTunnel | Selection::Unknown(_) => false,
-            }
+            })
         });
         let others: BTreeSet<_> = others.map(|(source, owner)| (source.owner.kind, owner.key())).collect();
         self.objects.retain(|name, _| !others.contains(name));
@@ -265,9 +267,12 @@ impl Overlaid {
 
     /// A note that names the Ingresses of the default tunnel, if the plan was given none and so leaves them out.
     pub(super) fn omitted(&self, config: &RoutingConfig) -> Option<String> {
+        let topology = Topology::of(config, &self.objects);
         let omitted = owners(&self.objects).filter(|(source, owner)| {
             config.flags.is_none()
-                && (source.select)(owner, &self.objects, &config.sources) == Selection::DefaultTunnel
+                && (source.select)(owner, &topology)
+                    .iter()
+                    .any(|one| one.selection == Selection::DefaultTunnel)
         });
         let names: Vec<String> = omitted.map(|(_, owner)| owner.key().to_string()).collect();
         (!names.is_empty()).then(|| format!(

@@ -80,6 +80,7 @@ fn ingress(template: &str, options: &Options) -> RoutingConfig {
         sources: SourceSettings {
             ingress_class: "cloudflare-tunnel".to_owned(),
             controller_class: names::CONTROLLER.to_owned(),
+            gateway_controller: None,
         },
         flags: access.map(|access| DefaultTunnel { name: TUNNEL.to_owned(), access }),
         namespace: SECRET_NAMESPACE.to_owned(),

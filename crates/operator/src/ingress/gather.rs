@@ -39,14 +39,16 @@ impl ReconcileContext<'_> {
             Query::Cloudflare(endpoint, read) => {
                 Answer::Cloudflare(endpoint.clone(), self.cloudflare(&endpoint, &read).await)
             }
-            Query::Cluster(query) => match (self.cluster(query).await, self.context.effects.overlay()) {
-                // The user of a preview may lack access to objects such as the operator's Lease.
-                (Err(error), Some(overlay)) => {
-                    overlay.predicted(|predicted| predicted.unread.insert(error.message));
-                    Answer::Cluster(query, Ok(Value::Null))
+            Query::Cluster(query) => {
+                match (self.cluster(query.clone()).await, self.context.effects.overlay()) {
+                    // The user of a preview may lack access to objects such as the operator's Lease.
+                    (Err(error), Some(overlay)) => {
+                        overlay.predicted(|predicted| predicted.unread.insert(error.message));
+                        Answer::Cluster(query, Ok(Value::Null))
+                    }
+                    (value, _) => Answer::Cluster(query, value),
                 }
-                (value, _) => Answer::Cluster(query, value),
-            },
+            }
         }
     }
 
@@ -138,6 +140,16 @@ impl ReconcileContext<'_> {
                     None => inline_token(&deployments(self).await?).and_then(tunnel_of_token),
                 })
             }
+            ClusterQuery::HasCertificate(key) => {
+                let allowed = self.context.shared.lock().cache.secret_namespaces().clone();
+                if !allowed.is_empty() && !allowed.contains(&key.namespace) {
+                    return Ok(Value::Null);
+                }
+                let api: Api<Secret> = Api::namespaced(client, &key.namespace);
+                let read = unless_unavailable(api.get_opt(&key.name));
+                let secret = with_kubernetes_timeout(self, &format!("read Secret {key}"), read).await?;
+                json!(secret.map(|secret| secret.as_ref().is_some_and(has_certificate)))
+            }
             ClusterQuery::ManagedFields => {
                 let Some(source) = RouteSource::of_member(&self.member) else { return Ok(Value::Null) };
                 let (Key { namespace, name }, of) = (&self.member.key, watched_resource(source.owner));
@@ -153,6 +165,9 @@ impl ReconcileContext<'_> {
     /// change counter was `at`.
     pub(super) async fn is_cache_current(&self, at: u64) -> Result<bool, ReconcileError> {
         for of in Watched::all().filter(|of| of.role != Role::Backend) {
+            if of.is_optional && !self.is_listable(of).await? {
+                continue;
+            }
             let listed = self.versions(of).await?;
             let state = self.context.shared.lock();
             if !state
@@ -164,6 +179,20 @@ impl ReconcileContext<'_> {
             }
         }
         Ok(true)
+    }
+
+    /// Whether a kind is watched, and neither its CRD nor the right to list it has been removed since.
+    async fn is_listable(&self, of: Watched) -> Result<bool, ReconcileError> {
+        let api = {
+            let state = self.context.shared.lock();
+            let is_watched = state.ingress.as_ref().is_some_and(|index| index.watches(of));
+            ingress_apis(&self.context.sender.kubernetes, of, &state.cache.scope.namespaces)
+                .pop()
+                .filter(|_| is_watched)
+        };
+        let (Some(api), one) = (api, ListParams::default().limit(1)) else { return Ok(false) };
+        let list = unless_unavailable(api.list_metadata(&one));
+        Ok(with_kubernetes_timeout(self, &format!("list {}", of.plural), list).await?.is_some())
     }
 
     async fn versions(&self, of: Watched) -> Result<BTreeMap<Key, String>, ReconcileError> {
@@ -196,6 +225,22 @@ impl ReconcileContext<'_> {
             params = params.continue_token(&next);
         }
     }
+}
+
+/// Returns `None` if a read is forbidden or its kind is not served.
+async fn unless_unavailable<T>(read: impl Future<Output = kube::Result<T>>) -> kube::Result<Option<T>> {
+    match read.await {
+        Err(kube::Error::Api(status)) if [403, 404].contains(&status.code) => Ok(None),
+        result => result.map(Some),
+    }
+}
+
+/// The certificate is never used, so only its form is checked.
+fn has_certificate(secret: &Secret) -> bool {
+    [("tls.crt", "-----BEGIN CERTIFICATE-----"), ("tls.key", "PRIVATE KEY-----")].iter().all(|(key, mark)| {
+        let value = secret.data.as_ref().and_then(|data| data.get(*key));
+        value.is_some_and(|value| String::from_utf8_lossy(&value.0).contains(mark))
+    })
 }
 
 /// The tunnel ID in a connector's token, which is base64-encoded JSON.

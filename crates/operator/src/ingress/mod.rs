@@ -49,7 +49,9 @@ async fn rounds(
     of: Projection,
     detached: &mut Option<MemberId>,
 ) -> Option<NextCheck> {
-    let Some(mut reconcile) = work.plan(|cx| Reconcile::begin(of, &work.member.key, work.class, cx))? else {
+    let time = (work.context.clock)();
+    let Some(mut reconcile) = work.plan(|cx| Reconcile::begin(of, &work.member.key, work.class, time, cx))?
+    else {
         let done = connector::run(work).await.inspect_err(|error| work.warn(&error.message));
         return Some(done.unwrap_or_else(|error| error.again));
     };

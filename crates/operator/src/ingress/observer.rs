@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use kinds::Resource;
 use kube::Client;
+use plan::routing::index::GatewayApi;
 use plan::routing::observation;
 use plan::{Event, Lookup, OwnerKey, Request};
 use tokio::sync::watch;
@@ -82,11 +83,13 @@ impl Observer {
             writes,
             "compared the observed Ingresses; `kflare plan --all` lists the writes"
         );
+        let sources = self.config.ingress.as_ref().map(|routing| routing.sources.clone()).unwrap_or_default();
         let mut current = BTreeMap::new();
         for (key, events) in observation::events(
             &result.routes.unwrap_or_default(),
             &observed,
             self.config.settings.observes_only,
+            &sources,
         ) {
             let Some((owner, of)) = observed.get(&key).zip(Watched::of(key.kind)) else { continue };
             let before = published.get(&owner.metadata.uid).map_or(&[][..], Vec::as_slice);
@@ -111,8 +114,14 @@ fn version(state: &State) -> Option<(u64, Vec<String>)> {
 fn world(state: &State) -> (World, BTreeMap<OwnerKey, Resource>) {
     let cache = &state.cache;
     let (objects, observed) = state.ingress.as_ref().map(Index::as_managed).unwrap_or_default();
-    let traffic =
-        Some(IngressObjects { objects: Some(objects), extent: Extent::Hosts, replaced: BTreeMap::new() });
+    let hides_gateways =
+        state.ingress.as_ref().is_some_and(|index| index.gateway_api() == GatewayApi::Hidden);
+    let traffic = Some(IngressObjects {
+        objects: Some(objects),
+        extent: Extent::Hosts,
+        replaced: BTreeMap::new(),
+        hides_gateways,
+    });
     let mut world =
         World { traffic, complete: true, namespaces: cache.namespaces().clone(), ..World::default() };
     for kind in cache.kinds() {

@@ -27,6 +27,7 @@ fn config(flags: bool) -> RoutingConfig {
         sources: SourceSettings {
             ingress_class: "cloudflare-tunnel".to_owned(),
             controller_class: CONTROLLER.to_owned(),
+            gateway_controller: None,
         },
         flags: flags.then(|| DefaultTunnel { name: "edge".to_owned(), access }),
         namespace: "kflare-system".to_owned(),

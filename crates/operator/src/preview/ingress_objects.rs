@@ -19,6 +19,8 @@ pub struct IngressObjects {
     pub replaced: Objects,
     /// How much of the Ingress configuration to preview.
     pub extent: Extent,
+    /// Whether Gateways may be served although they could not be read.
+    pub hides_gateways: bool,
 }
 
 /// Selects how much of the Ingress configuration a preview reconciles.
@@ -43,8 +45,12 @@ impl IngressObjects {
         state.update_ingress_index(|known, wakes| {
             known.deletion_guards = guards;
             namespaces.iter().for_each(|(name, labels)| known.take_namespace(name, Some(labels), wakes));
+            known.namespaces_listed(wakes);
+            if self.hides_gateways {
+                known.gateways_are_unreadable(true, wakes);
+            }
         });
-        for of in Watched::all() {
+        for of in Watched::all().filter(|of| !(of.is_optional && self.hides_gateways)) {
             let of_kind =
                 || objects.iter().filter(|((kind, _), _)| *kind == of.kind).map(|(_, object)| object);
             let held: BTreeSet<Key> = of_kind().map(Resource::key).collect();

@@ -214,6 +214,15 @@ impl Sender {
             Target::Kind(name) => {
                 let kind = kinds::kind(name).ok_or(WriteError::NotSent(TransportFailure::Malformed))?;
                 let api = object::api(&self.kubernetes, kind, &patch.key);
+                if patch.verb == Verb::Create {
+                    let request = kube::core::Request::new(api.resource_url())
+                        .create(&post_params(), whole.to_string().into_bytes());
+                    let request = request.map_err(|_| WriteError::NotSent(TransportFailure::Malformed))?;
+                    return self
+                        .written(self.kubernetes.request::<Object>(request))
+                        .await
+                        .map(Resource::from);
+                }
                 self.written(api.patch(&patch.key.name, &params, &body)).await.map(Resource::from)
             }
             Target::Secret => self.changed_metadata::<v1::Secret>(patch, &whole).await,
@@ -229,7 +238,10 @@ impl Sender {
     async fn changed_owner(&self, patch: &Patch, part: Option<&str>) -> Result<Resource, WriteError> {
         let of = Watched::of(patch.target.name()).ok_or(WriteError::NotSent(TransportFailure::Malformed))?;
         let (of, name) = (watched_resource(of), &patch.key.name);
-        let api: Api<Object> = Api::namespaced_with(self.kubernetes.clone(), &patch.key.namespace, &of);
+        let api: Api<Object> = match patch.key.namespace.as_str() {
+            "" => Api::all_with(self.kubernetes.clone(), &of),
+            namespace => Api::namespaced_with(self.kubernetes.clone(), namespace, &of),
+        };
         let (params, body) = (params(), KubePatch::Merge(&patch.body));
         let patched = async {
             let patched = match part {

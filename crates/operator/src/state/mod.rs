@@ -204,6 +204,7 @@ impl State {
 
     /// Records a Secret's resourceVersion, or its deletion, and enqueues its users if it changed.
     pub fn apply_secret(&mut self, key: &Key, version: Option<&str>) {
+        self.update_ingress_index(|index, wakes| index.secret_changed(key, wakes));
         if self.cache.secret(key, version) {
             self.secret_changed(key);
         }
@@ -246,6 +247,7 @@ impl State {
         for name in self.cache.namespaces_listed(held) {
             self.namespace_changed(&name);
         }
+        self.update_ingress_index(|index, wakes| index.namespaces_listed(wakes));
         // Which tunnels may be used depends on namespace labels, so it is unknown until this point.
         self.survey();
     }

@@ -1,5 +1,6 @@
 //! Watches Kubernetes objects and feeds their changes into the caches.
 
+pub mod gateways;
 pub mod informer;
 pub mod missing_crd;
 pub mod scope;

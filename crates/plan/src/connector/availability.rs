@@ -25,10 +25,17 @@ pub enum Pods {
 /// How long one connector has had no available Pod. Times are measured from any fixed start.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Availability {
+    is_read: bool,
     down_since: Option<Duration>,
 }
 
 impl Availability {
+    /// Whether the connector had an available Pod when it was last read. `None` if it has never been read.
+    #[must_use]
+    pub fn is_available(&self) -> Option<bool> {
+        self.is_read.then_some(self.down_since.is_none())
+    }
+
     /// Records the connector's state at `now`, and returns the text of the Warning if one is due.
     ///
     /// `blocked` is the reason why kflare could not write the connector, if there is one.
@@ -44,6 +51,7 @@ impl Availability {
         let is_connector =
             |one: &&Value| name_of(one) == Some(&key.name) || location.is_default_connector(one);
         let deployments: Vec<&Value> = live.deployments.found()?.iter().filter(is_connector).collect();
+        self.is_read = true;
         let count = if pods == Pods::Run { "availableReplicas" } else { "replicas" };
         if deployments.iter().any(|one| one["status"][count].as_u64().is_some_and(|count| count > 0)) {
             self.down_since = None;

@@ -50,12 +50,20 @@ pub enum Projection {
     HostZones,
     /// The cloudflared connector that runs in the cluster. Keyed by tunnel ID.
     Connector,
+    /// The annotation that records whether any Gateway is served. Keyed by the name of kflare's Lease.
+    GatewayMarker,
 }
 
 impl Projection {
     /// The projections that all sources share.
-    pub const SHARED: [Self; 5] =
-        [Self::TunnelRules, Self::HostRecords, Self::Tunnel, Self::HostZones, Self::Connector];
+    pub const SHARED: [Self; 6] = [
+        Self::TunnelRules,
+        Self::HostRecords,
+        Self::Tunnel,
+        Self::HostZones,
+        Self::Connector,
+        Self::GatewayMarker,
+    ];
 
     /// The name used in member IDs, metrics and logs.
     #[must_use]
@@ -67,6 +75,7 @@ impl Projection {
             Self::Tunnel => "IngressTunnel",
             Self::HostZones => "HostZones",
             Self::Connector => "Connector",
+            Self::GatewayMarker => "GatewayMarker",
         }
     }
 
@@ -76,7 +85,7 @@ impl Projection {
         match self {
             Self::TunnelRules => Some(routing::CONFIGURATION_KIND),
             Self::HostRecords => Some(routing::RECORD_KIND),
-            Self::Owner(_) | Self::Tunnel | Self::HostZones | Self::Connector => None,
+            Self::Owner(_) | Self::Tunnel | Self::HostZones | Self::Connector | Self::GatewayMarker => None,
         }
     }
 

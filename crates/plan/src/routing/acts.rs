@@ -9,7 +9,8 @@ use serde_json::{Map, Value, json};
 
 use super::dns::HostPlan;
 use super::dns::record::{RecordWrite, tunnel_target};
-use super::source::RouteSource;
+use super::index::Index;
+use super::source::{RouteSource, StatusForm};
 use crate::model::act::{Act, CredId, Part, Patch, Proof, Request, Target, Verb, Write};
 use crate::model::unit::MemberId;
 
@@ -140,13 +141,14 @@ fn part_of(write: &RecordWrite) -> (Write, Proof) {
 }
 
 /// Adds or removes kflare's finalizer on an owner. Returns `None` if no change is needed.
-pub(crate) fn finalizer(source: &RouteSource, owner: &Resource, wanted: bool) -> Option<Act> {
-    if source.is_prepared(owner) == wanted {
+pub(crate) fn finalizer(source: &RouteSource, owner: &Resource, wanted: bool, index: &Index) -> Option<Act> {
+    let own = (source.finalizer)(&index.config.sources);
+    if source.is_prepared(owner, &index.config.sources) == wanted {
         return None;
     }
     let mut finalizers = owner.metadata.finalizers.clone();
-    finalizers.retain(|name| name != source.finalizer);
-    finalizers.extend(wanted.then(|| source.finalizer.to_owned()));
+    finalizers.retain(|name| name != own);
+    finalizers.extend(wanted.then(|| own.to_owned()));
     let write = if wanted { Write::Prepare } else { Write::Release };
     let body = json!({ "metadata": { "finalizers": finalizers } });
     Some(patch(source, owner, Target::Owner(source.owner.kind), write, body))
@@ -154,8 +156,19 @@ pub(crate) fn finalizer(source: &RouteSource, owner: &Resource, wanted: bool) ->
 
 /// Shows in an owner's status whether the tunnel serves it. Returns `None` if no change is needed.
 pub(crate) fn address(source: &RouteSource, owner: &Resource, tunnel: &str, leads: bool) -> Option<Act> {
-    let body = json!({ "status": (source.status)(owner, &tunnel_target(tunnel), leads)? });
-    Some(patch(source, owner, Target::OwnerStatus(source.owner.kind), Write::Claim, body))
+    let StatusForm::Address(with_address) = source.status else { return None };
+    Some(status(source, owner, &with_address(owner, &tunnel_target(tunnel), leads)?))
+}
+
+/// Writes these fields of an owner's status.
+pub(crate) fn status(source: &RouteSource, owner: &Resource, fields: &Value) -> Act {
+    patch(source, owner, Target::OwnerStatus(source.owner.kind), Write::Claim, json!({ "status": fields }))
+}
+
+/// Creates the Tunnel resource of a Gateway, which has the same namespace and name.
+pub(crate) fn create_tunnel(gateway: &MemberId, manifest: Value) -> Act {
+    let patch = Patch::merge(Target::Kind(names::PARAMETERS_KIND), gateway.key.clone(), manifest);
+    kubernetes(gateway, Write::Prepare, Patch { verb: Verb::Create, ..patch })
 }
 
 /// Annotates a Tunnel resource with the ID of the Cloudflare tunnel whose whole configuration kflare manages for
@@ -168,10 +181,15 @@ pub fn taken(member: &MemberId, object: &Resource, tunnel: Option<&str>) -> Act 
     kubernetes(member, write, Patch::merge(Target::Kind(names::PARAMETERS_KIND), object.key(), body))
 }
 
-/// Sets the same annotation for the default tunnel on kflare's Lease, which is created unless it `exists`.
+/// Sets or removes an annotation on kflare's Lease, which is created unless it `exists`.
 #[must_use]
-pub fn taken_on_lease(member: &MemberId, lease: Key, exists: bool, tunnel: Option<&str>) -> Act {
-    let body = json!({ "metadata": { "name": lease.name, "annotations": { TUNNEL_TAKEN: tunnel } } });
+pub fn annotate_lease(
+    member: &MemberId,
+    lease: Key,
+    exists: bool,
+    (key, value): (&str, Option<&str>),
+) -> Act {
+    let body = json!({ "metadata": { "name": lease.name, "annotations": { key: value } } });
     let verb = if exists { Verb::Patch } else { Verb::Create };
     kubernetes(member, Write::Claim, Patch { verb, ..Patch::merge(Target::Lease, lease, body) })
 }

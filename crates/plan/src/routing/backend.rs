@@ -13,6 +13,8 @@ use crate::model::snapshot::Lookup;
 
 /// The rule `service` for a path whose backend is unavailable.
 pub const UNAVAILABLE: &str = "http_status:503";
+/// The rule `service` for a path of a route that is dropped or has no backend, as Gateway API requires.
+pub const FAILED: &str = "http_status:500";
 
 /// Services by namespace and name. A key that is absent means "not looked up", which is different from
 /// [`Lookup::Missing`].
@@ -25,6 +27,7 @@ pub const SERVICE: Watched = Watched {
     api_version: "v1",
     scope: Scope::Namespaced,
     role: Role::Backend,
+    is_optional: false,
     prune,
 };
 
@@ -132,11 +135,20 @@ pub enum Unavailable {
     NoName(Key),
 }
 
+/// The host and port to connect to.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Origin {
+    pub(super) host: String,
+    pub(super) port: i64,
+    /// Whether the port probably expects TLS.
+    pub(super) looks_like_tls: bool,
+    pub(super) app_protocol: String,
+}
+
 /// The result of resolving a backend.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Resolved {
-    /// The host and port to connect to, and whether the port probably expects TLS.
-    Reached { host: String, port: i64, looks_like_tls: bool },
+    Reached(Origin),
     /// The path returns 503.
     Unavailable(Unavailable),
     /// The Service could not be read.
@@ -160,25 +172,33 @@ pub(super) fn resolve(key: Key, wanted: &BackendPort, services: &Services, clust
     match port(&key, service, wanted) {
         Err(why) => Resolved::Unavailable(why),
         Ok(_) if !is_dns_name(&host) => Resolved::Unavailable(Unavailable::NoName(key)),
-        Ok((port, is_https)) => Resolved::Reached { host, port, looks_like_tls: port == 443 || is_https },
+        Ok((port, listed)) => {
+            let app_protocol = listed.and_then(|one| one.app_protocol.clone()).unwrap_or_default();
+            let looks_like_tls =
+                port == 443 || app_protocol == "https" || listed.is_some_and(|one| one.name == "https");
+            Resolved::Reached(Origin { host, port, looks_like_tls, app_protocol })
+        }
     }
 }
 
-/// Resolves the TCP port to connect to, and whether it is declared as HTTPS. An ExternalName Service accepts any port number, even one
-/// that it does not list.
-fn port(key: &Key, service: &ServiceSpec, wanted: &BackendPort) -> Result<(i64, bool), Unavailable> {
+/// Resolves the TCP port to connect to, and its entry in the Service. An ExternalName Service accepts any port number,
+/// even one that it does not list.
+fn port<'s>(
+    key: &Key,
+    service: &'s ServiceSpec,
+    wanted: &BackendPort,
+) -> Result<(i64, Option<&'s ServicePort>), Unavailable> {
     let is_named = !wanted.name.is_empty();
     let is_wanted =
         |port: &&ServicePort| if is_named { port.name == wanted.name } else { port.port == wanted.number };
-    let is_https = |port: &ServicePort| port.name == "https" || port.app_protocol.as_deref() == Some("https");
     let is_tcp = |port: &ServicePort| port.protocol.as_deref().is_none_or(|protocol| protocol == "TCP");
     let ports = service.ports.iter().filter(|port| is_port(port.port));
     match ports.filter(is_wanted).min_by_key(|port| !is_tcp(port)) {
         Some(port) if !is_tcp(port) => Err(Unavailable::NotTcp { service: key.clone(), port: port.port }),
-        Some(port) if service.cluster_ip == "None" => Ok((target_port(key, port)?, is_https(port))),
-        Some(port) => Ok((port.port, is_https(port))),
+        Some(port) if service.cluster_ip == "None" => Ok((target_port(key, port)?, Some(port))),
+        Some(port) => Ok((port.port, Some(port))),
         None if is_named => Err(Unavailable::NoPortNamed { service: key.clone(), port: wanted.name.clone() }),
-        None if service.external_name().is_some() && is_port(wanted.number) => Ok((wanted.number, false)),
+        None if service.external_name().is_some() && is_port(wanted.number) => Ok((wanted.number, None)),
         None => Err(Unavailable::NoPort { service: key.clone(), port: wanted.number }),
     }
 }

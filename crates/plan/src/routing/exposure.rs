@@ -8,11 +8,11 @@ use std::fmt;
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use kinds::names;
+use kinds::{Key, Reason, names};
 
-use super::backend::{Services, Unavailable};
+use super::backend::{Origin, Services, Unavailable};
 use super::dns::record::tunnel_target;
-use super::notice::Notice;
+use super::notice::{Notice, Severity};
 use super::options::{Options, OriginSettings};
 use super::path::{Compiles, Path};
 use super::tunnel::attribution::KnownRules;
@@ -89,6 +89,50 @@ pub struct Exposure {
     pub(super) is_default: bool,
     /// The different expressions that earlier controllers wrote for this path.
     pub(super) former: Vec<String>,
+    pub(super) precedence: Precedence,
+    /// Whether it stands for a rule that cloudflared cannot serve, and whose requests must reach no other.
+    pub(super) is_dropped: bool,
+}
+
+impl Exposure {
+    pub(super) fn new(host: Option<String>, path: Path, service: String, origin: OriginSettings) -> Self {
+        let (expression, former, precedence) = (path.expression(), Vec::new(), Precedence::Normal);
+        Self {
+            host,
+            path,
+            expression,
+            service,
+            origin,
+            is_default: false,
+            former,
+            precedence,
+            is_dropped: false,
+        }
+    }
+}
+
+/// Decides between rules with the same host and path, before their age does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Precedence {
+    /// It denies some of the path's requests. cloudflared cannot tell them from the others, so it denies all.
+    Closing,
+    /// It is on an HTTPS listener, and so wins over one that is only on an HTTP listener.
+    Https,
+    Normal,
+    Http,
+    /// It only diverts some of the path's requests, as a canary does, so any other rule wins.
+    Yielding,
+}
+
+/// Where the live rules of a held owner can lead, besides its [`ExternalTargets`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Reach {
+    /// The Services of its namespace.
+    Namespace,
+    /// Also these Services. An empty name stands for all of a namespace.
+    Granted(Vec<Key>),
+    /// One address, which may have changed.
+    Address,
 }
 
 /// The origin for requests that match no other rule.
@@ -107,6 +151,8 @@ pub enum PathOutcome {
     Leads(String),
     /// The path returns 503.
     Unavailable(Unavailable),
+    /// The path returns 500.
+    Failed(String),
     /// The path is invalid and reaches no backend.
     Refused(String),
     /// The Service lookup failed, so the existing rule is kept.
@@ -159,6 +205,13 @@ pub struct Exposed {
     pub(super) skipped_hosts: BTreeSet<String>,
     /// The hosts that it names but may not use.
     pub(super) denied_hosts: BTreeSet<String>,
+    /// The hosts that it may have had until it was detached. They are removed without delay or handover.
+    pub(super) withdrawn_hosts: BTreeSet<String>,
+    /// The hosts of other listeners, whose requests must not reach its wildcards.
+    pub(super) isolated_hosts: BTreeSet<String>,
+    /// The hosts whose existing DNS records it may replace, even without an adoption policy.
+    pub(super) adopted_hosts: BTreeSet<String>,
+    pub(super) reach: Reach,
     /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
     /// no host.
     pub(super) catch_all: Option<DefaultBackend>,
@@ -186,11 +239,51 @@ impl Exposed {
             exposures: Vec::new(),
             skipped_hosts: BTreeSet::new(),
             denied_hosts: BTreeSet::new(),
+            withdrawn_hosts: BTreeSet::new(),
+            isolated_hosts: BTreeSet::new(),
+            adopted_hosts: BTreeSet::new(),
+            reach: Reach::Namespace,
             catch_all: None,
             host_default: None,
             address: None,
             known_rules: None,
         }
+    }
+
+    /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the owner is served.
+    pub(super) fn notice(&mut self, severity: Severity, reason: Reason, text: impl fmt::Display) {
+        let notice = Notice::OfSource(severity, reason, text.to_string());
+        if self.standing == OwnerState::Served && !self.notices.contains(&notice) {
+            self.notices.push(notice);
+        }
+    }
+
+    /// Notes one of its origins, and returns the URL and settings for it. A scheme in `options` overrides `is_https`.
+    pub(super) fn connect(
+        &mut self,
+        to: &Origin,
+        is_https: bool,
+        options: &Options,
+    ) -> (String, OriginSettings) {
+        if let ExternalTargets::Names(names) = &mut self.outside {
+            names.insert(to.host.clone());
+        }
+        let all = options.origin.clone();
+        let (scheme, origin) = match options.scheme.as_str() {
+            "" if is_https => ("https", all),
+            "" => (
+                "http",
+                OriginSettings {
+                    origin_server_name: None,
+                    ca_pool: None,
+                    no_tls_verify: None,
+                    http2_origin: None,
+                    ..all
+                },
+            ),
+            scheme => (scheme, all),
+        };
+        (format!("{scheme}://{}:{}", to.host, to.port), origin)
     }
 
     /// Whether it was last served through the tunnel with this ID. This is read from its status, so it survives a
@@ -314,6 +407,7 @@ impl fmt::Display for PathOutcome {
         match self {
             Self::Leads(url) => write!(f, "-> {url}"),
             Self::Unavailable(why) => write!(f, "503: {why}"),
+            Self::Failed(why) => write!(f, "500: {why}"),
             Self::Refused(why) => write!(f, "skipped: {why}"),
             Self::Unknown(why) => write!(f, "unknown, existing rules are kept: {why}"),
         }

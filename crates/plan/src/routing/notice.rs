@@ -49,6 +49,16 @@ pub enum Notice {
         /// The Ingress whose rule is applied.
         winner: OwnerKey,
     },
+    /// A newer route takes precedence for the same host and path.
+    #[error("path {path:?} of host {host:?} is ignored because {} {winner} has it on an HTTPS listener, or in a dropped rule that must deny its requests", .winner.kind)]
+    PathOverruled {
+        /// The host of the rule.
+        host: String,
+        /// The path of the rule.
+        path: String,
+        /// The route whose rule is applied.
+        winner: OwnerKey,
+    },
     /// The Ingress declares the same host and path more than once.
     #[error("path {path:?} of host {host:?} appears more than once in this {kind}; only one entry is used")]
     DuplicatePath {
@@ -266,9 +276,10 @@ impl Notice {
             Self::Misplaced(_) => Reason::UnknownAnnotation,
             Self::TagsIgnored(_) => Reason::AnnotationNotEnforced,
             Self::LookupFailed(_) => Reason::LookupFailed,
-            Self::PathConflict { .. } | Self::DuplicatePath { .. } | Self::CanaryIgnored { .. } => {
-                Reason::PathConflict
-            }
+            Self::PathConflict { .. }
+            | Self::PathOverruled { .. }
+            | Self::DuplicatePath { .. }
+            | Self::CanaryIgnored { .. } => Reason::PathConflict,
             Self::DefaultConflict { .. } | Self::HostDefaultConflict { .. } => Reason::DefaultBackendConflict,
             Self::NoZone { .. } => Reason::ZoneNotFound,
             Self::DnsConflict { .. }

@@ -11,7 +11,8 @@ use serde_json::{Value, json};
 
 use super::index::Index;
 use super::preview::{LiveState, Routes, TunnelRoutes};
-use super::source::{Objects, RouteSource, Watched};
+use super::source::gateway::GATEWAY;
+use super::source::{Objects, Role, RouteSource, SourceSettings, Watched};
 use super::tunnel::rules::Source;
 use super::{Change, Exposed, Notice, Rule, change};
 use crate::limits::NOTE_BYTES_MAX;
@@ -47,11 +48,13 @@ impl Index {
     #[must_use]
     pub fn as_managed(&self) -> (Objects, BTreeMap<OwnerKey, Resource>) {
         let (mut objects, mut observed) = (Objects::new(), BTreeMap::new());
-        for of in Watched::all() {
+        let is_observed = |parent| self.row(GATEWAY.kind, parent).is_some_and(|row| row.is_observed);
+        for of in Watched::all().filter(|of| self.watches(*of)) {
             for (key, row) in self.rows(of) {
                 let mut object = row.object();
                 if let Some(from) = RouteSource::of(of.kind)
-                    && (self.config.observes_only || row.is_observed)
+                    && of.role != Role::Class
+                    && (self.config.observes_only || row.is_observed || row.parents.iter().any(is_observed))
                 {
                     observed.insert(from.key(key.clone()), object.clone());
                     object.metadata.annotations.remove(names::MANAGEMENT_POLICY);
@@ -70,6 +73,7 @@ pub fn events(
     routes: &Routes,
     observed: &BTreeMap<OwnerKey, Resource>,
     observes_only: bool,
+    settings: &SourceSettings,
 ) -> BTreeMap<OwnerKey, Vec<Event>> {
     let mut events: BTreeMap<OwnerKey, Vec<Event>> = BTreeMap::new();
     let mut add = |key: &OwnerKey, normal, reason, note: &str| {
@@ -79,7 +83,9 @@ pub fn events(
         }
     };
     let is_prepared = |key: &OwnerKey| {
-        RouteSource::of(key.kind).zip(observed.get(key)).is_some_and(|(from, owner)| from.is_prepared(owner))
+        RouteSource::of(key.kind)
+            .zip(observed.get(key))
+            .is_some_and(|(from, owner)| from.is_prepared(owner, settings))
     };
     for (key, notice) in routes.notices.iter().flat_map(|(key, all)| all.iter().map(move |one| (key, one))) {
         // The reconcile of an Ingress that has the finalizer reports its mistakes.

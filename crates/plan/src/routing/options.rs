@@ -53,7 +53,7 @@ impl OriginSettings {
 /// The options that an owner sets through annotations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// The URL scheme for all its origins, in lower case.
+    /// The URL scheme for all its origins, in lower case. Empty if each origin has its own.
     pub scheme: String,
     /// The settings for all its origins.
     pub origin: OriginSettings,

@@ -27,6 +27,8 @@ pub enum Matching {
     StartIgnoringCase,
     /// It matches anywhere in the path, as in STRRL's ingress controller.
     Anywhere,
+    /// It matches the whole path, as in Gateway API.
+    Whole,
 }
 
 /// A declared path. A prefix other than `/` is stored without its trailing slash, which does not affect matching.
@@ -86,8 +88,10 @@ impl Path {
     pub fn expression(&self) -> Option<String> {
         let text = self.text.as_str();
         match self.kind {
-            PathKind::Expression if text.is_empty() => None,
+            PathKind::Expression if text.is_empty() && self.matching != Matching::Whole => None,
             PathKind::Expression => Some(match self.matching {
+                // The path is decoded, so `.` must also match the line break that `%0A` becomes.
+                Matching::Whole => format!("^(?s:{text})$"),
                 _ if matches_all(Some(text)) => text.to_owned(),
                 Matching::Anywhere => text.to_owned(),
                 Matching::Start => anchored(text),
@@ -115,6 +119,9 @@ impl Path {
         let Some(expression) = expression else { return Self::new(PathKind::Expression, "") };
         if expression == "/" {
             return Self::new(PathKind::Prefix, "/");
+        }
+        if let Some(text) = expression.strip_prefix("^(?s:").and_then(|text| text.strip_suffix(")$")) {
+            return Self::regex(text, Matching::Whole);
         }
         let literal = expression.strip_prefix('^');
         if let Some(text) = literal.and_then(|text| text.strip_suffix("(/|$)")).and_then(plain) {

@@ -11,7 +11,7 @@ use super::dns::{HostOutcome, HostPlan};
 use super::index::last_sync::TunnelOwnership;
 use super::index::tunnels::{ManagedTunnel, TunnelSource};
 use super::index::view::RoutingView;
-use super::source::{OWNER, member_of};
+use super::source::{OWNER, OWNERS, member_of};
 use super::tunnel::handover::RetainedRules;
 use super::tunnel::rules::{NOT_FOUND, live_rules};
 use super::{Change, DefaultTunnelAccess, Exposed, Index, Notice, Rule, assemble, change, host_ownership};
@@ -189,7 +189,7 @@ impl Routes {
         let tunnel = self.tunnel_of(&host).ok_or_else(|| format!("no {OWNER} serves this host"))?;
         if tunnel.is_others {
             return Err(format!(
-                "the rules of tunnel {} are not managed by the {OWNER} controller and will not change",
+                "the rules of tunnel {} are not managed for {OWNERS} and will not change",
                 tunnel.tunnel.name
             ));
         }

@@ -105,6 +105,7 @@ fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
         sources: SourceSettings {
             ingress_class: "cloudflare-tunnel".to_owned(),
             controller_class: kinds::names::ingress::CONTROLLER.to_owned(),
+            gateway_controller: None,
         },
         flags: None,
         namespace: harness::world::SECRET_NAMESPACE.to_owned(),

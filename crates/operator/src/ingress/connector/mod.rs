@@ -118,7 +118,7 @@ async fn end(
     }
     let parts = ConnectorObjects::of_tunnel(work, key);
     for _ in 0..STEPS_MAX {
-        match remove(location, &parts.standing(None).await?, &CLASS.to_string()) {
+        match remove(location, &parts.standing(None).await?, CLASS) {
             Decision::Done => return Ok(NextCheck::Forget),
             Decision::Hold(hold) => return Err(ReconcileError::fault(hold.to_string())),
             Decision::Step(step) => parts.send(&step, None).await?,

@@ -220,7 +220,10 @@ async fn watch_one<K, S: Sink<K>>(
                     _ => false,
                 };
                 let missing_crd_after = proved.then_some(timings.missing_crd_after);
-                log_failure(name, failures, &error, missing_crd_after, unserved.proved);
+                let was_removed = failures > 1
+                    && is_not_found_error(&error)
+                    && Watched::of(name).is_some_and(|of| of.is_optional);
+                log_failure(name, failures, &error, missing_crd_after, unserved.proved || was_removed);
                 if is_not_found_error(&error) {
                     // Restart with a fresh list. A resumed watch would neither signal that the kind is served again nor
                     // return the objects that exist by then.

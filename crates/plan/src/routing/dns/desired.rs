@@ -71,13 +71,14 @@ pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<Stri
         };
         for host in hosts {
             desired_hosts.named_by.entry(host.clone()).or_default().push(exposed.owner.key.clone());
-            let desired_host = desired_host(exposed, tunnel);
+            let desired_host = desired_host(exposed, host, tunnel);
             if keeps_its_hosts(exposed, tunnel) {
                 winners.entry(host).or_insert((&exposed.owner.key, tunnel));
             } else if matches!(desired_host, DesiredHost::Serve { .. }) {
                 let (winner, through) = winners.entry(host).or_insert((&exposed.owner.key, tunnel));
                 desired_hosts.through.insert(host.clone(), (*through).clone());
-                if *through != tunnel {
+                // A route on several tunnels does not conflict with itself.
+                if *through != tunnel && **winner != exposed.owner.key {
                     let is_held = desired_hosts.hosts.get(host) == Some(&DesiredHost::Freeze);
                     let (kind, host, winner) = (exposed.owner.key.kind, host.clone(), (*winner).clone());
                     let notice = Notice::HostElsewhere { kind, host, winner, tunnel: through.name.clone() };
@@ -107,7 +108,7 @@ fn keeps_its_hosts(exposed: &Exposed, tunnel: &TunnelName) -> bool {
         && exposed.options.as_ref().is_none_or(|options| options.manages_dns)
 }
 
-fn desired_host(exposed: &Exposed, tunnel: &TunnelName) -> DesiredHost {
+fn desired_host(exposed: &Exposed, host: &str, tunnel: &TunnelName) -> DesiredHost {
     match &exposed.standing {
         OwnerState::Held(_) => DesiredHost::Freeze,
         OwnerState::Going if exposed.retains => DesiredHost::Retain,
@@ -115,7 +116,8 @@ fn desired_host(exposed: &Exposed, tunnel: &TunnelName) -> DesiredHost {
         OwnerState::Served => match &exposed.options {
             Some(desired_hosts) if desired_hosts.manages_dns => DesiredHost::Serve {
                 tunnel: tunnel.clone(),
-                adopter: desired_hosts.adopts.then(|| exposed.owner.key.clone()),
+                adopter: (desired_hosts.adopts || exposed.adopted_hosts.contains(host))
+                    .then(|| exposed.owner.key.clone()),
                 attributes: desired_hosts.attributes.clone(),
             },
             Some(_) if exposed.retains => DesiredHost::Retain,

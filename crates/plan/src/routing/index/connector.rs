@@ -8,7 +8,7 @@ use kinds::{Key, Resource};
 use super::tunnels::tunnel_id;
 use super::{Index, Moment, Resources, TunnelSource, Wakes};
 use crate::routing::Notice;
-use crate::routing::source::{Selection, class_selections};
+use crate::routing::source::Selection;
 use crate::{Lookup, MemberId};
 
 /// The token that cloudflared runs with. Its `Debug` output omits the value.
@@ -87,7 +87,7 @@ impl Index {
         let may_name = |one| matches!(one, Selection::Unknown(_)) || one == Selection::Tunnel(key.clone());
         let source = TunnelSource::Tunnel(key.clone());
         let is_going = cache.get(PARAMETERS_KIND, key).found().is_some_and(Resource::is_deleting);
-        if !class_selections(&self.classes(), None).any(may_name) {
+        if !self.topology.selections(true).any(may_name) {
             // The class may be recreated shortly. Keep the connector for as long as hosts may point to the tunnel.
             return !is_going && self.of(&source).is_some_and(|served| served.ours().is_some());
         }
@@ -102,6 +102,15 @@ impl Index {
         served.connector = notice;
         self.wake_every_owner(wakes);
         true
+    }
+
+    /// Stores whether a tunnel's connector has an available Pod, for the status of its Gateways.
+    pub fn set_connector_available(&mut self, id: &str, is_available: Option<bool>, wakes: &mut Wakes) {
+        let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
+        if let Some(served) = served.filter(|served| served.is_connector_available != is_available) {
+            served.is_connector_available = is_available;
+            self.wake_gateways(wakes);
+        }
     }
 
     /// The cached token of a managed tunnel.

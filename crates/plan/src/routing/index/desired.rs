@@ -40,6 +40,7 @@ impl Index {
                 self.wake_rules_of(source, wakes);
                 self.wake_retaining_tunnels(wakes);
                 self.wake_connector(source, wakes);
+                self.wake_gateways(wakes);
             }
             TunnelOwnership::Proven => self.wake_rules_of(source, wakes),
             _ => self.wake_owners([], wakes),

@@ -28,7 +28,7 @@ impl Index {
         Handover::new(
             &all,
             declared,
-            view.released.values().flatten().cloned().collect(),
+            view.released.values().flatten().chain(&view.withdrawn).cloned().collect(),
             self.has_arrived(account),
         )
     }

@@ -105,6 +105,13 @@ pub(crate) struct LastRulesSync {
     pub(crate) held: BTreeSet<OwnerKey>,
 }
 
+impl LastRulesSync {
+    /// Whether the tunnel may have a rule of this owner.
+    pub(crate) fn may_have(&self, owner: &OwnerKey) -> bool {
+        self.synced.as_ref().is_none_or(|rules| rules.iter().any(|rule| rule.owner() == Some(owner)))
+    }
+}
+
 /// The result of the last reconcile of a zone's DNS records.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LastRecordsSync {
@@ -248,12 +255,17 @@ pub(crate) struct Reported {
     pub(crate) address: Option<AddressWrites>,
     /// The change counter of the Ingress's last change, if its rules and records were in sync with that change.
     pub(crate) settled: Option<u64>,
+    /// When its conditions were last computed, and the change counter of its last change then.
+    pub(crate) assessed: Option<(Moment, u64)>,
+    /// Since when a write of its conditions has waited for its rules and records.
+    pub(crate) pending_since: Option<Moment>,
 }
 
-/// Consecutive writes of one tunnel's address to the status of an Ingress.
+/// Consecutive writes of the same status.
 #[derive(Clone, Debug)]
 pub(crate) struct AddressWrites {
-    pub(crate) tunnel: String,
+    /// The ID of the tunnel in an address, or a digest of conditions.
+    pub(crate) value: String,
     pub(crate) count: u32,
     pub(crate) last: Moment,
     /// The warning about the other writer, once there is one.

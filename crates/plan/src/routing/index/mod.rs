@@ -7,6 +7,7 @@
 mod connector;
 mod dependents;
 mod desired;
+mod gateways;
 mod handover;
 pub(crate) mod last_sync;
 mod resources;
@@ -22,14 +23,15 @@ use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 
 pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
+pub use self::gateways::GatewayApi;
 use self::last_sync::{AccountZones, LastRecordsSync, Reported, TunnelOwnership};
 pub use self::resources::{Resources, account_kind, names_tunnels, zone_kind};
 use self::store::{Row, Store, StoreChange};
 use self::tunnels::ManagedTunnel;
 use super::mass_removal::PendingRemovals;
 use super::preview::Predicted;
-use super::source::{Objects, Role, RouteSource, SOURCES, Watched, member_of};
-use super::tunnel::attribution::{KnownRules, WatchScope};
+use super::source::{Objects, Role, RouteSource, SOURCES, Topology, Watched, member_of};
+use super::tunnel::attribution::KnownRules;
 use super::{Notice, RoutingConfig};
 use crate::model::unit::Projection;
 use crate::model::version::Source;
@@ -52,8 +54,11 @@ pub struct Index {
     /// Other Ingresses may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
     /// removed merely because no cached Ingress declares it.
     pub is_partial: bool,
-    /// The part of the cluster that the cached objects come from.
-    pub scope: WatchScope,
+    /// The objects that decide which tunnel serves an owner.
+    pub topology: Topology,
+    gateway_api: GatewayApi,
+    /// Whether the Namespaces have been listed.
+    has_namespaces: bool,
     /// The value of `--deletion-guards`.
     pub deletion_guards: bool,
     /// The details that `kflare plan` shows. Set only in a preview.
@@ -99,9 +104,15 @@ impl Index {
     #[must_use]
     pub fn new(config: RoutingConfig) -> Self {
         Self {
+            topology: Topology { is_incomplete: false, ..Topology::of(&config, &Objects::new()) },
+            gateway_api: if config.sources.gateway_controller.is_some() {
+                GatewayApi::Unknown
+            } else {
+                GatewayApi::Off
+            },
+            has_namespaces: false,
             config: Arc::new(config),
             is_partial: false,
-            scope: WatchScope::default(),
             deletion_guards: true,
             predicted: None,
             replaced_rules: None,
@@ -133,7 +144,13 @@ impl Index {
         // Without the cluster, the owner of existing tunnel rules is unknown. Assume that kflare manages them, as is
         // assumed for other existing objects.
         config.adopts_configuration |= !is_complete;
-        Self { is_partial: !is_complete, predicted: Some(Predicted::default()), ..Self::new(config) }
+        let topology = Topology::of(&config, &Objects::new());
+        Self {
+            topology,
+            is_partial: !is_complete,
+            predicted: Some(Predicted::default()),
+            ..Self::new(config)
+        }
     }
 
     pub(crate) const fn is_preview(&self) -> bool {
@@ -143,7 +160,12 @@ impl Index {
     /// Whether every watched kind has been listed once.
     #[must_use]
     pub fn is_synced(&self) -> bool {
-        self.stores.values().all(|store| store.is_synced)
+        self.gateway_api != GatewayApi::Unknown
+            && Watched::all().all(|of| of.is_optional || self.is_listed(of))
+    }
+
+    fn is_listed(&self, of: Watched) -> bool {
+        self.stores.get(of.kind).is_some_and(|store| store.is_synced)
     }
 
     /// Whether every kind that Ingress reconciles read has been listed, including Tunnels.
@@ -162,6 +184,9 @@ impl Index {
     ) -> T {
         let (changes, classes) = (self.changes, (self.classes_changed, self.is_synced()));
         let result = change(self, wakes);
+        if !classes.1 && self.is_synced() {
+            self.first = self.changes;
+        }
         if classes != (self.classes_changed, self.is_synced()) {
             self.survey(cache, wakes);
         }
@@ -186,14 +211,10 @@ impl Index {
 
     /// The cached owners of all sources.
     pub(crate) fn owners(&self) -> impl Iterator<Item = (&'static RouteSource, &Key, &Row)> + Clone {
-        SOURCES.iter().flat_map(|from| self.rows(from.owner).map(|(key, row)| (*from, key, row)))
-    }
-
-    /// The cached objects with [`Role::Class`].
-    fn classes(&self) -> Objects {
-        let objects =
-            |of: Watched| self.rows(of).map(move |(key, row)| ((of.kind, key.clone()), row.object()));
-        Watched::all().filter(|of| of.role == Role::Class).flat_map(objects).collect()
+        SOURCES
+            .iter()
+            .filter(|from| self.watches(from.owner))
+            .flat_map(|from| self.rows(from.owner).map(|(key, row)| (*from, key, row)))
     }
 
     /// The cached object with this kind and key.
@@ -243,8 +264,25 @@ impl Index {
         }
         let key = object.key();
         let count = self.changes + 1;
-        match self.store_mut(of).apply(of, object, source, count) {
+        let before = self.row(of.kind, &key).filter(|_| of.is_optional).map(Row::object);
+        let change =
+            self.stores.entry(of.kind).or_default().apply(of, object, source, count, &self.config.sources);
+        if of.is_shared()
+            && let Some(object) = self.object(of.kind, &key)
+        {
+            self.topology.objects.insert((of.kind, key.clone()), object);
+        }
+        match change {
             StoreChange::Nothing => {}
+            _ if of.is_optional => {
+                wakes.extend(from.map(|from| from.member(&key)));
+                self.gateway_object_changed(
+                    (of, &key),
+                    before.as_ref(),
+                    change == StoreChange::Content,
+                    wakes,
+                );
+            }
             StoreChange::Aside if of.role == Role::Owner && !matches!(source, Source::Own(_)) => {
                 wakes.extend(from.map(|from| from.member(&key)));
                 // Any edit retries a tunnel that could not be taken, since its rules may have been removed by hand.
@@ -266,7 +304,9 @@ impl Index {
     ) {
         let attempts: Vec<Attempt> =
             labels.into_iter().flat_map(|labels| on_namespace(name, labels)).collect();
-        if self.namespaces.remove(name).unwrap_or_default() != attempts {
+        self.topology.namespaces.remove(name);
+        self.topology.namespaces.extend(labels.map(|labels| (name.to_owned(), labels.clone())));
+        if self.namespaces.remove(name).unwrap_or_default() != attempts || self.is_selected_by_label(name) {
             self.changed(Role::Class, "Namespace", &Key::new("", name), wakes);
         }
         self.namespaces.extend((!attempts.is_empty()).then(|| (name.to_owned(), attempts)));
@@ -274,7 +314,12 @@ impl Index {
 
     /// Removes a deleted object and queues the reconciles that it affects.
     pub fn take_deletion(&mut self, of: Watched, key: &Key, uid: Option<&str>, wakes: &mut Wakes) {
-        if self.store_mut(of).delete(key, uid) {
+        let Some(row) = self.store_mut(of).delete(key, uid) else { return };
+        self.topology.objects.remove(&(of.kind, key.clone()));
+        if of.is_optional {
+            wakes.extend(RouteSource::of(of.kind).map(|from| from.member(key)));
+            self.gateway_object_changed((of, key), Some(&row.object()), true, wakes);
+        } else {
             self.changed(of.role, of.kind, key, wakes);
         }
     }
@@ -287,13 +332,10 @@ impl Index {
 
     /// Completes a list. Cached objects whose keys are not in `held` are treated as deleted.
     pub fn take_list(&mut self, of: Watched, held: &BTreeSet<Key>, wakes: &mut Wakes) {
-        let was_synced = self.is_synced();
         for key in self.store_mut(of).listed(held) {
-            self.changed(of.role, of.kind, &key, wakes);
+            self.take_deletion(of, &key, None, wakes);
         }
-        if !was_synced && self.is_synced() {
-            self.first = self.changes;
-        }
+        self.start_gateways(wakes);
     }
 
     fn changed(&mut self, role: Role, kind: &str, key: &Key, wakes: &mut Wakes) {
@@ -308,17 +350,16 @@ impl Index {
                     return;
                 }
             }
-            Role::Class => {
+            Role::Parent | Role::Class => {
                 self.classes_changed = self.changes;
                 self.wake_every_owner(wakes);
             }
             Role::Backend => {
-                let naming = self.owners().filter(|(.., row)| row.services.contains(key));
-                let naming: Wakes = naming.map(|(from, key, _)| from.member(key)).collect();
-                if naming.is_empty() {
+                let mut naming = self.owners().filter(|(.., row)| row.services.contains(key));
+                wakes.extend(naming.clone().map(|(from, key, _)| from.member(key)));
+                if naming.all(|(from, _, row)| from.owner.is_optional && !row.is_prepared) {
                     return;
                 }
-                wakes.extend(naming);
             }
         }
         if self.is_synced() {

@@ -11,7 +11,8 @@ use kinds::{Key, Resource};
 use crate::model::version::{Source, is_newer};
 use crate::routing::backend::SERVICE;
 use crate::routing::observation::is_observed;
-use crate::routing::source::{RouteSource, Watched};
+use crate::routing::source::gateway::GATEWAY;
+use crate::routing::source::{RouteSource, SourceSettings, Watched};
 
 /// A cached object.
 #[derive(Clone, Debug)]
@@ -24,6 +25,8 @@ pub(crate) struct Row {
     pub(crate) changed: u64,
     /// The Services that an Ingress references.
     pub(crate) services: Box<[Key]>,
+    /// The Gateways that a route references.
+    pub(crate) parents: Box<[Key]>,
     /// Whether the object has its source's finalizer.
     pub(crate) is_prepared: bool,
     /// Whether the object's management policy forbids writes.
@@ -66,6 +69,7 @@ impl Store {
         mut object: Resource,
         source: Source,
         count: u64,
+        settings: &SourceSettings,
     ) -> StoreChange {
         let key = object.key();
         (of.prune)(&mut object);
@@ -80,7 +84,7 @@ impl Store {
             return StoreChange::Nothing;
         }
         let from = RouteSource::of(of.kind);
-        let is_prepared = from.is_some_and(|from| from.is_prepared(&object));
+        let is_prepared = from.is_some_and(|from| from.is_prepared(&object, settings));
         let content = content(&object, is_prepared);
         let is_content = index.is_none_or(|row| row.content != content);
         let changed = index.filter(|_| !is_content).map_or(count, |row| row.changed);
@@ -91,6 +95,7 @@ impl Store {
             uid: object.metadata.uid.as_str().into(),
             changed,
             services: from.iter().flat_map(|from| (from.references)(&object, SERVICE)).collect(),
+            parents: from.iter().flat_map(|from| (from.references)(&object, GATEWAY)).collect(),
             is_prepared,
             is_observed: is_observed(&object),
             content,
@@ -100,22 +105,20 @@ impl Store {
         if is_content { StoreChange::Content } else { StoreChange::Aside }
     }
 
-    /// Removes a deleted object. Returns whether it was cached.
-    pub(crate) fn delete(&mut self, key: &Key, uid: Option<&str>) -> bool {
-        let is_it = self.rows.get(key).is_some_and(|row| uid.is_none_or(|uid| uid == &*row.uid));
-        is_it && self.rows.remove(key).is_some()
+    /// Removes a deleted object, and returns it if it was cached.
+    pub(crate) fn delete(&mut self, key: &Key, uid: Option<&str>) -> Option<Row> {
+        self.rows.get(key).filter(|row| uid.is_none_or(|uid| uid == &*row.uid))?;
+        self.rows.remove(key)
     }
 
     pub(crate) const fn list_begins(&mut self, count: u64) {
         self.list_began = count;
     }
 
-    /// Completes a list: removes the objects that it did not contain, and returns their keys.
+    /// Completes a list, and returns the keys of the objects that it did not contain.
     pub(crate) fn listed(&mut self, held: &BTreeSet<Key>) -> Vec<Key> {
         self.is_synced = true;
-        let gone: Vec<Key> = self.rows.keys().filter(|key| !held.contains(*key)).cloned().collect();
-        gone.iter().for_each(|key| drop(self.rows.remove(key)));
-        gone
+        self.rows.keys().filter(|key| !held.contains(*key)).cloned().collect()
     }
 }
 

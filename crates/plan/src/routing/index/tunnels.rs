@@ -6,13 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::last_sync::{LastRulesSync, TunnelOwnership};
-use super::{CachedToken, Index, Resources, Wakes, account_kind};
+use super::{CachedToken, GatewayApi, Index, Resources, Wakes, account_kind};
 use crate::MemberId;
 use crate::model::snapshot::{Claim, Lookup};
 use crate::model::unit::Projection;
 use crate::routing::acts::OwnedTunnel;
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::source::{CLASS, CLASSES, OWNERS, class_tunnels};
+use crate::routing::source::{CLASS, CLASSES, OWNERS};
 use crate::routing::{DefaultTunnel, DefaultTunnelAccess, Notice};
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource, names};
@@ -55,6 +55,8 @@ pub(crate) struct ManagedTunnel {
     pub(crate) token: Option<CachedToken>,
     /// The warning for the tunnel's Ingresses while its connector has no available Pod.
     pub(crate) connector: Option<Notice>,
+    /// Whether the connector has an available Pod. `None` until it has been read.
+    pub(crate) is_connector_available: Option<bool>,
     /// Whether the caches suggest that kflare may already own the tunnel.
     pub(crate) may_be_ours: bool,
     /// Whether the flags or a class reference the tunnel. If not, it is released once its rules and records are
@@ -147,12 +149,13 @@ impl Index {
         }
         let mut woken = self.refresh_default_tunnel(cache);
         let has_kinds = cache.has_kinds();
+        self.refresh_parameters(cache, wakes);
         if !has_kinds || !cache.is_ready_for(PARAMETERS_KIND) {
             self.leads = (!has_kinds).then(BTreeMap::new);
             woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
             return;
         }
-        let named = class_tunnels(&self.classes(), &self.config.sources);
+        let named = self.topology.tunnels();
         let (mut leads, mut served) = (BTreeMap::new(), BTreeSet::from([TunnelSource::Default]));
         let mut default_tunnel = BTreeSet::new();
         for MemberId { key, .. } in cache.all(PARAMETERS_KIND) {
@@ -198,6 +201,22 @@ impl Index {
         if is_news {
             self.wake_retaining_tunnels(wakes);
             self.wake_every_owner(wakes);
+        }
+    }
+
+    /// Tells the topology which Tunnels and CloudflareAccounts exist.
+    fn refresh_parameters(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
+        let all = [PARAMETERS_KIND, account_kind()].into_iter().flat_map(|kind| cache.all(kind));
+        let all = all.filter_map(|one| Some((one.kind, cache.get(one.kind, &one.key).found()?.clone())));
+        if self.gateway_api == GatewayApi::On
+            && self.is_ready_to_reconcile(cache)
+            && self.topology.set_parameters(all)
+        {
+            wakes.extend(
+                self.owners()
+                    .filter(|(from, ..)| from.owner.is_optional)
+                    .map(|(from, key, _)| from.member(key)),
+            );
         }
     }
 

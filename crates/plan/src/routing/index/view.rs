@@ -15,7 +15,8 @@ use crate::routing::backend::{SERVICE, Services};
 use crate::routing::exposure::{HoldReason, OwnerState};
 use crate::routing::host_ownership::{self, HostOwnership};
 use crate::routing::observation::{is_frozen, is_observed};
-use crate::routing::source::{RouteSource, Selection};
+use crate::routing::source::gateway::{GATEWAY, GATEWAYS};
+use crate::routing::source::{Assignment, Inputs, RouteSource, Selection};
 use crate::routing::{Exposed, ExposureContext, Notice, parse, protection};
 use kinds::cloudflared::PathExpression;
 use kinds::names::ALLOWED_NAMESPACES;
@@ -53,6 +54,8 @@ pub(crate) struct RoutingView {
     deleted: Vec<Exposed>,
     /// The hosts of released Ingresses that are being deleted but retain their CNAMEs.
     pub(crate) retained: BTreeSet<String>,
+    /// The hosts that routes have lost by being detached. They are removed without delay or handover.
+    pub(crate) withdrawn: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the Ingresses that set it.
     grants: BTreeMap<OwnerKey, String>,
     /// Whether a released Ingress references an IngressClass that does not exist.
@@ -92,11 +95,45 @@ impl Index {
         if !self.is_synced() {
             return None;
         }
+        let mut view = RoutingView { at: self.changes, ..RoutingView::default() };
+        self.with_inputs(rows.clone().map(|(.., row)| row), |inputs| {
+            for (from, key, row) in rows {
+                let (key, mut object) = (from.key(key.clone()), row.object());
+                for assignment in (from.select)(&object, &self.topology) {
+                    let own = (!assignment.parents.is_empty()).then(|| object.metadata.clone());
+                    self.inherit(from, &mut object, &assignment);
+                    if let Selection::Tunnel(tunnel) = &assignment.selection {
+                        view.class_tunnels.insert(key.clone(), tunnel.clone());
+                    }
+                    view.add(from, &object, &assignment, self, inputs);
+                    view.grants.extend(
+                        object.annotation(ALLOWED_NAMESPACES).map(|list| (key.clone(), list.to_owned())),
+                    );
+                    object.metadata = own.unwrap_or(object.metadata);
+                }
+            }
+        });
+        for one in view.exposed.iter().filter(|one| one.exposed.standing == OwnerState::Served) {
+            one.exposed.named_hosts().for_each(|host| _ = view.withdrawn.remove(host));
+        }
+        for held in view.exposed.iter_mut().filter(|one| one.exposed.is_held()) {
+            held.exposed.known_rules.clone_from(&self.replaced_rules);
+        }
+        view.exposed.iter_mut().for_each(|one| self.config.domains.restrict(&mut one.exposed));
+        Some(view)
+    }
+
+    /// Runs a function with what sources need to resolve these owners.
+    pub(crate) fn with_inputs<'r, T>(
+        &self,
+        rows: impl Iterator<Item = &'r Row>,
+        run: impl FnOnce(&Inputs<'_>) -> T,
+    ) -> T {
         let service = |key| match self.object(SERVICE.kind, key) {
             Some(service) => parse::spec(&service).map_or_else(Lookup::Unknown, Lookup::Found),
             None => Lookup::Missing,
         };
-        let named = rows.clone().flat_map(|(.., row)| row.services.iter());
+        let named = rows.flat_map(|row| row.services.iter());
         let services: Services = named.map(|key| (key.clone(), service(key))).collect();
         let around = ExposureContext {
             services: &services,
@@ -106,29 +143,21 @@ impl Index {
                 PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
             },
         };
-        let (mut view, classes) =
-            (RoutingView { at: self.changes, ..RoutingView::default() }, self.classes());
-        for (from, key, row) in rows {
-            let (key, mut object, kind) = (from.key(key.clone()), row.object(), from.class.kind);
-            let its = (from.references)(&object, from.class).into_iter();
-            let on_classes =
-                its.filter_map(|key| classes.get(&(kind, key))).flat_map(|one| on_class(kind, &one.metadata));
-            for attempt in on_classes.chain(self.namespaces.get(&key.namespace).cloned().unwrap_or_default())
-            {
-                protection::inherit(&mut object.metadata, &attempt, self.deletion_guards);
-            }
-            let selection = (from.select)(&object, &classes, &self.config.sources);
-            if let Selection::Tunnel(tunnel) = &selection {
-                view.class_tunnels.insert(key.clone(), tunnel.clone());
-            }
-            view.add(from, &object, selection, self, &around);
-            view.grants.extend(object.annotation(ALLOWED_NAMESPACES).map(|list| (key, list.to_owned())));
+        run(&Inputs { topology: &self.topology, around: &around, children: self })
+    }
+
+    /// Gives an owner the annotations of its parents, and the protective ones of its classes and Namespace.
+    fn inherit(&self, from: &RouteSource, object: &mut Resource, assignment: &Assignment) {
+        let mut classes = (from.references)(object, from.class);
+        for parent in assignment.parents.iter().filter_map(|key| self.topology.get(GATEWAY, key.clone())) {
+            (from.inherit)(&mut object.metadata, &parent.metadata);
+            classes.extend((GATEWAYS.references)(parent, from.class));
         }
-        for held in view.exposed.iter_mut().filter(|one| one.exposed.is_held()) {
-            held.exposed.known_rules.clone_from(&self.replaced_rules);
+        let classes = classes.into_iter().filter_map(|key| self.topology.get(from.class, key));
+        let on_namespace = self.namespaces.get(&object.metadata.namespace).cloned().unwrap_or_default();
+        for attempt in classes.flat_map(|one| on_class(from.class.kind, &one.metadata)).chain(on_namespace) {
+            protection::inherit(&mut object.metadata, &attempt, self.deletion_guards);
         }
-        view.exposed.iter_mut().for_each(|one| self.config.domains.restrict(&mut one.exposed));
-        Some(view)
     }
 }
 
@@ -137,22 +166,30 @@ impl RoutingView {
         &mut self,
         from: &RouteSource,
         object: &Resource,
-        selection: Selection,
+        assignment: &Assignment,
         index: &Index,
-        around: &ExposureContext<'_>,
+        inputs: &Inputs<'_>,
     ) {
-        let (is_prepared, is_class_gone) = (from.is_prepared(object), selection == Selection::ClassMissing);
+        let selection = assignment.selection.clone();
+        let (is_prepared, is_class_gone) =
+            (from.is_prepared(object, &index.config.sources), selection == Selection::ClassMissing);
         let is_unsaid = index.is_unsaid() && selection == Selection::DefaultTunnel;
         let destination = index.follow(from, selection);
         // Unless the class selects kflare, only the finalizer shows that kflare manages the owner.
         if !is_prepared && !matches!(destination, Destination::To(_) | Destination::Nowhere(_)) {
             return;
         }
-        let exposed = (from.expose)(object, around);
+        let exposed = (from.expose)(object, assignment, inputs);
+        self.withdrawn.extend(exposed.withdrawn_hosts.iter().cloned());
         let before = index.previous_tunnel(&exposed, None).cloned();
         let is_others = match destination {
             Destination::Others => before.is_none(),
-            Destination::Away => !is_class_gone && index.is_of_another_installation(object, &exposed),
+            // For Gateway API, each installation has its own finalizer.
+            Destination::Away => {
+                !is_class_gone
+                    && !from.owner.is_optional
+                    && index.is_of_another_installation(object, &exposed)
+            }
             _ => false,
         };
         if is_others {
@@ -178,7 +215,9 @@ impl RoutingView {
                 self.release(exposed, object.is_deleting());
             }
             Destination::Nowhere(why) => {
-                self.apart.push((exposed.owner.key.clone(), Notice::NoTunnel(from.owner.kind, why)));
+                self.apart.extend(
+                    why.map(|why| (exposed.owner.key.clone(), Notice::NoTunnel(from.owner.kind, why))),
+                );
                 if is_prepared && object.is_deleting() {
                     self.release(exposed, true);
                 } else if is_prepared {
@@ -246,14 +285,22 @@ impl RoutingView {
             }
             self.deleted.push(exposed);
         }
-        self.released.insert(key, hosts);
+        self.released.entry(key).or_default().extend(hosts);
     }
 
     /// The Ingresses assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, Ingresses of
     /// other tunnels are included too, so that their rules are not mistaken for the held one's.
     pub(crate) fn through(&self, source: &TunnelSource) -> Vec<Exposed> {
+        // A route's other Gateways have no say in a tunnel that serves it.
+        let is_served = |one: &Routed| one.source.as_ref() == Some(source) && !one.exposed.is_held();
+        let served: BTreeSet<_> =
+            self.exposed.iter().filter(|one| is_served(one)).map(|one| &one.exposed.owner.key).collect();
+        let all = self
+            .exposed
+            .iter()
+            .filter(|one| one.source.as_ref() == Some(source) || !served.contains(&one.exposed.owner.key));
         let (its, others): (Vec<&Routed>, Vec<&Routed>) =
-            self.exposed.iter().partition(|one| one.source.as_ref().is_none_or(|one| one == source));
+            all.partition(|one| one.source.as_ref().is_none_or(|one| one == source));
         let is_any_held = its.iter().any(|one| one.exposed.is_held() && one.is_prepared());
         let others = others.into_iter().filter(|one| is_any_held && !one.exposed.is_held());
         let its = its.into_iter().map(|one| &one.exposed).chain(&self.deleted).cloned();
@@ -262,15 +309,15 @@ impl RoutingView {
 }
 
 /// The result of resolving an Ingress's class to a tunnel.
-enum Destination {
+pub(crate) enum Destination {
     To(TunnelSource),
     /// Another controller serves the Ingress. Its finalizer and status are left alone unless it last used a kflare
     /// tunnel.
     Others,
     /// The class does not select kflare. If kflare served the Ingress before, it is released.
     Away,
-    /// The class resolves to no tunnel, for this reason.
-    Nowhere(String),
+    /// The class resolves to no tunnel, for this reason. Without a reason, the tunnel is about to be created.
+    Nowhere(Option<String>),
     /// The tunnel cannot be determined yet. The reason is that of [`Selection::Unknown`].
     Unknown(Option<String>),
 }
@@ -291,19 +338,20 @@ impl Index {
             || exposed.was_served_elsewhere(None) && !tunnels.any(|id| exposed.was_served_through(id))
     }
 
-    fn follow(&self, from: &RouteSource, selection: Selection) -> Destination {
+    pub(crate) fn follow(&self, from: &RouteSource, selection: Selection) -> Destination {
         match selection {
             Selection::DefaultTunnel if self.config.flags.is_some() => Destination::To(TunnelSource::Default),
             Selection::DefaultTunnel => Destination::Others,
             Selection::Foreign | Selection::ClassMissing => Destination::Away,
-            Selection::NoTunnel(why) => Destination::Nowhere(why),
+            Selection::NoTunnel(why) => Destination::Nowhere(Some(why)),
+            Selection::Pending => Destination::Nowhere(None),
             Selection::Unknown(why) => Destination::Unknown(why),
             Selection::Tunnel(tunnel) => match self.leads.as_ref().map(|leads| leads.get(&tunnel)) {
                 Some(Some(source)) => Destination::To(source.clone()),
-                Some(None) => Destination::Nowhere(format!(
+                Some(None) => Destination::Nowhere(Some(format!(
                     "the {} references Tunnel {tunnel}, which does not exist; create it, and check that --controllers includes resources and that kflare watches it",
                     from.class.kind
-                )),
+                ))),
                 None => Destination::Unknown(Some(format!("Tunnel {tunnel} has not been listed yet"))),
             },
         }

@@ -11,13 +11,16 @@
 //! | `HostZones` | account | `zones` | Lists the account's zones |
 //! | `TunnelRules` | tunnel | `rules`, `takeover` | Replaces the tunnel's list of rules |
 //! | `HostRecords` | zone | `records`, `batches` | Writes the CNAME and ownership TXT record of each host |
-//! | `Owner` | owner | `status`, `progress`, `remains` | Writes the finalizer, the address and Events |
+//! | `Owner` | owner | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
+//! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served |
 //!
 //! A unit asks [`Answers`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
 //! the unit runs again with the answer.
 
 mod batches;
+mod conditions;
 mod error;
+mod marker;
 mod observed;
 mod progress;
 mod records;
@@ -31,6 +34,7 @@ mod zones;
 use std::time::Duration;
 
 use cf_api::budget::Class;
+use jiff::Timestamp;
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 
@@ -39,7 +43,7 @@ pub use self::observed::{Access, Answer, Answers, ClusterQuery, Endpoint, NO_CON
 use super::index::tunnels::ManagedTunnel;
 use super::index::{Index, Moment, Resources, TunnelSource, Wakes};
 use super::mass_removal::Removal;
-use super::source::OWNER;
+use super::source::{RouteSource, StatusForm};
 use crate::audit::ChangeRecord;
 use crate::limits::{CATCH_UP_DELAY, CREATE_COMPLETES_WITHIN, PREDECESSOR_RECHECK, READS_MAY_LAG};
 use crate::model::unit::Projection;
@@ -140,16 +144,30 @@ pub struct Reconcile {
 
 impl Reconcile {
     /// Takes the snapshot for a reconcile. Returns `None` for a connector that may run, which has its own steps.
-    pub fn begin(of: Projection, place: &Key, class: Class, cx: &mut UnitContext<'_>) -> Option<Self> {
+    pub fn begin(
+        of: Projection,
+        place: &Key,
+        class: Class,
+        time: Timestamp,
+        cx: &mut UnitContext<'_>,
+    ) -> Option<Self> {
         fn boxed(unit: impl Unit + 'static) -> Box<dyn Unit> {
             Box::new(unit)
         }
         let unit = match of {
             _ if cx.index.is_passive() => end(NextCheck::Forget),
             Projection::Tunnel => Ok(boxed(tunnel::Tunnel::new(place))),
+            Projection::GatewayMarker => Ok(boxed(marker::Marker)),
             // Acquiring the Lease queues the tunnels, which in turn queue this unit.
             _ if !cx.holds_old_lease => end(NextCheck::Wait),
-            Projection::Owner(_) => Ok(boxed(status::Status::default())),
+            Projection::Owner(_) => {
+                Ok(match RouteSource::of_member(&of.member(place.clone())).map(|from| &from.status) {
+                    Some(StatusForm::Conditions(reporter)) => {
+                        boxed(conditions::Conditions::new(*reporter, time))
+                    }
+                    _ => boxed(status::Status::default()),
+                })
+            }
             _ if cx.index.rival.is_some() => end(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)),
             Projection::HostZones => zones::Zones::begin(&place.name, cx).map(boxed),
             Projection::TunnelRules => rules::Rules::begin(&place.name, class, cx).map(boxed),
@@ -254,7 +272,7 @@ impl UnitContext<'_> {
         let rival = seen.cluster(ClusterQuery::Predecessor)?.as_str().map(str::to_owned);
         if self.index.rival != rival {
             self.effects.warnings.extend(rival.iter().map(|name| {
-                format!("STRRL's ingress controller is still running; {OWNER} changes are paused until Deployment {name} is scaled to 0")
+                format!("STRRL's ingress controller is still running; routing changes are paused until Deployment {name} is scaled to 0")
             }));
             self.index.rival.clone_from(&rival);
             self.index.wake_owners([], self.wakes);

@@ -59,7 +59,7 @@ pub enum Endpoint {
 }
 
 /// A read from Kubernetes. Its answer is null if the object does not exist.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ClusterQuery {
     /// The name of a Deployment that runs STRRL's ingress controller.
     Predecessor,
@@ -71,6 +71,8 @@ pub enum ClusterQuery {
     IsCacheCurrent(u64),
     /// The `managedFields` of the Ingress being reconciled.
     ManagedFields,
+    /// Whether this Secret exists and holds a certificate and its key. Null if kflare may not read it.
+    HasCertificate(kinds::Key),
 }
 
 /// The answer to a [`Query`].

@@ -39,6 +39,37 @@ impl Index {
         }
     }
 
+    /// Whether the rules and records of all owners that are leaving in `view` are confirmed removed. Unlike
+    /// [`Self::is_gone`], this does not wait for the rules of tunnels that are known not to serve them.
+    pub(super) fn has_left(&self, view: &RoutingView) -> bool {
+        let going = view.exposed.iter().filter(|one| one.exposed.standing == OwnerState::Going);
+        let retained =
+            going.clone().filter(|one| one.exposed.retains).filter_map(|one| one.exposed.hosts.as_ref());
+        let going = going.filter_map(|one| {
+            Some((&one.exposed.owner.key, one.exposed.hosts.as_ref()?, one.source.as_ref()))
+        });
+        let mut all = going.chain(view.released.iter().map(|(key, hosts)| (key, hosts, None)));
+        all.all(|(key, hosts, own)| {
+            let since = self.since(key);
+            self.served.iter().all(|(source, served)| {
+                match own == Some(source) || served.rules.may_have(key) {
+                    true => self.is_gone(Some(source), hosts, since),
+                    false => {
+                        served.ours().is_none()
+                            || served.account.is_none()
+                            || self.records_in_sync(served, hosts, since)
+                    }
+                }
+            }) && !self.records.values().any(|seen| seen.may_keep(hosts))
+        }) && !retained.chain([&view.retained]).any(|hosts| self.may_have_unlisted_owner_records(hosts))
+    }
+
+    /// Whether the records of these hosts are as declared.
+    pub(super) fn has_records(&self, served: &ManagedTunnel, hosts: &BTreeSet<String>, since: u64) -> bool {
+        self.records_in_sync(served, hosts, since)
+            && self.records.values().all(|seen| seen.frozen.is_disjoint(hosts))
+    }
+
     /// Whether `notices` show that older Ingresses keep all of these hosts on the tunnel `source`.
     pub(super) fn is_kept_at(
         &self,

@@ -41,7 +41,7 @@ pub(super) fn find(
     let Some(source) = last_used.or_else(|| view.exposed.first()?.source.as_ref()) else {
         let hidden = view.class_tunnels.get(&key).filter(|tunnel| {
             address.ends_with(TUNNEL_DOMAIN)
-                && (index.scope.has_selector || index.scope.excludes(&tunnel.namespace))
+                && (index.topology.scope.has_selector || index.topology.scope.excludes(&tunnel.namespace))
         });
         return Ok(hidden.map(|tunnel| {
             format!("Tunnel {tunnel} may still serve this {}; include it in --watch-namespaces and --watch-selector", key.kind)

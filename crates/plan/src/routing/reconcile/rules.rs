@@ -326,7 +326,9 @@ impl Rules {
             held.known_rules.get_or_insert_with(|| Arc::clone(&served));
         }
         let unwatched = attribution::unwatched(self.live_rules(), &served, &self.view, cx.index);
-        let new = unwatched.iter().filter(|one| !last.held.contains(&one.owner.key));
+        let new = unwatched.iter().filter(|one| {
+            !last.held.contains(&one.owner.key) && !cx.index.topology.scope.namespaces.is_empty()
+        });
         cx.effects.warnings.extend(new.map(attribution::warning));
         self.exposed.extend(unwatched);
     }
@@ -356,8 +358,8 @@ impl Rules {
         }
         let host = |rule: &Value| rule["hostname"].as_str().unwrap_or_default().to_owned();
         let standing = self.live_rules().iter().map(host).collect::<BTreeSet<_>>().len();
-        let hosts = derived(&removed, &self.exposed).into_iter().map(host).collect();
-        let removal = Removal::of(hosts, standing, self.view.is_class_gone);
+        let hosts: BTreeSet<String> = derived(&removed, &self.exposed).into_iter().map(host).collect();
+        let removal = Removal::of(&hosts - &self.view.withdrawn, standing, self.view.is_class_gone);
         self.write = Some(PendingWrite { assembled, config, removal });
         Ok(())
     }

@@ -27,34 +27,27 @@ use crate::{Event, NextCheck, Outcome, OwnerKey, Reply};
 #[derive(Default)]
 pub(super) struct Status {
     /// Whether it should have the finalizer. `None` leaves that as it is.
-    finalizer: Option<bool>,
+    pub(super) finalizer: Option<bool>,
     /// The ID of a tunnel, and whether the status should have its address.
-    address: Option<(String, bool)>,
+    pub(super) address: Option<(String, bool)>,
     /// Whether removing the finalizer releases an Ingress that stays in the cluster.
-    is_released: bool,
-    notices: Vec<Notice>,
+    pub(super) is_released: bool,
+    pub(super) notices: Vec<Notice>,
     /// The change counter of the Ingress's last change, if its rules and records are in sync with that change.
-    settled: Option<u64>,
+    pub(super) settled: Option<u64>,
 }
 
 impl Unit for Status {
     fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
-        let (member, from) = (&seen.member, source_of(seen)?);
+        let (member, (from, object)) = (&seen.member, owner_of(seen, cx)?);
         let key = &from.key(member.key.clone());
-        let Some(object) = cx.index.object(key.kind, &member.key) else {
-            cx.index.reported.remove(key);
-            return Ok(NextCheck::Forget);
-        };
-        if cx.index.reported.get(key).is_none_or(|reported| reported.uid != object.metadata.uid) {
-            let uid = object.metadata.uid.clone();
-            cx.index.reported.insert(key.clone(), Reported { uid, ..Reported::default() });
-        }
         let Some(view) = cx.index.view_of_one(from, &member.key) else { return Ok(NextCheck::Wait) };
         *self = Self::of(cx.index, &view, key, &object);
         let mut next = self.wait_for_remains(from, &object, &view, seen, cx)?;
+        let finalizer = self.finalizer.and_then(|wanted| finalizer(from, &object, wanted, cx.index));
         let reported = cx.index.reported.entry(key.clone()).or_default();
         reported.is_ours = if view.exposed.is_empty() { reported.is_ours } else { Some(true) };
-        if let Some(act) = self.finalizer.and_then(|wanted| finalizer(from, &object, wanted)) {
+        if let Some(act) = finalizer {
             self.address = None;
             return send(act);
         }
@@ -64,7 +57,7 @@ impl Unit for Status {
             && let Some(act) = address(from, &object, tunnel, *leads)
         {
             let contested = reported.address.as_mut().filter(|writes| *leads && writes.count > 1);
-            match contested.filter(|writes| writes.tunnel == *tunnel) {
+            match contested.filter(|writes| writes.value == *tunnel) {
                 Some(writes) => next = back_off(writes, &object, seen, cx.now)?,
                 None => return send(act),
             }
@@ -91,10 +84,10 @@ impl Unit for Status {
         };
         let reported = cx.index.reported.entry(from.key(seen.member.key.clone())).or_default();
         if let Some((tunnel, leads)) = self.address.take() {
-            let before = reported.address.take().filter(|writes| writes.tunnel == tunnel);
+            let before = reported.address.take().filter(|writes| writes.value == tunnel);
             let (count, notice) =
                 before.map_or((1, None), |before| (before.count.saturating_add(1), before.notice));
-            reported.address = leads.then_some(AddressWrites { tunnel, count, last: cx.now, notice });
+            reported.address = leads.then_some(AddressWrites { value: tunnel, count, last: cx.now, notice });
         }
         if self.is_released {
             (reported.is_ours, reported.address) = (Some(false), None);
@@ -142,8 +135,7 @@ impl Status {
             OwnerState::Served => {
                 let stands =
                     served.filter(|served| served.rules.at >= Some(since) && !served.rules.is_deleted);
-                let has_records = stands.is_some_and(|served| index.records_in_sync(served, &hosts, since))
-                    && index.records.values().all(|seen| seen.frozen.is_disjoint(&hosts));
+                let has_records = stands.is_some_and(|served| index.has_records(served, &hosts, since));
                 // The address records which tunnel the hosts use, even across restarts, so it changes only after the
                 // DNS records do.
                 let has_moved =
@@ -160,7 +152,7 @@ impl Status {
     }
 
     /// Keeps the finalizer while something that kflare cannot remove may serve the Ingress. Returns when to look again.
-    fn wait_for_remains(
+    pub(super) fn wait_for_remains(
         &mut self,
         from: &RouteSource,
         object: &Resource,
@@ -191,7 +183,7 @@ impl Status {
     }
 
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
-    fn publish(&mut self, key: &OwnerKey, object: &Resource, cx: &mut UnitContext<'_>) {
+    pub(super) fn publish(&mut self, key: &OwnerKey, object: &Resource, cx: &mut UnitContext<'_>) {
         let notices = std::mem::take(&mut self.notices);
         if let Some(predicted) = &mut cx.index.predicted {
             predicted.notices.insert(key.clone(), notices);
@@ -219,7 +211,12 @@ fn was_never_served(exposed: &Exposed) -> bool {
 }
 
 /// Returns when to write an address that another writer keeps replacing, and names that writer in a warning.
-fn back_off(writes: &mut AddressWrites, object: &Resource, seen: &Answers, now: Moment) -> Flow<NextCheck> {
+pub(super) fn back_off(
+    writes: &mut AddressWrites,
+    object: &Resource,
+    seen: &Answers,
+    now: Moment,
+) -> Flow<NextCheck> {
     if writes.notice.is_none() {
         let entries = seen.cluster(ClusterQuery::ManagedFields)?.as_array().into_iter().flatten();
         let latest = entries
@@ -236,7 +233,22 @@ fn back_off(writes: &mut AddressWrites, object: &Resource, seen: &Answers, now: 
     Ok(if left.is_zero() { NextCheck::Now(Class::User) } else { NextCheck::After(left, Class::Retry) })
 }
 
-fn source_of(seen: &Answers) -> Flow<&'static RouteSource> {
+/// Returns the owner that is being reconciled. Ends the reconcile if it is gone.
+pub(super) fn owner_of(seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<(&'static RouteSource, Resource)> {
+    let from = source_of(seen)?;
+    let key = from.key(seen.member.key.clone());
+    let Some(object) = cx.index.object(key.kind, &seen.member.key).filter(|_| cx.index.watches(from.owner))
+    else {
+        cx.index.reported.remove(&key);
+        return end(NextCheck::Forget);
+    };
+    if cx.index.reported.get(&key).is_none_or(|reported| reported.uid != object.metadata.uid) {
+        cx.index.reported.insert(key, Reported { uid: object.metadata.uid.clone(), ..Reported::default() });
+    }
+    Ok((from, object))
+}
+
+pub(super) fn source_of(seen: &Answers) -> Flow<&'static RouteSource> {
     RouteSource::of_member(&seen.member).map_or(end(NextCheck::Forget), Ok)
 }
 

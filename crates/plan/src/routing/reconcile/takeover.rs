@@ -139,11 +139,11 @@ pub(super) fn record(
     let TunnelSource::Tunnel(key) = source else {
         // Without leader election, the Lease may not exist.
         let exists = !seen.cluster(ClusterQuery::Lease)?.is_null();
-        return Ok(acts::taken_on_lease(
+        return Ok(acts::annotate_lease(
             &seen.member,
             Key::new(&cx.index.config.namespace, cx.index.config.lease),
             exists,
-            id,
+            (TUNNEL_TAKEN, id),
         ));
     };
     match cx.resources.get(PARAMETERS_KIND, key) {

@@ -1,17 +1,18 @@
 //! Defines a source of routes: the kinds that it watches, and how its objects become exposures and get their status.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
+use jiff::Timestamp;
 use kinds::resource::Meta;
 use kinds::table::Scope;
 use kinds::{Key, Resource};
 use serde_json::Value;
 
-use super::{DEFAULT_SOURCE, SOURCES, SourceSettings};
+use super::{DEFAULT_SOURCE, SOURCES, SourceSettings, Topology};
 use crate::model::unit::Projection;
 use crate::routing::backend::SERVICE;
-use crate::routing::{Exposed, ExposureContext};
+use crate::routing::exposure::Owner;
+use crate::routing::{Exposed, ExposureContext, Notice};
 use crate::{MemberId, OwnerKey, UnitKey};
 
 /// Watched objects, by kind and key.
@@ -29,25 +30,81 @@ pub struct RouteSource {
     /// The name, in logs and metrics, of the unit that reconciles one owner.
     pub(crate) unit: &'static str,
     /// The finalizer that stays on an owner until its rules and records are removed.
-    pub(crate) finalizer: &'static str,
+    pub(crate) finalizer: fn(&SourceSettings) -> &str,
     /// For messages: the fields that determine an owner's class.
     pub(crate) class_fields: &'static str,
     /// For messages: the flags that determine which classes are served.
     pub(crate) class_flags: &'static str,
+    /// The scheme of an owner's origins unless an annotation sets it. Empty if each origin has its own.
+    pub(crate) scheme: &'static str,
     /// Corrects an owner's misspelled protective annotations, given the value of `--deletion-guards`.
     pub(crate) correct: fn(&mut Meta, bool),
     /// Returns the objects of a kind that an owner references.
     pub references: fn(&Resource, Watched) -> BTreeSet<Key>,
-    /// Selects an owner, given all objects with [`Role::Class`].
-    pub select: fn(&Resource, &Objects, &SourceSettings) -> Selection,
-    /// Selects all owners of a class. Without settings, a class of any controller counts as served.
-    pub(crate) select_class: fn(&Resource, Option<&SourceSettings>) -> Selection,
+    /// Assigns an owner to its tunnels.
+    pub select: fn(&Resource, &Topology) -> Vec<Assignment>,
+    /// See [`Topology::selections`].
+    pub(crate) tunnels: fn(&Topology, bool) -> Vec<Selection>,
+    /// Completes an owner's metadata from that of a parent.
+    pub(crate) inherit: fn(&mut Meta, &Meta),
     /// Resolves an owner into its hosts, paths and origins. One that cannot be parsed is returned as held.
-    pub(crate) expose: fn(&Resource, &ExposureContext<'_>) -> Exposed,
+    pub(crate) expose: fn(&Resource, &Assignment, &Inputs<'_>) -> Exposed,
     /// Returns the address in an owner's status, whichever controller wrote it.
     pub address: fn(&Resource) -> Option<&str>,
+    pub(crate) status: StatusForm,
+}
+
+/// The way in which the owners of a source show their state.
+#[derive(Debug)]
+pub(crate) enum StatusForm {
     /// Returns the status that shows whether an owner is served at an address, or `None` if it already has it.
-    pub(crate) status: fn(&Resource, &str, bool) -> Option<Value>,
+    Address(fn(&Resource, &str, bool) -> Option<Value>),
+    Conditions(Reporter),
+}
+
+pub(crate) type Reporter = fn(&Resource, &Results<'_>) -> Report;
+
+/// What a source may read besides the owner.
+pub(crate) struct Inputs<'a> {
+    pub(crate) topology: &'a Topology,
+    pub(crate) around: &'a ExposureContext<'a>,
+    pub(crate) children: &'a dyn Children,
+}
+
+/// Finds the owners that reference a parent.
+pub(crate) trait Children {
+    fn of(&self, parent: Key) -> Box<dyn Iterator<Item = Resource> + '_>;
+}
+
+/// What the conditions of an object are computed from.
+pub(crate) struct Results<'a> {
+    pub(crate) inputs: &'a Inputs<'a>,
+    pub(crate) time: Timestamp,
+    /// The referenced Secrets that are missing or hold no certificate.
+    pub(crate) invalid_certificates: &'a BTreeSet<Key>,
+    /// Returns the state of the object's rules and records in a tunnel.
+    pub(crate) synced: &'a dyn Fn(Selection) -> Progress,
+    /// Returns the address of a tunnel, and whether requests can pass through it.
+    pub(crate) tunnel: &'a dyn Fn(Selection) -> (Option<String>, Progress),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Progress {
+    Pending,
+    Blocked(Notice),
+    Done,
+}
+
+/// What an object should show.
+#[derive(Debug, Default)]
+pub(crate) struct Report {
+    /// The fields of the status to write, if any has changed.
+    pub(crate) status: Option<Value>,
+    /// Whether the status is about to change again.
+    pub(crate) is_pending: bool,
+    /// Whether the object needs the finalizer even without hosts.
+    pub(crate) needs_finalizer: bool,
+    pub(crate) notices: Vec<Notice>,
 }
 
 impl RouteSource {
@@ -65,14 +122,20 @@ impl RouteSource {
 
     /// Whether an owner has kflare's finalizer.
     #[must_use]
-    pub fn is_prepared(&self, owner: &Resource) -> bool {
-        owner.metadata.finalizers.iter().any(|name| name == self.finalizer)
+    pub fn is_prepared(&self, owner: &Resource, settings: &SourceSettings) -> bool {
+        owner.metadata.finalizers.iter().any(|name| name == (self.finalizer)(settings))
     }
 
     /// Identifies an owner.
     #[must_use]
     pub fn key(&self, Key { namespace, name }: Key) -> OwnerKey {
         OwnerKey { namespace, name, kind: self.owner.kind }
+    }
+
+    /// The identity and age of an owner. One without a creation time is treated as the newest.
+    pub(crate) fn owner_of(&self, object: &Resource) -> Owner {
+        let created = object.metadata.creation_timestamp.unwrap_or(Timestamp::MAX);
+        Owner { is_canary: false, created, key: self.key(object.key()) }
     }
 
     /// The member that stands for an owner in the work queue.
@@ -111,6 +174,8 @@ pub struct Watched {
     pub scope: Scope,
     /// The effect of a change to one of its objects.
     pub role: Role,
+    /// Whether a CRD defines it, so that a cluster may lack it.
+    pub is_optional: bool,
     /// Drops the fields that are never read.
     pub(crate) prune: fn(&mut Resource),
 }
@@ -120,6 +185,8 @@ pub struct Watched {
 pub enum Role {
     /// It declares hosts, and gets a finalizer, a status and Events.
     Owner,
+    /// It is an owner that others attach to.
+    Parent,
     /// It can affect every owner.
     Class,
     /// It affects the owners that reference it.
@@ -130,6 +197,12 @@ impl Watched {
     /// The kinds of all sources, then Services.
     pub fn all() -> impl Iterator<Item = Self> {
         SOURCES.iter().copied().flat_map(|source| source.watched).copied().chain([SERVICE])
+    }
+
+    /// Whether its objects affect many owners, and so are part of the [`Topology`].
+    #[must_use]
+    pub const fn is_shared(self) -> bool {
+        matches!(self.role, Role::Parent | Role::Class)
     }
 
     /// The watched kind with this name.
@@ -152,40 +225,23 @@ pub enum Selection {
     ClassMissing,
     /// The parameters of its class are not a valid reference to a Tunnel.
     NoTunnel(String),
+    /// kflare is about to create its Tunnel.
+    Pending,
     /// Its class cannot be parsed for this reason. Without a reason, the owner itself cannot be parsed.
     Unknown(Option<String>),
 }
 
-/// The result of `select_class` for each class among the objects.
-pub(crate) fn class_selections(
-    objects: &Objects,
-    settings: Option<&SourceSettings>,
-) -> impl Iterator<Item = Selection> {
-    objects.iter().filter_map(move |((kind, _), class)| {
-        let source = SOURCES.iter().find(|source| source.class.kind == *kind)?;
-        Some((source.select_class)(class, settings))
-    })
+/// The part of an owner that one tunnel serves.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Assignment {
+    /// The tunnel.
+    pub selection: Selection,
+    /// The parents through which the owner reaches it, oldest first.
+    pub parents: Vec<Key>,
 }
 
-/// The Tunnels that this controller's classes reference.
-#[must_use]
-pub fn class_tunnels(objects: &Objects, settings: &SourceSettings) -> BTreeSet<Key> {
-    let tunnel = |selection| if let Selection::Tunnel(key) = selection { Some(key) } else { None };
-    class_selections(objects, Some(settings)).filter_map(tunnel).collect()
-}
-
-/// Names a kind of every source, for a message that is about no particular object.
-#[derive(Debug)]
-pub struct Noun(fn(&RouteSource) -> &'static str);
-
-pub(crate) const OWNER: Noun = Noun(|source| source.owner.kind);
-pub(crate) const OWNERS: Noun = Noun(|source| source.owner.plural);
-/// A class of any source.
-pub const CLASS: Noun = Noun(|source| source.class.kind);
-pub(crate) const CLASSES: Noun = Noun(|source| source.class.plural);
-
-impl fmt::Display for Noun {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&SOURCES.iter().copied().map(self.0).collect::<Vec<_>>().join(" or "))
+impl From<Selection> for Assignment {
+    fn from(selection: Selection) -> Self {
+        Self { selection, parents: Vec::new() }
     }
 }

@@ -1,21 +1,38 @@
-//! Lists the sources of routes. The rest of `routing` reaches a source only through its [`RouteSource`].
+//! Lists the sources of routes. Only a source reads the fields of its objects.
 
+mod annotations;
+pub mod gateway;
 pub mod ingress;
 mod interface;
+mod misspelled;
+mod topology;
+
+// Every source reads the annotations that Ingresses have.
+use kinds::names::ingress as key;
 
 pub use self::interface::*;
+pub use self::topology::Topology;
 
 /// All sources.
-pub const SOURCES: &[&RouteSource] = &[&ingress::SOURCE];
+pub const SOURCES: &[&RouteSource] =
+    &[&ingress::SOURCE, &gateway::CLASSES, &gateway::GATEWAYS, &gateway::ROUTES];
+
+pub(crate) const OWNER: &str = "Ingress or HTTPRoute";
+pub(crate) const OWNERS: &str = "Ingresses or HTTPRoutes";
+/// Names a class in a message that is about no particular object.
+pub const CLASS: &str = "IngressClass or GatewayClass";
+pub(crate) const CLASSES: &str = "IngressClasses or GatewayClasses";
 
 /// The source that a rule or a change is attributed to if its owner is unknown.
 pub(crate) const DEFAULT_SOURCE: &RouteSource = &ingress::SOURCE;
 
 /// The flags that select the objects to serve.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct SourceSettings {
     /// The value of the legacy `kubernetes.io/ingress.class` annotation that selects this controller.
     pub ingress_class: String,
     /// The value of an IngressClass's `spec.controller` that selects this controller.
     pub controller_class: String,
+    /// The value of a GatewayClass's `spec.controllerName` that selects this controller. `None` turns Gateway API off.
+    pub gateway_controller: Option<String>,
 }

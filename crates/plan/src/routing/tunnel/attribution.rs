@@ -13,12 +13,12 @@ use serde_json::Value;
 use super::retained::{LiveRule, namespace_of};
 use super::rules::Rule;
 use crate::model::version;
-use crate::routing::backend::UNAVAILABLE;
+use crate::routing::backend::{FAILED, UNAVAILABLE};
 use crate::routing::exposure::{Exposed, ExternalTargets, HoldReason, Owner, OwnerState};
-use crate::routing::index::Index;
 use crate::routing::index::last_sync::LastRulesSync;
 use crate::routing::index::store::Store;
 use crate::routing::index::view::RoutingView;
+use crate::routing::index::{GatewayApi, Index};
 use crate::routing::source::{DEFAULT_SOURCE, OWNER, Objects, RouteSource};
 
 /// Whether a rule belongs to an Ingress, by the rule's host, path and service. Other rules are judged by their service.
@@ -54,7 +54,7 @@ impl Index {
                 continue;
             }
             let mut store = Store::default();
-            store.apply(from.owner, owner, version::Source::List, 0);
+            store.apply(from.owner, owner, version::Source::List, 0, &self.config.sources);
             let before =
                 self.view_of(store.rows.iter().map(|(key, row)| (from, key, row))).unwrap_or_default();
             for one in before.exposed.iter().flat_map(|one| one.exposed.served()) {
@@ -66,7 +66,8 @@ impl Index {
 
     /// Whether tunnels may have rules to keep for Ingresses that are not watched.
     pub(crate) fn keeps_unwatched(&self) -> bool {
-        self.deletion_guards && !self.scope.namespaces.is_empty()
+        self.deletion_guards && !self.topology.scope.namespaces.is_empty()
+            || self.gateway_api() == GatewayApi::Hidden
     }
 }
 
@@ -102,7 +103,9 @@ pub(crate) fn unwatched(
         view.exposed.iter().map(|one| &one.exposed).any(|one| {
             one.named().iter().any(|exposure| rule.is_of(exposure))
                 || rule.is_last() && one.has_default_backend(rule.service)
-                || rule.host.is_some_and(|host| one.denied_hosts.contains(host))
+                || rule
+                    .host
+                    .is_some_and(|host| one.denied_hosts.contains(host) || one.withdrawn_hosts.contains(host))
         }) || view.released.values().any(|hosts| rule.host.is_some_and(|host| hosts.contains(host)))
     };
     // An ExternalName can lead anywhere, and a path may have been removed while kflare could not write.
@@ -115,9 +118,12 @@ pub(crate) fn unwatched(
         .filter(|rule| index.keeps_unwatched() && !served.contains_key(&id(rule)))
         .filter(|rule| !watched.contains(&(rule.host, rule.service)))
     {
-        let namespace = namespace_of(rule.service, &index.config.cluster_domain);
-        let is_backend = rule.service == UNAVAILABLE || rule.service.contains("://");
-        if namespace.map_or_else(|| is_backend && !is_declared(&rule), |one| index.scope.excludes(one)) {
+        let namespace = namespace_of(rule.service, &index.config.cluster_domain)
+            .filter(|one| index.gateway_api() != GatewayApi::Hidden || index.topology.scope.excludes(one));
+        let is_backend = [UNAVAILABLE, FAILED].contains(&rule.service) || rule.service.contains("://");
+        if namespace
+            .map_or_else(|| is_backend && !is_declared(&rule), |one| index.topology.scope.excludes(one))
+        {
             by_namespace.entry(namespace.unwrap_or_default()).or_default().insert(id(&rule), true);
         }
     }

@@ -14,12 +14,14 @@ use crate::routing::path::matches_all;
 
 /// The path of the rule that rejects such requests. Some origins treat a backslash as a slash.
 pub const EXPRESSION: &str = r"[/\\]\.\.([/\\]|$)";
-/// The service of that rule.
+/// The path of the rule that also rejects `//` and `.` segments, with which a request could bypass a dropped rule.
+pub const EMPTY_SEGMENTS: &str = r"[/\\](\.?[/\\]|\.$)";
+/// The service of these rules.
 pub const BAD_REQUEST: &str = "http_status:400";
 
-/// Whether a live rule is the one that rejects them.
+/// Whether a live rule is one of them.
 pub(crate) fn is_guard(rule: &LiveRule<'_>) -> bool {
-    rule.path == Some(EXPRESSION) && rule.service == BAD_REQUEST
+    matches!(rule.path, Some(EXPRESSION | EMPTY_SEGMENTS)) && rule.service == BAD_REQUEST
 }
 
 /// Whether an Ingress has turned the guard off.
@@ -27,19 +29,26 @@ pub(crate) fn are_allowed(exposed: &Exposed) -> bool {
     exposed.options.as_ref().is_some_and(|options| options.allows_dot_segments)
 }
 
-/// Returns the hosts that route by path, with `None` for the rules without a host. A kept rule keeps its `live` guard
-/// but gets no new one, because a paused Ingress must cause no write.
+/// Returns the guards of the hosts that route by path, with `None` for the rules without a host. A kept rule keeps its
+/// `live` guards but gets no new one, because a paused Ingress must cause no write.
 pub(crate) fn guarded<'a>(
     rules: &'a [Candidate],
     all: &[Exposed],
     live: &[Value],
-) -> BTreeSet<Option<&'a str>> {
-    let live: BTreeSet<_> = live.iter().map(LiveRule::read).filter(is_guard).map(|rule| rule.host).collect();
+) -> BTreeSet<(Option<&'a str>, &'static str)> {
+    let live: BTreeSet<_> =
+        live.iter().map(LiveRule::read).filter(is_guard).map(|rule| (rule.host, rule.path)).collect();
     let allowing: BTreeSet<_> = all.iter().filter(|one| are_allowed(one)).map(|one| &one.owner.key).collect();
-    let needs_guard = |rule: &&Candidate| match rule.kept {
+    let strict: BTreeSet<_> =
+        rules.iter().filter(|rule| rule.is_dropped && rule.kept.is_none()).map(|rule| &rule.host).collect();
+    let needs = |rule: &Candidate, guard| match rule.kept {
         _ if matches_all(rule.expression.as_deref()) => false,
-        Some(_) => live.contains(&rule.host.as_deref()),
-        None => !allowing.contains(&rule.owner.key),
+        _ if strict.contains(&rule.host) => true,
+        Some(_) => live.contains(&(rule.host.as_deref(), Some(guard))),
+        None => guard == EXPRESSION && !allowing.contains(&rule.owner.key),
     };
-    rules.iter().filter(needs_guard).map(|rule| rule.host.as_deref()).collect()
+    let all = rules.iter().flat_map(|rule| [(rule, EXPRESSION), (rule, EMPTY_SEGMENTS)]);
+    all.filter(|(rule, guard)| needs(rule, *guard))
+        .map(|(rule, guard)| (rule.host.as_deref(), guard))
+        .collect()
 }

@@ -61,8 +61,10 @@ pub(crate) fn guards<'a>(
         rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, &rule.owner.key))).collect();
     for one in all.iter().filter(|one| one.standing != OwnerState::Going) {
         let is_applied = !one.is_held() && !rejected.contains(&one.owner.key);
-        let hosts =
-            one.named_hosts().filter(|host| is_applied || live.hosts.contains(host) || !live.catches(host));
+        let hosts = one
+            .named_hosts()
+            .chain(one.isolated_hosts.iter().map(String::as_str))
+            .filter(|host| is_applied || live.hosts.contains(host) || !live.catches(host));
         named.extend(hosts.map(|host| (host, &one.owner.key)));
     }
     let shares_namespace = |key: &OwnerKey| last.is_some_and(|last| last.namespace == key.namespace);

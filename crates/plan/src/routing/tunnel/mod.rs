@@ -2,6 +2,7 @@
 
 pub mod attribution;
 pub(crate) mod audit;
+mod closed;
 pub mod dot_segments;
 pub(crate) mod fallback;
 pub mod handover;

@@ -4,11 +4,11 @@
 //! depend on the order of the input. Rules are sorted by the Ingress path, not by the regular expression built from it.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::routing::exposure::Owner;
+use crate::routing::exposure::{Exposed, Exposure, Owner, Precedence};
 use crate::routing::host::is_wildcard;
 use crate::routing::path::{Path, PathKind, matches_all};
 
@@ -63,6 +63,30 @@ pub(crate) struct Candidate {
     pub(crate) is_default: bool,
     /// The unchanged live rule, if this candidate is a kept rule.
     pub(crate) kept: Option<Value>,
+    pub(crate) precedence: Precedence,
+    pub(crate) is_dropped: bool,
+}
+
+impl Candidate {
+    pub(crate) fn of(exposed: &Exposed, exposure: &Exposure) -> Self {
+        let Exposure { host, path, expression, service, origin, is_default, precedence, is_dropped, .. } =
+            exposure.clone();
+        let (place, origin, owner) =
+            (SortKey::new(host.as_deref(), &path), origin.to_json(), exposed.owner.clone());
+        Self {
+            place,
+            host,
+            path,
+            expression,
+            service,
+            origin,
+            owner,
+            is_default,
+            kept: None,
+            precedence,
+            is_dropped,
+        }
+    }
 }
 
 /// A rule that is unreachable because another rule has the same host and path.
@@ -73,12 +97,20 @@ pub(crate) struct Shadowed {
 }
 
 /// Returns the winning candidates in match order, and the shadowed ones. Among candidates with the same host and
-/// expression, the oldest Ingress wins. Within one Ingress, the first in sort order wins.
+/// expression, [`Precedence`] decides and then the oldest Ingress wins. Within one Ingress, the first in sort order wins.
 pub(crate) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowed>) {
     let mut best: BTreeMap<(Option<String>, Option<String>), Candidate> = BTreeMap::new();
     let mut beaten = Vec::new();
-    for candidate in candidates {
+    let https: BTreeSet<_> =
+        candidates.iter().filter(|one| one.precedence == Precedence::Https).map(requests).collect();
+    for mut candidate in candidates {
         let key = requests(&candidate);
+        // Listeners decide only between routes.
+        if candidate.precedence == Precedence::Https
+            || candidate.precedence == Precedence::Http && !https.contains(&key)
+        {
+            candidate.precedence = Precedence::Normal;
+        }
         match best.remove(&key) {
             None => {
                 best.insert(key, candidate);
@@ -110,7 +142,14 @@ fn requests(Candidate { host, expression, .. }: &Candidate) -> (Option<String>, 
     (host.clone(), expression.as_deref().map(|one| if matches_all(Some(one)) { "/" } else { one }.to_owned()))
 }
 
-fn rank(candidate: &Candidate) -> (bool, &Owner, &SortKey, &str, String) {
+fn rank(candidate: &Candidate) -> (bool, Precedence, &Owner, &SortKey, &str, String) {
     let origin = candidate.origin.as_ref().map(Value::to_string).unwrap_or_default();
-    (candidate.is_default, &candidate.owner, &candidate.place, &candidate.service, origin)
+    (
+        candidate.is_default,
+        candidate.precedence,
+        &candidate.owner,
+        &candidate.place,
+        &candidate.service,
+        origin,
+    )
 }

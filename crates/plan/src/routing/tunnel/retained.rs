@@ -7,12 +7,15 @@
 use kinds::cloudflared::Configuration;
 use serde_json::{Value, json};
 
+use super::closed::close;
 use super::handover::{RetainedRules, Routes, Url};
 use super::order::{Candidate, SortKey};
 use super::rules::NOT_FOUND;
 use super::{attribution, dot_segments};
-use crate::routing::backend::UNAVAILABLE;
-use crate::routing::exposure::{DefaultBackend, Exposed, Exposure, ExternalTargets, Owner};
+use crate::routing::backend::{FAILED, UNAVAILABLE};
+use crate::routing::exposure::{
+    DefaultBackend, Exposed, Exposure, ExternalTargets, HoldReason, Owner, OwnerState, Precedence, Reach,
+};
 use crate::routing::path::{Path, matches_all};
 
 /// A rule of the live configuration.
@@ -89,6 +92,29 @@ fn target<'a>(service: &'a str, cluster_domain: &str) -> Target<'a> {
 fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: &str) -> bool {
     if let Some(is_its) = attribution::is_of(rule, exposed) {
         return is_its;
+    }
+    let is_at_host =
+        || may_name(exposed, rule.host) || rule.host.is_some_and(|host| exposed.denied_hosts.contains(host));
+    let leads_to =
+        |name: &str| rule.service.split_once("://").is_some_and(|(_, rest)| rest.starts_with(name));
+    match &exposed.reach {
+        Reach::Granted(_) if rule.service == FAILED => return is_at_host(),
+        Reach::Granted(all) => {
+            let mut there =
+                all.iter().filter(|key| namespace_of(rule.service, cluster_domain) == Some(&key.namespace));
+            let is_its = is_at_host() || exposed.named().iter().any(|one| one.service == rule.service);
+            if is_its && there.any(|key| key.name.is_empty() || leads_to(&format!("{}.", key.name))) {
+                return true;
+            }
+        }
+        // A host whose route is gone stays only while the Gateway is paused.
+        Reach::Address => {
+            let is_paused = exposed.standing == OwnerState::Held(HoldReason::Paused);
+            return exposed.named().iter().any(|one| rule.is_by(one))
+                || is_paused
+                    && matches!(&exposed.outside, ExternalTargets::Names(all) if all.iter().any(|name| leads_to(&format!("{name}:"))));
+        }
+        Reach::Namespace => {}
     }
     match target(rule.service, cluster_domain) {
         Target::Namespace(namespace) => namespace == exposed.owner.key.namespace,
@@ -213,6 +239,7 @@ pub(crate) fn kept(
             ));
         }
     }
+    held.iter().for_each(|one| close(&mut kept.rules, one, live));
     kept
 }
 
@@ -233,7 +260,10 @@ pub(crate) fn kept_for_rejected(
         let names_it = |one: &Exposed| one.named().iter().any(|exposure| rule.is_of(exposure));
         let is_at_host = |one: &Exposed| {
             let is_near = match target(rule.service, cluster_domain) {
-                Target::Namespace(namespace) => namespace == one.owner.key.namespace,
+                Target::Namespace(namespace) => {
+                    namespace == one.owner.key.namespace
+                        || one.reach != Reach::Namespace && may_be_of(rule, one, cluster_domain)
+                }
                 Target::Name(_) | Target::Nowhere503 | Target::Other => true,
             };
             is_near && one.named().iter().any(|exposure| exposure.host.as_deref() == rule.host)
@@ -263,7 +293,9 @@ pub(crate) fn kept_for_rejected(
         (!is_anothers).then(|| (owner.owner.clone(), rule.into()))
     });
     let is_denied = denied(refused.iter(), cluster_domain);
-    Retained { rules: rules.iter().filter(|rule| !is_denied(rule)).filter_map(kept).collect(), last }
+    let mut rules = rules.iter().filter(|rule| !is_denied(rule)).filter_map(kept).collect();
+    refused.iter().for_each(|one| close(&mut rules, one, live));
+    Retained { rules, last }
 }
 
 /// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an Ingress of this tunnel
@@ -324,5 +356,9 @@ fn candidate(rule: &LiveRule<'_>, named: &[Exposure], owner: &Owner) -> Candidat
         owner: owner.clone(),
         is_default: own.is_some_and(|exposure| exposure.is_default),
         kept: Some(rule.json.clone()),
+        precedence: own
+            .filter(|one| (one.service == FAILED) == (rule.service == FAILED))
+            .map_or(Precedence::Normal, |one| one.precedence),
+        is_dropped: false,
     }
 }

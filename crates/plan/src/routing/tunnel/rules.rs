@@ -15,7 +15,7 @@ use super::retained::{LastRule, LiveRule, Retained, kept, kept_for_rejected};
 use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
 use crate::model::snapshot::Lookup;
-use crate::routing::exposure::{Exposed, Exposure, Owner};
+use crate::routing::exposure::{Exposed, Owner, Precedence};
 use crate::routing::notice::Notice;
 use crate::routing::options::OriginSettings;
 use crate::routing::path::{Path, matches_all};
@@ -105,7 +105,7 @@ fn assemble_with(
     live: &[Value],
     Retained { rules: kept_rules, last: kept_last }: Retained,
 ) -> Assembled {
-    let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| of_exposure(one, exposure)));
+    let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| Candidate::of(one, exposure)));
     let mut candidates: Vec<Candidate> = wanted.chain(kept_rules).collect();
     let mut notices = drop_canaries(&mut candidates);
     let (winners, beaten) = settle(candidates);
@@ -151,8 +151,8 @@ fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
 
 /// Returns fallback lists to try, in order, if Cloudflare rejects the list from [`assemble`] without naming a rule.
 ///
-/// In the first list, Ingresses that add a host, path or default backend keep their live rules, so that the others can
-/// still be changed and deleted. In the second, Ingresses that change any rule also keep theirs, so that deletions still
+/// One list lacks the paths without a host. In the next, Ingresses that add a host, path or default backend keep their live rules, so that the others can
+/// still be changed and deleted. In the last, Ingresses that change any rule also keep theirs, so that deletions still
 /// succeed. Each Ingress that is held back gets the notice `why`.
 #[must_use]
 pub fn assemble_without_suspects(
@@ -204,38 +204,53 @@ pub fn assemble_without_suspects(
         assembled.notices.extend(suspects.into_iter().map(|one| (one.owner.key, why.clone())));
         Some(assembled)
     };
-    let mut lists: Vec<Assembled> = without(false).into_iter().chain(without(true)).collect();
+    let mut lists: Vec<Assembled> =
+        [assemble_without_hostless(all, live, staying, cluster_domain, why), without(false), without(true)]
+            .into_iter()
+            .flatten()
+            .collect();
     lists
         .dedup_by(|one, other| one.rules.iter().map(Rule::to_json).eq(other.rules.iter().map(Rule::to_json)));
     lists
 }
 
-fn of_exposure(exposed: &Exposed, exposure: &Exposure) -> Candidate {
-    let Exposure { host, path, expression, service, origin, is_default, .. } = exposure.clone();
-    Candidate {
-        place: SortKey::new(host.as_deref(), &path),
-        host,
-        path,
-        expression,
-        service,
-        origin: origin.to_json(),
-        owner: exposed.owner.clone(),
-        is_default,
-        kept: None,
-    }
+/// Returns the list without the paths that have no host, unless the tunnel already has such a rule. Cloudflare may
+/// refuse them, which must not hold back any other change.
+fn assemble_without_hostless(
+    all: &[Exposed],
+    live: &[Value],
+    staying: &RetainedRules,
+    cluster_domain: &str,
+    why: &Notice,
+) -> Option<Assembled> {
+    let hostless = || all.iter().filter(|one| one.served().iter().any(|path| path.host.is_none()));
+    hostless()
+        .next()
+        .filter(|_| live.iter().map(LiveRule::read).all(|rule| rule.host.is_some() || rule.is_last()))?;
+    let mut others = all.to_vec();
+    others.iter_mut().for_each(|one| one.exposures.retain(|path| path.host.is_some()));
+    let mut assembled = assemble(&others, live, staying, cluster_domain);
+    let why = Notice::NotWritten(format!(
+        "the paths without a host are not served, so give them a hostname: {why}"
+    ));
+    assembled.notices.extend(hostless().map(|one| (one.owner.key.clone(), why.clone())));
+    Some(assembled)
 }
 
 /// The notice for a shadowed rule. A default backend is not missed on the `whole` hosts, whose paths match everything.
 fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(OwnerKey, Notice)> {
-    if candidate.kept.is_some() {
+    if candidate.kept.is_some() || candidate.precedence == Precedence::Yielding {
         return None;
     }
     let differs = (&candidate.service, &candidate.origin) != (&by.service, &by.origin);
+    let is_older = candidate.owner < by.owner;
     let (host, path, winner) = (candidate.host.unwrap_or_default(), candidate.path.text, by.owner.key);
     let notice = if candidate.is_default {
         (differs && !whole.contains(host.as_str())).then_some(Notice::HostDefaultConflict { host, winner })?
     } else if winner == candidate.owner.key {
         Notice::DuplicatePath { kind: winner.kind, host, path, differs }
+    } else if is_older {
+        Notice::PathOverruled { host, path, winner }
     } else {
         Notice::PathConflict { host, path, winner }
     };
@@ -269,7 +284,7 @@ fn last_rule(
 fn list(
     winners: &[Candidate],
     guards: &BTreeMap<&str, Guard>,
-    routed_by_path: &BTreeSet<Option<&str>>,
+    routed_by_path: &BTreeSet<(Option<&str>, &str)>,
     last: &LastRule,
     last_owner: Option<OwnerKey>,
 ) -> Vec<Rule> {
@@ -288,8 +303,8 @@ fn list(
         (SortKey::new(Some(host), &Path::of_expression(None)), end(Some(host), to, Source::Guard))
     });
     let bad_request = LastRule { service: dot_segments::BAD_REQUEST.to_owned(), origin: None };
-    let first = routed_by_path.iter().map(|host| {
-        let path = Some(dot_segments::EXPRESSION.to_owned());
+    let first = routed_by_path.iter().rev().map(|(host, path)| {
+        let path = Some((*path).to_owned());
         (SortKey::first(*host), Rule { path, ..end(*host, &bad_request, Source::Guard) })
     });
     let mut rules: Vec<(SortKey, Rule)> = declared.chain(guards).chain(first).collect();

@@ -25,7 +25,9 @@ fn candidate<'m>(
     let applies = member.settings.adopts_identical
         && desired.upload.is_none()
         && policy::adoption(&member.object) == Ok(Adoption::Never)
-        && !policy::is_observed(member);
+        && !policy::is_observed(member)
+        // kflare chose this name, so an equal object belongs to a Gateway of another cluster.
+        && !member.object.metadata.labels.contains_key(kinds::names::gateway::TUNNEL_LABEL);
     let found = member.found.seen().filter(|_| applies)?;
     let mut equal = found.iter().filter(|object| full_key(member, object, &context.parents) == desired.key);
     let is_free = |object: &&Value| {

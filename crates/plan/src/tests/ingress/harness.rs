@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::model::snapshot::Lookup;
 use crate::routing::backend::{ServiceSpec, Services};
-use crate::routing::source::ingress::SOURCE;
+use crate::routing::source::ingress::{self, SOURCE};
 use crate::routing::source::{Selection, SourceSettings};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::{self, Assembled};
@@ -93,7 +93,7 @@ pub(super) fn service(object: &Value) -> Result<ServiceSpec, String> {
 }
 
 pub(super) fn expose(object: &Value, around: &ExposureContext<'_>) -> Exposed {
-    (SOURCE.expose)(&resource(object), around)
+    ingress::expose(&resource(object), around)
 }
 
 /// Selects an Ingress, given the name and spec of each class.
@@ -103,8 +103,9 @@ pub(super) fn select<'c>(object: &Value, classes: impl IntoIterator<Item = (&'c 
     let settings = SourceSettings {
         ingress_class: "cloudflare-tunnel".to_owned(),
         controller_class: names::ingress::CONTROLLER.to_owned(),
+        gateway_controller: None,
     };
-    (SOURCE.select)(&resource(object), &classes.into_iter().map(class).collect(), &settings)
+    ingress::select(&resource(object), &classes.into_iter().map(class).collect(), &settings)
 }
 
 pub(super) fn compiles(expression: &str) -> Result<(), String> {

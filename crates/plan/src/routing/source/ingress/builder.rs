@@ -1,41 +1,33 @@
 //! Builds an [`Exposed`] from the rules, default backend and annotations of one Ingress.
 
 use std::collections::BTreeSet;
-use std::fmt::Display;
 
-use jiff::Timestamp;
 use kinds::names::ingress::BACKEND_PROTOCOL;
-use kinds::names::{MANAGEMENT_POLICY, PAUSED};
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
 
-use super::annotations::{self, AnnotationError, path_syntax, retains};
 use super::objects::{Backend, PathEntry, Rule, Spec};
 use super::paths::{self, PathError, PathNote, Syntax};
 use super::{SOURCE, foreign, status};
 use crate::routing::backend::{Resolved, UNAVAILABLE, Unavailable, resolve};
 use crate::routing::exposure::{
-    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Owner, OwnerState,
-    PathOutcome, PathReport,
+    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, OwnerState, PathOutcome,
+    PathReport,
 };
 use crate::routing::notice::Notice;
-use crate::routing::notice::Severity::{self, Advisory, Blocking, Normal};
-use crate::routing::observation::is_frozen;
+use crate::routing::notice::Severity::{Advisory, Blocking, Normal};
 use crate::routing::options::{Options, OriginSettings};
-use crate::routing::path::{Path, matches_all};
-use crate::routing::{host, parse, protection};
+use crate::routing::path::{Matching, Path, matches_all};
+use crate::routing::source::annotations::{self, matches_anywhere};
+use crate::routing::{host, parse};
 
 /// Resolves an Ingress. One that cannot be parsed is returned as held.
-pub(super) fn expose(ingress: &Resource, around: &ExposureContext<'_>) -> Exposed {
-    let metadata = &ingress.metadata;
-    // An Ingress without a creation time is treated as the newest.
-    let created = metadata.creation_timestamp.unwrap_or(Timestamp::MAX);
-    let owner = Owner { is_canary: false, created, key: SOURCE.key(ingress.key()) };
+pub(crate) fn expose(ingress: &Resource, around: &ExposureContext<'_>) -> Exposed {
     let exposed = match parse::spec(ingress) {
-        Ok(spec) => ExposureBuilder::new(owner, metadata, &spec, around).done(metadata),
+        Ok(spec) => ExposureBuilder::new(ingress, &spec, around).done(&ingress.metadata),
         Err(why) => Exposed {
             notices: vec![Notice::Invalid(why)],
-            ..Exposed::unknown(owner, OwnerState::Held(HoldReason::Unreadable))
+            ..Exposed::unknown(SOURCE.owner_of(ingress), OwnerState::Held(HoldReason::Unreadable))
         },
     };
     Exposed { address: status::address(ingress).map(str::to_owned), ..exposed }
@@ -52,50 +44,17 @@ struct ExposureBuilder<'a> {
 }
 
 impl<'a> ExposureBuilder<'a> {
-    fn new(owner: Owner, metadata: &Meta, spec: &'a Spec, around: &'a ExposureContext<'a>) -> Self {
-        let is_deleting = metadata.deletion_timestamp.is_some();
-        let options = annotations::options(metadata).and_then(|options| {
-            match (&options.origin.ca_pool, around.connector) {
-                (Some(file), Some(connector)) if !connector.may_have_file(file) => {
-                    Err(AnnotationError::UnmountedCaPool(file.clone()))
-                }
-                _ => Ok(options),
-            }
-        });
-        let retains = retains(metadata);
-        let standing = match &options {
-            _ if is_frozen(|key| metadata.raw_annotation(key)) => OwnerState::Held(HoldReason::Paused),
-            _ if is_deleting && retains.is_ok() => OwnerState::Going,
-            Err(_) => OwnerState::Held(HoldReason::BadAnnotation),
-            Ok(_) => OwnerState::Served,
-        };
-        let mistakes = metadata.annotations.iter().filter(|(key, _)| key.starts_with(protection::WARNING));
-        let mut notices: Vec<Notice> = mistakes.map(|(_, text)| Notice::Misplaced(text.clone())).collect();
-        if is_deleting && standing == OwnerState::Held(HoldReason::Paused) {
-            let is_paused = metadata.raw_annotation(PAUSED) == Some("true");
-            let key = if is_paused { PAUSED } else { MANAGEMENT_POLICY };
-            notices.push(Notice::DeletionFrozen(format!("annotation {key}")));
-        }
-        if let (Err(error), OwnerState::Held(HoldReason::BadAnnotation)) = (&options, &standing) {
-            notices.push(Notice::Invalid(error.to_string()));
-        }
-        let exposed = Exposed {
-            hosts: Some(BTreeSet::new()),
-            options: options.clone().ok(),
-            retains: retains == Ok(true),
-            outside: ExternalTargets::Names(BTreeSet::new()),
-            notices,
-            ..Exposed::unknown(Owner { is_canary: foreign::is_canary(metadata), ..owner }, standing)
-        };
-        // With invalid annotations the origin settings are unknown, but the declared hosts and paths are still needed.
-        let options = options.unwrap_or_else(|_| Options { scheme: "http".to_owned(), ..Options::default() });
+    fn new(ingress: &Resource, spec: &'a Spec, around: &'a ExposureContext<'a>) -> Self {
+        let (mut exposed, options) = annotations::begin(&SOURCE, ingress, around);
+        let metadata = &ingress.metadata;
+        exposed.owner.is_canary = foreign::is_canary(metadata);
         Self { spec, around, options, syntax: path_syntax(metadata), unknown: None, exposed }
     }
 
     fn done(mut self, metadata: &Meta) -> Exposed {
         if !self.spec.tls.is_empty() {
             let text = "spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate";
-            self.notice(Advisory, Reason::TLSIgnored, text);
+            self.exposed.notice(Advisory, Reason::TLSIgnored, text);
         }
         for rule in &self.spec.rules {
             self.rule(rule);
@@ -103,9 +62,9 @@ impl<'a> ExposureBuilder<'a> {
         if let Some(backend) = &self.spec.default_backend {
             self.default_backend(backend);
         }
-        annotations::unknown(metadata).for_each(|one| self.notice(Blocking, Reason::UnknownAnnotation, one));
+        annotations::warn_of_unknown(&mut self.exposed, metadata, &[]);
         if let Some(unenforced) = foreign::unenforced(metadata, &self.options) {
-            self.notice(Blocking, Reason::AnnotationNotEnforced, unenforced);
+            self.exposed.notice(Blocking, Reason::AnnotationNotEnforced, unenforced);
         }
         if let Some(why) = self.unknown {
             self.exposed.outside = ExternalTargets::Unknown;
@@ -123,7 +82,7 @@ impl<'a> ExposureBuilder<'a> {
         let (written, host) = (&rule.host, host::read(&rule.host));
         if host.is_none() && !rule.host.is_empty() {
             let why = "the host must be a DNS name, optionally prefixed with \"*.\"";
-            self.notice(
+            self.exposed.notice(
                 Blocking,
                 Reason::RuleSkipped,
                 format!("the rule for host {written:?} is skipped: {why}"),
@@ -135,7 +94,11 @@ impl<'a> ExposureBuilder<'a> {
             let has_paths = |other: &Rule| other.http.as_ref().is_some_and(|http| !http.paths.is_empty());
             if !self.spec.rules.iter().any(|other| other.host == rule.host && has_paths(other)) {
                 let text = "has no paths and is skipped; add http.paths or spec.defaultBackend";
-                self.notice(Blocking, Reason::RuleSkipped, format!("the rule for host {written:?} {text}"));
+                self.exposed.notice(
+                    Blocking,
+                    Reason::RuleSkipped,
+                    format!("the rule for host {written:?} {text}"),
+                );
             }
             if paths.is_none() {
                 self.exposed.skipped_hosts.extend(host);
@@ -161,17 +124,17 @@ impl<'a> ExposureBuilder<'a> {
                         "{text}; until it is corrected, requests below {start:?} return 503 unless a longer path matches"
                     );
                 }
-                self.notice(Blocking, Reason::PathRefused, text);
+                self.exposed.notice(Blocking, Reason::PathRefused, text);
                 PathOutcome::Refused(why.to_string())
             }
             Ok((path, note)) => {
                 if let Some(note) = note {
                     let severity = if note == PathNote::StarDropped { Normal } else { Blocking };
-                    self.notice(severity, Reason::PathNoted, format!("{subject} {note}"));
+                    self.exposed.notice(severity, Reason::PathNoted, format!("{subject} {note}"));
                 }
                 let outcome = self.backend(&entry.backend);
                 if let PathOutcome::Unavailable(why) = &outcome {
-                    self.notice(
+                    self.exposed.notice(
                         Blocking,
                         Reason::BackendUnavailable,
                         format!("{subject} returns 503: {why}"),
@@ -196,13 +159,8 @@ impl<'a> ExposureBuilder<'a> {
             Path::covering_invalid(&entry.path, self.syntax.matching, self.around.compiles);
         let start = path.text.clone();
         let exposure = Exposure {
-            host: host.map(str::to_owned),
-            path,
             expression: Some(expression),
-            service: UNAVAILABLE.to_owned(),
-            origin: OriginSettings::default(),
-            is_default: false,
-            former: Vec::new(),
+            ..Exposure::new(host.map(str::to_owned), path, UNAVAILABLE.to_owned(), OriginSettings::default())
         };
         if !self.exposed.exposures.contains(&exposure) {
             self.exposed.exposures.push(exposure);
@@ -222,13 +180,9 @@ impl<'a> ExposureBuilder<'a> {
         former.retain(|former| Some(former) != expression.as_ref());
         let host = host.map(str::to_owned);
         self.exposed.exposures.push(Exposure {
-            host,
-            path,
             expression,
-            service,
-            origin,
-            is_default: false,
             former,
+            ..Exposure::new(host, path, service, origin)
         });
     }
 
@@ -247,7 +201,7 @@ impl<'a> ExposureBuilder<'a> {
             is_used
         };
         if let (PathOutcome::Unavailable(why), true) = (outcome, is_used) {
-            self.notice(
+            self.exposed.notice(
                 Blocking,
                 Reason::BackendUnavailable,
                 format!("the default backend returns 503: {why}"),
@@ -261,13 +215,8 @@ impl<'a> ExposureBuilder<'a> {
         let whole: BTreeSet<&String> = whole.filter_map(|one| one.host.as_ref()).collect();
         let open = self.exposed.hosts.iter().flatten().filter(|host| !whole.contains(host));
         let exposure = |host: &String| Exposure {
-            host: Some(host.clone()),
-            path: Path::of_expression(None),
-            expression: None,
-            service: service.to_owned(),
-            origin: origin.clone(),
             is_default: true,
-            former: Vec::new(),
+            ..Exposure::new(Some(host.clone()), Path::of_expression(None), service.to_owned(), origin.clone())
         };
         open.map(exposure).collect()
     }
@@ -281,19 +230,15 @@ impl<'a> ExposureBuilder<'a> {
                 self.unknown.get_or_insert_with(|| why.clone());
                 PathOutcome::Unknown(why)
             }
-            Resolved::Reached { host, port, looks_like_tls } => {
-                if looks_like_tls && self.options.scheme == "http" {
+            Resolved::Reached(to) => {
+                if to.looks_like_tls && self.options.scheme == "http" {
                     let text = format!(
-                        "port {port} of Service {:?} is accessed over plain HTTP; if it expects TLS, set annotation {BACKEND_PROTOCOL} to \"https\"",
-                        service.name
+                        "port {} of Service {:?} is accessed over plain HTTP; if it expects TLS, set annotation {BACKEND_PROTOCOL} to \"https\"",
+                        to.port, service.name
                     );
-                    self.notice(Advisory, Reason::PlainHTTP, text);
+                    self.exposed.notice(Advisory, Reason::PlainHTTP, text);
                 }
-                let url = format!("{}://{host}:{port}", self.options.scheme);
-                if let ExternalTargets::Names(names) = &mut self.exposed.outside {
-                    names.insert(host);
-                }
-                PathOutcome::Leads(url)
+                PathOutcome::Leads(self.exposed.connect(&to, false, &self.options).0)
             }
         }
     }
@@ -301,19 +246,22 @@ impl<'a> ExposureBuilder<'a> {
     fn origin_of(&self, service: &str) -> OriginSettings {
         if service == UNAVAILABLE { OriginSettings::default() } else { self.options.origin.clone() }
     }
-
-    /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the Ingress is served.
-    fn notice(&mut self, severity: Severity, reason: Reason, text: impl Display) {
-        let notice = Notice::OfSource(severity, reason, text.to_string());
-        let is_served = self.exposed.standing == OwnerState::Served;
-        if is_served && !self.exposed.notices.contains(&notice) {
-            self.exposed.notices.push(notice);
-        }
-    }
 }
 
 /// The `service` of the tunnel rule for a backend. One whose lookup failed gets a placeholder so that its path still
 /// counts as declared. The Ingress is then held, so the placeholder is not written.
 fn service_of(outcome: &PathOutcome) -> String {
     if let PathOutcome::Leads(url) = outcome { url.clone() } else { UNAVAILABLE.to_owned() }
+}
+
+/// The syntax of the Ingress's paths. It does not depend on other annotations being valid, because the live rules of
+/// an invalid Ingress must still be recognized.
+fn path_syntax(metadata: &Meta) -> Syntax {
+    let uses_regex = foreign::uses_regex(metadata);
+    let matching = match matches_anywhere(metadata) {
+        Ok(true) => Matching::Anywhere,
+        _ if uses_regex => Matching::StartIgnoringCase,
+        _ => Matching::Start,
+    };
+    Syntax { prefix_is_expression: uses_regex, matching }
 }

@@ -9,9 +9,8 @@ use serde_json::Value;
 
 use super::INGRESS_CLASS;
 use super::objects::Spec;
-use crate::protective::on_class;
 use crate::routing::parse;
-use crate::routing::source::{Objects, Selection, SourceSettings};
+use crate::routing::source::{Objects, Selection, SourceSettings, annotations};
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -31,14 +30,12 @@ struct Parameters {
 
 /// Keeps the spec of an IngressClass, and the protective annotations and labels that are misplaced on it.
 pub(super) fn prune(class: &mut Resource) {
-    let protective: Vec<String> = on_class(INGRESS_CLASS.kind, &class.metadata).map(|one| one.key).collect();
-    class.metadata.labels.retain(|key, _| protective.contains(key));
-    class.metadata.annotations.retain(|key, _| protective.contains(key));
+    annotations::keep_protective(INGRESS_CLASS.kind, &mut class.metadata);
     class.status = Value::Null;
 }
 
 /// Selects an Ingress by the legacy class annotation or, if that does not match, by its IngressClass.
-pub(super) fn select(ingress: &Resource, classes: &Objects, settings: &SourceSettings) -> Selection {
+pub(crate) fn select(ingress: &Resource, classes: &Objects, settings: &SourceSettings) -> Selection {
     let Ok(spec) = parse::spec::<Spec>(ingress) else { return Selection::Unknown(None) };
     if ingress.metadata.annotations.get(key::LEGACY_CLASS) == Some(&settings.ingress_class) {
         return Selection::DefaultTunnel;

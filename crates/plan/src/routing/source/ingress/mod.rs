@@ -1,19 +1,20 @@
 //! Ingresses and IngressClasses as a source of routes.
 
-mod annotations;
 mod builder;
 mod class;
 mod foreign;
 pub mod migration;
 mod objects;
 mod paths;
-mod protection;
 mod status;
 
-use kinds::names::ingress::FINALIZER;
+use kinds::Resource;
+use kinds::names::ingress::{FINALIZER, LEGACY_CLASS};
 use kinds::table::Scope;
 
-use super::{Role, RouteSource, Watched};
+pub(crate) use self::builder::expose;
+pub(crate) use self::class::select;
+use super::{Role, RouteSource, StatusForm, Watched, annotations, misspelled};
 
 /// The kind Ingress.
 pub const INGRESS: Watched = Watched {
@@ -22,7 +23,8 @@ pub const INGRESS: Watched = Watched {
     api_version: "networking.k8s.io/v1",
     scope: Scope::Namespaced,
     role: Role::Owner,
-    prune: annotations::prune,
+    is_optional: false,
+    prune,
 };
 
 /// The kind IngressClass.
@@ -32,6 +34,7 @@ pub const INGRESS_CLASS: Watched = Watched {
     api_version: INGRESS.api_version,
     scope: Scope::Cluster,
     role: Role::Class,
+    is_optional: false,
     prune: class::prune,
 };
 
@@ -40,14 +43,28 @@ pub(crate) const SOURCE: RouteSource = RouteSource {
     owner: INGRESS,
     class: INGRESS_CLASS,
     unit: "IngressObject",
-    finalizer: FINALIZER,
+    finalizer: |_| FINALIZER,
     class_fields: "spec.ingressClassName and the IngressClass",
     class_flags: "--controller-class and --ingress-class",
-    correct: protection::correct,
+    scheme: "http",
+    correct: misspelled::correct,
     references: objects::references,
-    select: class::select,
-    select_class: class::select_class,
-    expose: builder::expose,
+    select: |ingress, topology| vec![select(ingress, &topology.objects, &topology.settings).into()],
+    tunnels: |topology, any_controller| {
+        let settings = (!any_controller).then_some(&topology.settings);
+        topology.all(INGRESS_CLASS).map(|one| class::select_class(one, settings)).collect()
+    },
+    inherit: |_, _| {},
+    expose: |ingress, _, inputs| expose(ingress, inputs.around),
     address: status::address,
-    status: status::with_address,
+    status: StatusForm::Address(status::with_address),
 };
+
+/// Keeps only the annotations whose presence or value can change the rules, records or Events of an Ingress.
+fn prune(ingress: &mut Resource) {
+    ingress.metadata.labels.clear();
+    ingress
+        .metadata
+        .annotations
+        .retain(|key, _| key == LEGACY_CLASS || annotations::is_relevant(key) || foreign::is_relevant(key));
+}

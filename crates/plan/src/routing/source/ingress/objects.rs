@@ -55,8 +55,13 @@ pub(super) struct ServiceBackend {
 
 /// The class or the Services of an Ingress, even of one that cannot be parsed.
 pub(super) fn references(Resource { metadata, spec, .. }: &Resource, of: Watched) -> BTreeSet<Key> {
-    if of.role == Role::Class {
-        return spec["ingressClassName"].as_str().map(|name| Key::new("", name)).into_iter().collect();
+    if of.role != Role::Backend {
+        return spec["ingressClassName"]
+            .as_str()
+            .filter(|_| of.kind == super::INGRESS_CLASS.kind)
+            .map(|name| Key::new("", name))
+            .into_iter()
+            .collect();
     }
     let rules = spec["rules"].as_array().into_iter().flatten();
     let paths = rules.filter_map(|rule| rule["http"]["paths"].as_array()).flatten();

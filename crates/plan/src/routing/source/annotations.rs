@@ -1,19 +1,21 @@
-//! Parses the annotations of an Ingress into its origin scheme, origin settings and DNS options.
+//! Parses the annotations of an owner into its state, origin scheme, origin settings and DNS options.
 //!
 //! All annotations are validated up front, so an invalid one is reported even if no rule uses it.
 
 use std::collections::BTreeSet;
 
-use kinds::names::{self, ingress as key};
+use kinds::names::{self, MANAGEMENT_POLICY, PAUSED};
 use kinds::resource::Meta;
-use kinds::{Resource, duration};
+use kinds::{Reason, Resource, duration};
 
-use super::foreign;
-use super::paths::Syntax;
+use super::{RouteSource, key};
+use crate::protective::on_class;
 use crate::routing::dns::record::RecordAttributes;
+use crate::routing::exposure::{Exposed, ExposureContext, ExternalTargets, HoldReason, OwnerState};
 use crate::routing::host::is_dns_name;
+use crate::routing::notice::{Notice, Severity};
+use crate::routing::observation::is_frozen;
 use crate::routing::options::{Options, OriginSettings};
-use crate::routing::path::Matching;
 use crate::routing::protection;
 use crate::unknown_annotation::{self, UnknownAnnotation};
 
@@ -76,10 +78,56 @@ pub(super) enum AnnotationError {
     NeedsHttps,
 }
 
+/// Returns an owner without hosts, in the state that its metadata puts it in, and the options for its origins.
+pub(super) fn begin(
+    from: &RouteSource,
+    object: &Resource,
+    around: &ExposureContext<'_>,
+) -> (Exposed, Options) {
+    let metadata = &object.metadata;
+    let is_deleting = metadata.deletion_timestamp.is_some();
+    let options = options(metadata, from.scheme).and_then(|options| {
+        match (&options.origin.ca_pool, around.connector) {
+            (Some(file), Some(connector)) if !connector.may_have_file(file) => {
+                Err(AnnotationError::UnmountedCaPool(file.clone()))
+            }
+            _ => Ok(options),
+        }
+    });
+    let retains = retains(metadata);
+    let standing = match &options {
+        _ if is_frozen(|key| metadata.raw_annotation(key)) => OwnerState::Held(HoldReason::Paused),
+        _ if is_deleting && retains.is_ok() => OwnerState::Going,
+        Err(_) => OwnerState::Held(HoldReason::BadAnnotation),
+        Ok(_) => OwnerState::Served,
+    };
+    let mistakes = metadata.annotations.iter().filter(|(key, _)| key.starts_with(protection::WARNING));
+    let mut notices: Vec<Notice> = mistakes.map(|(_, text)| Notice::Misplaced(text.clone())).collect();
+    if is_deleting && standing == OwnerState::Held(HoldReason::Paused) {
+        let is_paused = metadata.raw_annotation(PAUSED) == Some("true");
+        let key = if is_paused { PAUSED } else { MANAGEMENT_POLICY };
+        notices.push(Notice::DeletionFrozen(format!("annotation {key}")));
+    }
+    if let (Err(error), OwnerState::Held(HoldReason::BadAnnotation)) = (&options, &standing) {
+        notices.push(Notice::Invalid(error.to_string()));
+    }
+    let exposed = Exposed {
+        hosts: Some(BTreeSet::new()),
+        options: options.clone().ok(),
+        retains: retains == Ok(true),
+        outside: ExternalTargets::Names(BTreeSet::new()),
+        notices,
+        ..Exposed::unknown(from.owner_of(object), standing)
+    };
+    // With invalid annotations the origin settings are unknown, but the declared hosts and paths are still needed.
+    let options = options.unwrap_or_else(|_| Options { scheme: "http".to_owned(), ..Options::default() });
+    (exposed, options)
+}
+
 /// Parses and validates the annotations.
-pub(super) fn options(metadata: &Meta) -> Result<Options, AnnotationError> {
-    let scheme = scheme(metadata)?;
-    let is_https = scheme == "https";
+fn options(metadata: &Meta, default_scheme: &str) -> Result<Options, AnnotationError> {
+    let scheme = scheme(metadata, default_scheme)?;
+    let is_https = scheme == "https" || scheme.is_empty();
     let both = [key::PROXY_SSL_VERIFY, key::NO_TLS_VERIFY];
     if both.iter().all(|key| metadata.raw_annotation(key).is_some()) {
         return Err(AnnotationError::Exclusive);
@@ -126,19 +174,7 @@ pub(super) fn options(metadata: &Meta) -> Result<Options, AnnotationError> {
     Ok(Options { scheme, origin, manages_dns, adopts, allows_dot_segments, attributes })
 }
 
-/// The syntax of the Ingress's paths. It does not depend on other annotations being valid, because the live rules of
-/// an invalid Ingress must still be recognized.
-pub(super) fn path_syntax(metadata: &Meta) -> Syntax {
-    let uses_regex = foreign::uses_regex(metadata);
-    let matching = match matches_anywhere(metadata) {
-        Ok(true) => Matching::Anywhere,
-        _ if uses_regex => Matching::StartIgnoringCase,
-        _ => Matching::Start,
-    };
-    Syntax { prefix_is_expression: uses_regex, matching }
-}
-
-fn matches_anywhere(metadata: &Meta) -> Result<bool, AnnotationError> {
+pub(super) fn matches_anywhere(metadata: &Meta) -> Result<bool, AnnotationError> {
     Ok(policy(metadata, key::PATH_MATCH, ["anywhere", "start"])? == Some(true))
 }
 
@@ -198,29 +234,34 @@ fn checked<'m>(
     }
 }
 
-/// Keeps only the annotations whose presence or value can change the rules, records or Events of an Ingress.
-pub(super) fn prune(ingress: &mut Resource) {
-    ingress.metadata.labels.clear();
-    ingress.metadata.annotations.retain(|key, _| {
-        key == key::LEGACY_CLASS
-            || key.starts_with(protection::WARNING)
-            || unknown_annotation::has_known_prefix(key, known())
-            || foreign::is_relevant(key)
-    });
+/// Whether the presence or value of an annotation can change an owner's rules, records or Events.
+pub(super) fn is_relevant(key: &str) -> bool {
+    key.starts_with(protection::WARNING) || unknown_annotation::has_known_prefix(key, known())
 }
 
-/// The annotations of an Ingress that look like kflare's but do not exist.
-pub(super) fn unknown(metadata: &Meta) -> impl Iterator<Item = UnknownAnnotation> {
-    metadata.annotations.keys().filter_map(|key| UnknownAnnotation::check(key, known()))
+/// Keeps only the protective annotations and labels that are misplaced on a class.
+pub(super) fn keep_protective(kind: &str, class: &mut Meta) {
+    let protective: Vec<String> = on_class(kind, class).map(|one| one.key).collect();
+    class.labels.retain(|key, _| protective.contains(key));
+    class.annotations.retain(|key, _| protective.contains(key));
 }
 
-fn known() -> impl Iterator<Item = &'static str> + Clone {
+/// Warns of the annotations that look like kflare's, but are neither [`known`] nor among the kind's `own`.
+pub(super) fn warn_of_unknown(exposed: &mut Exposed, metadata: &Meta, own: &[&'static str]) {
+    let check = |key: &String| UnknownAnnotation::check(key, known().chain(own.iter().copied()));
+    for unknown in metadata.annotations.keys().filter_map(check) {
+        exposed.notice(Severity::Blocking, Reason::UnknownAnnotation, unknown);
+    }
+}
+
+/// The annotations that every owner can have.
+pub(super) fn known() -> impl Iterator<Item = &'static str> + Clone {
     key::ANNOTATIONS.iter().chain(names::ANNOTATIONS).copied()
 }
 
 /// Whether the deletion policy keeps the CNAMEs when the Ingress is deleted. An invalid policy is an error, so that a
 /// typo never deletes records.
-pub(super) fn retains(metadata: &Meta) -> Result<bool, AnnotationError> {
+fn retains(metadata: &Meta) -> Result<bool, AnnotationError> {
     Ok(policy(metadata, names::DELETION_POLICY, ["retain", "delete"])? == Some(true))
 }
 
@@ -228,8 +269,8 @@ pub(super) fn retains(metadata: &Meta) -> Result<bool, AnnotationError> {
 const SCHEMES: [&str; 6] = ["http", "https", "tcp", "ssh", "rdp", "smb"];
 
 /// The backend protocol in lower case. URL schemes are case-insensitive, so `HTTPS` gets the same settings as `https`.
-fn scheme(metadata: &Meta) -> Result<String, AnnotationError> {
-    let Some(value) = metadata.raw_annotation(key::BACKEND_PROTOCOL) else { return Ok("http".to_owned()) };
+fn scheme(metadata: &Meta, default: &str) -> Result<String, AnnotationError> {
+    let Some(value) = metadata.raw_annotation(key::BACKEND_PROTOCOL) else { return Ok(default.to_owned()) };
     let scheme = value.to_ascii_lowercase();
     if !SCHEMES.contains(&scheme.as_str()) {
         // One such rule would make Cloudflare reject the whole configuration.

@@ -1,12 +1,13 @@
-//! Makes misspelled or misplaced protective annotations of an Ingress take effect.
+//! Makes misspelled or misplaced protective annotations of an owner take effect.
 
-use kinds::names::{DELETION_POLICY, ingress as key};
+use kinds::names::DELETION_POLICY;
 use kinds::resource::Meta;
 
+use super::key;
 use crate::protective::{self, Attempt, YES, entries, letters, name_of, resembles};
 use crate::routing::protection::{apply, warn};
 
-/// The protective annotations that only Ingresses have, each with its protective value and the names that users give it.
+/// The protective annotations that only owners have, each with its protective value and the names that users give it.
 /// Any file protects as a CA.
 const SETTINGS: [(&str, Option<&str>, &[&str]); 4] = [
     (key::DISABLE_DNS_MANAGEMENT, Some("true"), &["disablednsmanagement", "disabledns"]),
@@ -15,7 +16,7 @@ const SETTINGS: [(&str, Option<&str>, &[&str]); 4] = [
     (key::CA_POOL, None, &["capool"]),
 ];
 
-/// Corrects the mistakes in an Ingress's own metadata.
+/// Corrects the mistakes in an owner's own metadata.
 pub(super) fn correct(metadata: &mut Meta, deletion_guards: bool) {
     // An invalid value of the deletion policy already holds the Ingress.
     let is_invalid = |one: &Attempt| one.field == "annotation" && one.key == DELETION_POLICY;

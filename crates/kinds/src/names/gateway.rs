@@ -1,0 +1,25 @@
+//! Names and annotation keys for Gateway API. Manifests and stored objects contain them, so they must never change.
+
+/// The API group of Gateway API.
+pub const GROUP: &str = "gateway.networking.k8s.io";
+/// The default `controllerName` of kflare's GatewayClasses. The controller name is also the finalizer of Gateways and
+/// HTTPRoutes, so that no installation removes another's.
+pub const CONTROLLER: &str = "kflare.dev/gateway";
+/// The start of every installation's controller name.
+pub const CONTROLLER_PREFIX: &str = "kflare.dev/";
+/// The condition of an HTTPRoute that shows whether its tunnel rules and DNS records are up to date.
+pub const SYNCED: &str = "kflare.dev/Synced";
+
+/// On another controller's Gateway: the GatewayClass of kflare whose tunnel publishes it.
+pub const PUBLISH_THROUGH: &str = "kflare.dev/publish-through";
+/// On a published Gateway: the Service in its namespace to connect to, instead of the address in its status.
+pub const ORIGIN_SERVICE: &str = "kflare.dev/origin-service";
+/// On a Gateway: the hosts, separated by commas, whose existing DNS records kflare may replace.
+pub const ADOPT_HOSTS: &str = "kflare.dev/adopt-hosts";
+/// The annotations that only Gateways have.
+pub const ANNOTATIONS: &[&str] = &[PUBLISH_THROUGH, ORIGIN_SERVICE, ADOPT_HOSTS];
+
+/// The label of a Tunnel that kflare created for a Gateway, with that Gateway's UID.
+pub const TUNNEL_LABEL: &str = "kflare.dev/gateway-uid";
+/// The annotation on kflare's Lease while it serves a Gateway. A process that cannot read Gateways then keeps their rules.
+pub const SERVES_GATEWAYS: &str = "kflare.dev/serves-gateways";

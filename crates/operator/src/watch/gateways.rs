@@ -1,0 +1,107 @@
+//! Starts the watches of Gateway API once its CRDs are installed and kflare may list them.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use k8s_openapi::api::coordination::v1::Lease;
+use k8s_openapi::api::core::v1::Namespace;
+use kinds::names::gateway::SERVES_GATEWAYS;
+use kube::api::ListParams;
+use kube::{Api, Client, ResourceExt};
+use plan::routing::source::gateway::GATEWAY;
+
+use super::informer::{watch_ingress_side, watch_namespaces};
+use super::scope::ingress_apis;
+use crate::Config;
+use crate::ingress::{RoutingConfig, Watched};
+use crate::limits::GATEWAY_API_POLL_INTERVAL;
+use crate::state::Shared;
+
+/// The reason why Gateway API cannot be watched.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Obstacle {
+    NotInstalled,
+    Forbidden,
+    Failed,
+}
+
+impl From<kube::Error> for Obstacle {
+    fn from(error: kube::Error) -> Self {
+        match error {
+            kube::Error::Api(status) if status.code == 404 => Self::NotInstalled,
+            kube::Error::Api(status) if status.code == 403 => Self::Forbidden,
+            _ => Self::Failed,
+        }
+    }
+}
+
+/// Runs until the future is dropped.
+pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
+    let Config { ingress: Some(routing), timings, seed, .. } = &config else { return };
+    let mut last = None;
+    while let Err(obstacle) = probe(&client, &config.scope.namespaces).await {
+        // No Gateway can appear while the CRDs stay absent.
+        let is_unused = last == Some((Obstacle::NotInstalled, false)) && obstacle != Obstacle::Forbidden;
+        let may_be_served =
+            !is_unused && (obstacle == Obstacle::Failed || may_serve_gateways(&client, routing).await);
+        if !is_unused && last.replace((obstacle, may_be_served)) != last {
+            log(obstacle, may_be_served);
+            shared
+                .lock()
+                .update_ingress_index(|index, wakes| index.gateways_are_unreadable(may_be_served, wakes));
+            shared.notify();
+        }
+        tokio::time::sleep(timings.pause(GATEWAY_API_POLL_INTERVAL)).await;
+    }
+    tracing::info!("watching Gateway API");
+    let kinds = Watched::all().filter(|of| of.is_optional);
+    let watches: Vec<_> = kinds
+        .map(|of| watch_ingress_side(client.clone(), of, Arc::clone(&shared), timings.clone(), *seed))
+        .collect();
+    // Otherwise the resources controller watches them.
+    let namespaces =
+        config.kinds.is_empty().then(|| watch_namespaces(client.clone(), shared, timings.clone(), *seed));
+    futures::future::join(
+        futures::future::join_all(watches),
+        futures::future::OptionFuture::from(namespaces),
+    )
+    .await;
+}
+
+async fn probe(client: &Client, namespaces: &BTreeSet<String>) -> Result<(), Obstacle> {
+    // Discovery comes first, because denied lists fill the cluster's audit log.
+    client.list_api_group_resources(GATEWAY.api_version).await?;
+    let kinds = Watched::all().filter(|of| of.is_optional);
+    let apis: Vec<_> = kinds.flat_map(|of| ingress_apis(client, of, namespaces)).collect();
+    let one = ListParams::default().limit(1);
+    for api in apis {
+        api.list_metadata(&one).await?;
+    }
+    Api::<Namespace>::all(client.clone()).list_metadata(&one).await?;
+    Ok(())
+}
+
+/// Whether kflare's Lease says that Gateways are served, or cannot be read at the moment.
+pub async fn may_serve_gateways(client: &Client, routing: &RoutingConfig) -> bool {
+    match Api::<Lease>::namespaced(client.clone(), &routing.namespace).get(routing.lease).await {
+        Ok(lease) => lease.annotations().contains_key(SERVES_GATEWAYS),
+        Err(error) => Obstacle::from(error) == Obstacle::Failed,
+    }
+}
+
+fn log(obstacle: Obstacle, may_be_served: bool) {
+    let why = match obstacle {
+        Obstacle::NotInstalled => "the CRDs of Gateway API v1 are not installed",
+        Obstacle::Forbidden => {
+            "kflare may not list Gateway API objects or Namespaces (see the chart's gatewayAPI.enabled)"
+        }
+        Obstacle::Failed => "Gateway API objects cannot be listed at the moment",
+    };
+    if may_be_served {
+        tracing::warn!(
+            "{why}, so tunnel rules that may belong to Gateways are kept; to remove them, leave gateway out of --controllers"
+        );
+    } else {
+        tracing::info!("{why}, so no Gateway is served");
+    }
+}

@@ -1,0 +1,186 @@
+//! Tracks whether Gateway API is available, and queues the reconciles that a change to one of its objects affects.
+
+use std::collections::BTreeSet;
+
+use kinds::{Key, Resource};
+
+use super::store::Row;
+use super::view::Destination;
+use super::{Index, TunnelSource, Wakes};
+use crate::model::unit::Projection;
+use crate::routing::host_ownership::HostOwnership;
+use crate::routing::source::gateway::{self, Effect, GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES};
+use crate::routing::source::{Children, Role, RouteSource, Watched};
+
+/// Whether the kinds of Gateway API can be read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GatewayApi {
+    /// That is not known yet, so nothing is reconciled.
+    Unknown,
+    /// They cannot, and no Gateway is served.
+    Off,
+    /// They cannot, but Gateways may be served. Rules that no other owner accounts for are kept.
+    Hidden,
+    /// They have been listed.
+    On,
+}
+
+impl Children for Index {
+    fn of(&self, parent: Key) -> Box<dyn Iterator<Item = Resource> + '_> {
+        Box::new(self.children(parent).map(|(.., row)| row.object()))
+    }
+}
+
+impl Index {
+    /// Whether the kinds of Gateway API can be read.
+    #[must_use]
+    pub const fn gateway_api(&self) -> GatewayApi {
+        self.gateway_api
+    }
+
+    /// Whether the objects of a kind take part in routing.
+    #[must_use]
+    pub fn watches(&self, of: Watched) -> bool {
+        !of.is_optional || self.gateway_api == GatewayApi::On
+    }
+
+    /// Notes that Gateway API cannot be read, and whether an earlier process may have served Gateways.
+    pub fn gateways_are_unreadable(&mut self, may_be_served: bool, wakes: &mut Wakes) {
+        self.set_gateway_api(if may_be_served { GatewayApi::Hidden } else { GatewayApi::Off }, wakes);
+    }
+
+    /// Notes that all Namespaces are known. Routes are not served before, because a listener can select them by label.
+    pub fn namespaces_listed(&mut self, wakes: &mut Wakes) {
+        self.has_namespaces = true;
+        self.start_gateways(wakes);
+    }
+
+    /// Starts serving Gateways once everything that they depend on is listed.
+    pub(super) fn start_gateways(&mut self, wakes: &mut Wakes) {
+        let is_listed = Watched::all().filter(|of| of.is_optional).all(|of| self.is_listed(of));
+        if is_listed && self.has_namespaces && self.config.sources.gateway_controller.is_some() {
+            self.set_gateway_api(GatewayApi::On, wakes);
+        }
+    }
+
+    fn set_gateway_api(&mut self, now: GatewayApi, wakes: &mut Wakes) {
+        if std::mem::replace(&mut self.gateway_api, now) != now {
+            self.changed_everywhere(wakes);
+        }
+    }
+
+    fn changed_everywhere(&mut self, wakes: &mut Wakes) {
+        self.changed(Role::Class, GATEWAY.kind, &Key::default(), wakes);
+        if self.watches(GATEWAY) && !self.is_preview() {
+            wakes.push(Projection::GatewayMarker.member(Key::new("", self.config.lease)));
+        }
+    }
+
+    /// The routes that reference a Gateway.
+    pub(crate) fn children(
+        &self,
+        gateway: Key,
+    ) -> impl Iterator<Item = (&'static RouteSource, &Key, &Row)> + Clone {
+        self.rows(HTTP_ROUTE)
+            .filter(move |(_, row)| row.parents.contains(&gateway))
+            .map(|(key, row)| (&ROUTES, key, row))
+    }
+
+    /// Queues what is affected now that the cached object has replaced `before`.
+    pub(super) fn gateway_object_changed(
+        &mut self,
+        (of, key): (Watched, &Key),
+        before: Option<&Resource>,
+        is_content: bool,
+        wakes: &mut Wakes,
+    ) {
+        if is_content {
+            self.changes += 1;
+            self.owners_changed = self.changes;
+        }
+        if !self.watches(of) || !self.is_synced() {
+            return;
+        }
+        let after = self.object(of.kind, key);
+        let Effect { mut is_global, is_grant, hosts, statuses } =
+            gateway::effect(of, [before, after.as_ref()], is_content, &self.topology);
+        wakes.extend(statuses.iter().map(|key| GATEWAYS.member(key)));
+        for (route, row) in self.rows(HTTP_ROUTE).take_while(|_| is_grant) {
+            if route.namespace != key.namespace
+                && row.services.iter().any(|one| one.namespace == key.namespace)
+            {
+                is_global |= row.is_prepared;
+                wakes.push(ROUTES.member(route));
+            }
+        }
+        if is_global {
+            return self.changed_everywhere(wakes);
+        }
+        for gateway in hosts {
+            self.changes += 1;
+            self.owners_changed = self.changes;
+            let count = self.changes;
+            self.store_mut(GATEWAY).rows.entry(gateway.clone()).and_modify(|row| row.changed = count);
+            self.topology
+                .get(GATEWAY, gateway)
+                .into_iter()
+                .for_each(|one| self.wake_rules_for(&GATEWAYS, one, wakes));
+        }
+        // Removing the finalizer changes no rule, and neither does the deletion that follows.
+        let is_released =
+            after.as_ref().is_some_and(|route| !ROUTES.is_prepared(route, &self.config.sources));
+        if is_content && of.kind == HTTP_ROUTE.kind && !is_released {
+            before.into_iter().chain(&after).for_each(|route| self.wake_rules_for(&ROUTES, route, wakes));
+        }
+    }
+
+    /// Queues the rules of the tunnels that an owner affects. Each Gateway may have a tunnel, and each costs a read.
+    fn wake_rules_for(&self, from: &RouteSource, owner: &Resource, wakes: &mut Wakes) {
+        if !from.is_prepared(owner, &self.config.sources) {
+            return;
+        }
+        let selected = (from.select)(owner, &self.topology).into_iter().map(|one| {
+            match self.follow(from, one.selection) {
+                Destination::To(source) => self.of(&source)?.ours().map(|_| source),
+                _ => None,
+            }
+        });
+        let selected: Option<BTreeSet<TunnelSource>> = selected.collect();
+        let (selected, key) =
+            (selected.filter(|_| self.config.host_ownership == HostOwnership::Shared), from.key(owner.key()));
+        for (source, served) in &self.served {
+            if selected.as_ref().is_none_or(|all| all.contains(source))
+                || served.may_hold
+                || served.rules.may_have(&key)
+            {
+                self.wake_rules_of(source, wakes);
+            }
+        }
+    }
+
+    /// Whether the labels of a Namespace decide if one of its routes is served.
+    pub(super) fn is_selected_by_label(&self, namespace: &str) -> bool {
+        let parents = self
+            .rows(HTTP_ROUTE)
+            .filter(|(key, _)| key.namespace == namespace)
+            .flat_map(|(_, row)| &row.parents);
+        parents
+            .filter_map(|key| self.topology.get(GATEWAY, key.clone()))
+            .any(|one| gateway::selects_namespaces(one, &self.topology))
+    }
+
+    /// Queues the Gateways whose listeners reference a Secret.
+    pub fn secret_changed(&self, secret: &Key, wakes: &mut Wakes) {
+        let using = self
+            .topology
+            .all(GATEWAY)
+            .filter(|one| gateway::certificates(one, &self.topology).contains(secret));
+        wakes.extend(using.map(|one| GATEWAYS.member(&one.key())));
+    }
+
+    /// Queues the GatewayClasses and Gateways, whose status shows the state of their tunnels.
+    pub(super) fn wake_gateways(&self, wakes: &mut Wakes) {
+        let shared = self.owners().filter(|(from, ..)| from.owner.is_shared());
+        wakes.extend(shared.map(|(from, key, _)| from.member(key)));
+    }
+}

@@ -1,0 +1,290 @@
+//! Reconciles the Kubernetes side of a GatewayClass, Gateway or HTTPRoute: its finalizer, conditions and Events, and a
+//! Gateway's own Tunnel.
+//!
+//! A route can have several tunnels. It gets the finalizer only once one of them is usable, so that a route that was
+//! never served can be deleted without access to Cloudflare.
+
+use std::collections::BTreeSet;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+
+use cf_api::budget::Class;
+use jiff::Timestamp;
+use kinds::{Key, Reason, Resource};
+use serde_json::Value;
+
+use super::status::{Status, back_off, owner_of, source_of};
+use super::{Answers, ClusterQuery, Flow, ReconcileError, Unit, UnitContext, end, send};
+use crate::limits::{CATCH_UP_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, STATUS_DELAY_MAX};
+use crate::routing::dns::record::tunnel_target;
+use crate::routing::exposure::OwnerState;
+use crate::routing::index::Index;
+use crate::routing::index::tunnels::ManagedTunnel;
+use crate::routing::index::view::{Destination, Routed, RoutingView};
+use crate::routing::notice::Severity;
+use crate::routing::observation::{is_frozen, is_observed};
+use crate::routing::source::gateway::{self, GATEWAYS};
+use crate::routing::source::{Progress, Report, Reporter, Results, Role, RouteSource, Selection};
+use crate::routing::{Notice, acts};
+use crate::{NextCheck, Outcome};
+
+pub(super) struct Conditions {
+    reporter: Reporter,
+    time: Timestamp,
+    status: Status,
+    /// Whether the last write creates the Gateway's Tunnel.
+    creates_tunnel: bool,
+    /// The error of that write. The status is still written, to show it.
+    not_created: Option<ReconcileError>,
+}
+
+impl Unit for Conditions {
+    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
+        let (from, object) = owner_of(seen, cx)?;
+        let (key, is_gateway) = (from.key(object.key()), from.owner.role == Role::Parent);
+        let invalid_certificates =
+            if is_gateway { self.prepare_gateway(&object, seen, cx)? } else { BTreeSet::new() };
+        let Some(view) = cx.index.view_of_one(from, &seen.member.key) else { return Ok(NextCheck::Wait) };
+        let report = self.assess(from, &object, &view, &invalid_certificates, cx.index);
+        let mut next = self.status.wait_for_remains(from, &object, &view, seen, cx)?;
+        // Only the finalizer shows that the status of a released Gateway is kflare's, so it goes last.
+        let status = report.status.filter(|_| !cx.index.is_preview() && cx.index.rival.is_none());
+        let finalizer = self.status.finalizer.filter(|wanted| *wanted || status.is_none());
+        if let Some(act) = finalizer.and_then(|wanted| acts::finalizer(from, &object, wanted, cx.index)) {
+            self.status.is_released = finalizer == Some(false) && !object.is_deleting();
+            return send(act);
+        }
+        let reported = cx.index.reported.entry(key.clone()).or_default();
+        reported.pending_since =
+            (status.is_some() && report.is_pending).then(|| reported.pending_since.unwrap_or(cx.now));
+        if let Some(status) = status {
+            next = self.write(&object, &status, seen, cx)?;
+        } else if !invalid_certificates.is_empty() {
+            // Secrets are not watched without the resources controller.
+            next = NextCheck::After(POLL_INTERVAL_MIN, Class::Drift);
+        }
+        self.status.publish(&key, &object, cx);
+        let since = cx.index.since(&key);
+        cx.index.reported.entry(key).or_default().assessed = Some((cx.now, since));
+        self.not_created.take().map_or(Ok(next), |error| Err(error.into()))
+    }
+
+    fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        match outcome {
+            outcome if !std::mem::take(&mut self.creates_tunnel) => self.status.absorb(outcome, seen, cx),
+            Outcome::Done(_) => end(NextCheck::After(CATCH_UP_DELAY, Class::Retry)),
+            outcome => {
+                self.not_created = Some(seen.failed(&outcome, &format!("create Tunnel {}", seen.member.key)));
+                Ok(())
+            }
+        }
+    }
+}
+
+impl Conditions {
+    pub(super) fn new(reporter: Reporter, time: Timestamp) -> Self {
+        Self { reporter, time, status: Status::default(), creates_tunnel: false, not_created: None }
+    }
+
+    /// Creates a Gateway's Tunnel if it needs one, and returns its Secrets that hold no certificate.
+    fn prepare_gateway(
+        &mut self,
+        object: &Resource,
+        seen: &Answers,
+        cx: &UnitContext<'_>,
+    ) -> Flow<BTreeSet<Key>> {
+        let (index, key) = (&*cx.index, GATEWAYS.key(object.key()));
+        if index.is_preview() {
+            return Ok(BTreeSet::new());
+        }
+        // Each change to a route queues its Gateway, which reads all of its routes.
+        if let Some((at, since)) = index.reported.get(&key).and_then(|reported| reported.assessed)
+            && since == index.since(&key)
+            && cx.now < at + CATCH_UP_DELAY
+        {
+            return end(NextCheck::After(at + CATCH_UP_DELAY - cx.now, Class::Retry));
+        }
+        if let Some(tunnel) =
+            gateway::tunnel_manifest(object, &index.topology).filter(|_| self.not_created.is_none())
+        {
+            self.creates_tunnel = true;
+            return send(acts::create_tunnel(&seen.member, tunnel));
+        }
+        let mut invalid = BTreeSet::new();
+        for secret in gateway::certificates(object, &index.topology) {
+            if seen.cluster(ClusterQuery::HasCertificate(secret.clone()))? == false {
+                invalid.insert(secret);
+            }
+        }
+        Ok(invalid)
+    }
+
+    /// Computes the report, and leaves the finalizer and all notices in `self.status`.
+    fn assess(
+        &mut self,
+        from: &RouteSource,
+        object: &Resource,
+        view: &RoutingView,
+        invalid_certificates: &BTreeSet<Key>,
+        index: &Index,
+    ) -> Report {
+        let key = from.key(object.key());
+        let since = index.since(&key);
+        let all: Vec<_> = view.exposed.iter().map(|one| (one, progress(index, view, one, since))).collect();
+        let mut notices: Vec<Notice> = view.apart.iter().map(|(_, notice)| notice.clone()).collect();
+        notices.extend(self.not_created.iter().map(ReconcileError::notice));
+        notices.extend(all.iter().flat_map(|(_, (_, notices))| notices.clone()));
+        notices.extend(view.released.values().flat_map(|hosts| index.not_removed(hosts)));
+        let synced = |selection| {
+            let source =
+                if let Destination::To(source) = index.follow(from, selection) { Some(source) } else { None };
+            match all.iter().find(|(one, _)| source.is_some() && one.source == source) {
+                Some((_, (progress, _))) => progress.clone(),
+                None => first_blocking(&notices).unwrap_or(Progress::Pending),
+            }
+        };
+        let tunnel = |selection| match &self.not_created {
+            Some(error) => (None, Progress::Blocked(error.notice())),
+            None => readiness(index, selection),
+        };
+        let mut report = index.with_inputs(index.row(key.kind, &key.key()).into_iter(), |inputs| {
+            let results =
+                Results { inputs, time: self.time, invalid_certificates, synced: &synced, tunnel: &tunnel };
+            (self.reporter)(object, &results)
+        });
+        let is_frozen = from.owner.role != Role::Class && is_frozen(|key| object.annotation(key));
+        report.status.take_if(|_| is_frozen || object.is_deleting());
+        notices.append(&mut report.notices);
+        // Each tunnel repeats the notices about the manifest.
+        let mut texts = BTreeSet::new();
+        notices.retain(|notice| texts.insert(notice.to_string()));
+        let is_done = !all.is_empty() && all.iter().all(|(_, (progress, _))| *progress == Progress::Done);
+        self.status = Status {
+            finalizer: finalizer(from, object, view, &report, index),
+            settled: (is_done && !notices.iter().any(Notice::blocks_sync)).then_some(since),
+            notices,
+            ..Status::default()
+        };
+        report
+    }
+
+    /// Sends the status, or returns when to.
+    fn write(
+        &mut self,
+        object: &Resource,
+        status: &Value,
+        seen: &Answers,
+        cx: &mut UnitContext<'_>,
+    ) -> Flow<NextCheck> {
+        let from = source_of(seen)?;
+        let reported = cx.index.reported.entry(from.key(object.key())).or_default();
+        if let Some(until) =
+            reported.pending_since.map(|since| since + STATUS_DELAY_MAX).filter(|until| cx.now < *until)
+        {
+            return Ok(NextCheck::After(until - cx.now, Class::Retry));
+        }
+        let timeless = status.to_string().replace(&format!("{:.0}", self.time), "");
+        let digest = BuildHasherDefault::<DefaultHasher>::default().hash_one(timeless).to_string();
+        reported.address.take_if(|writes| writes.last + 2 * POLL_INTERVAL_MAX < cx.now);
+        if let Some(writes) =
+            reported.address.as_mut().filter(|writes| writes.count > 1 && writes.value == digest)
+        {
+            let text = format!(
+                "another controller keeps replacing the status; if that is another kflare installation, give each its own {}",
+                from.class_flags
+            );
+            self.status.notices.push(
+                writes
+                    .notice
+                    .insert(Notice::OfSource(Severity::Advisory, Reason::FieldConflict, text))
+                    .clone(),
+            );
+            if let next @ NextCheck::After(..) = back_off(writes, object, seen, cx.now)? {
+                return Ok(next);
+            }
+        }
+        self.status.address = Some((digest, true));
+        send(acts::status(from, object, status))
+    }
+}
+
+/// Whether the object should have the finalizer. `None` leaves that as it is.
+fn finalizer(
+    from: &RouteSource,
+    object: &Resource,
+    view: &RoutingView,
+    report: &Report,
+    index: &Index,
+) -> Option<bool> {
+    let is_usable = |one: &Routed| {
+        index.is_preview() || one.source.as_ref().and_then(|source| index.of(source)?.ours()).is_some()
+    };
+    let mut staying = view.exposed.iter().filter(|one| one.exposed.standing != OwnerState::Going).peekable();
+    if index.rival.is_some() {
+        return None;
+    }
+    if report.needs_finalizer || staying.peek().is_some() {
+        let may_add = !object.is_deleting() && !is_observed(object);
+        return (may_add && (report.needs_finalizer || staying.any(is_usable))).then_some(true);
+    }
+    // Routes get their hosts and their deletion policy from their Gateway, so it outlasts their records.
+    let routes = index.children(object.key()).filter(|(.., row)| row.is_prepared);
+    let are_routes_gone =
+        || from.owner.role != Role::Parent || index.view_of(routes).is_some_and(|view| index.has_left(&view));
+    (from.is_prepared(object, &index.config.sources) && index.has_left(view) && are_routes_gone())
+        .then_some(false)
+}
+
+/// Prefers a problem in Cloudflare to one in the manifest, which the other conditions show.
+fn first_blocking(notices: &[Notice]) -> Option<Progress> {
+    let blocking = notices.iter().filter(|notice| notice.blocks_sync());
+    blocking.min_by_key(|notice| matches!(notice, Notice::OfSource(..))).cloned().map(Progress::Blocked)
+}
+
+/// The progress of an owner in one tunnel, and its notices.
+fn progress(index: &Index, view: &RoutingView, one: &Routed, since: u64) -> (Progress, Vec<Notice>) {
+    let served = one.source.as_ref().and_then(|source| index.of(source));
+    let hosts = one.exposed.hosts.clone().unwrap_or_default();
+    let mut notices = index.notices(view, served, &one.exposed, since);
+    notices.extend(index.not_removed(&hosts));
+    notices.extend(index.rival.clone().map(Notice::Rival));
+    notices.extend(served.filter(|served| served.ours().is_none()).and_then(obstacle));
+    let is_written = one.exposed.standing == OwnerState::Served
+        && served
+            .is_some_and(|served| served.rules.at >= Some(since) && index.has_records(served, &hosts, since));
+    let is_stuck = one.exposed.is_held() && one.is_prepared();
+    let progress = match first_blocking(&notices) {
+        Some(Progress::Blocked(Notice::OfSource(..))) if !is_written && !is_stuck => Progress::Pending,
+        Some(blocked) => blocked,
+        None if is_written => Progress::Done,
+        None => Progress::Pending,
+    };
+    (progress, notices)
+}
+
+/// The reason why a tunnel has never got its rules.
+fn obstacle(served: &ManagedTunnel) -> Option<Notice> {
+    served.blocking_notice().or_else(|| served.rules.failure.clone().filter(|_| served.ours().is_none()))
+}
+
+/// The address of a tunnel whose rules kflare owns, and whether requests can pass through it.
+fn readiness(index: &Index, selection: Selection) -> (Option<String>, Progress) {
+    let served = match index.follow(&GATEWAYS, selection) {
+        Destination::To(source) => index.of(&source),
+        Destination::Nowhere(Some(why)) => return (None, Progress::Blocked(Notice::NotWritten(why))),
+        _ => None,
+    };
+    let Some(served) = served else { return (None, Progress::Pending) };
+    let is_available =
+        if index.config.connector.is_some() { served.is_connector_available } else { Some(true) };
+    let starting = || Notice::ConnectorUnavailable("cloudflared has no available Pod".to_owned());
+    let progress = match (obstacle(served), served.ours(), is_available) {
+        (Some(notice), ..) => Progress::Blocked(notice),
+        (_, Some(tunnel), _) if served.rules.is_deleted => {
+            Progress::Blocked(Notice::TunnelDeleted(tunnel.name.clone()))
+        }
+        (_, Some(_), Some(true)) => Progress::Done,
+        (_, Some(_), Some(false)) => Progress::Blocked(served.connector.clone().unwrap_or_else(starting)),
+        _ => Progress::Pending,
+    };
+    (served.ours().map(|tunnel| tunnel_target(&tunnel.id)), progress)
+}

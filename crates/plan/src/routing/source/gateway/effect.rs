@@ -1,0 +1,70 @@
+//! Determines what a change to a Gateway API object affects. Most objects belong to other controllers, whose frequent
+//! status updates must cause no call to Cloudflare.
+
+use std::collections::BTreeSet;
+
+use kinds::{Key, Resource};
+
+use super::attach::Listener;
+use super::class::{self, Mode};
+use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, HTTP_ROUTE, native, publish};
+use crate::routing::source::{Topology, Watched};
+
+/// The effect of a change on other objects.
+#[derive(Debug, Default)]
+pub(crate) struct Effect {
+    /// Whether the rules of any owner may change.
+    pub(crate) is_global: bool,
+    /// Whether references into the object's namespace may resolve differently.
+    pub(crate) is_grant: bool,
+    /// The published Gateways whose hosts change.
+    pub(crate) hosts: BTreeSet<Key>,
+    /// The Gateways whose status or Warnings may change.
+    pub(crate) statuses: BTreeSet<Key>,
+}
+
+/// Compares two versions of an object. `is_content` is whether more than its status has changed.
+pub(crate) fn effect(
+    of: Watched,
+    versions: [Option<&Resource>; 2],
+    is_content: bool,
+    topology: &Topology,
+) -> Effect {
+    let with_mode = |mode| topology.all(GATEWAY).filter(move |one| class::mode(one, topology) == mode);
+    let any = |test: &dyn Fn(&Resource) -> bool| versions.into_iter().flatten().any(test);
+    let mut effect =
+        Effect { statuses: with_mode(Mode::Published).map(Resource::key).collect(), ..Effect::default() };
+    if of.kind == HTTP_ROUTE.kind {
+        let parents: BTreeSet<Key> =
+            versions.into_iter().flatten().flat_map(|route| native::references(route, GATEWAY)).collect();
+        let has_other_hosts = |gateway: &&Resource| {
+            let [before, after] = versions.map(|route| {
+                let all = route.into_iter().flat_map(|route| publish::hosts(route, gateway, topology));
+                all.map(|(host, listener)| (host, listener.name())).collect::<BTreeSet<_>>()
+            });
+            before != after
+        };
+        effect.hosts = with_mode(Mode::Published).filter(has_other_hosts).map(Resource::key).collect();
+        effect.statuses.extend(parents.into_iter().filter(|_| is_content));
+    } else if of.kind == GATEWAY.kind {
+        let [before, after] = versions.map(|gateway| gateway.and_then(class::address));
+        let is_served = any(&|one| {
+            class::mode(one, topology) != Mode::Foreign || GATEWAYS.is_prepared(one, &topology.settings)
+        });
+        effect.is_global = is_content && is_served;
+        let moved = versions[1].filter(|one| before != after && publish::uses_address(one, topology));
+        effect.hosts.extend(moved.map(Resource::key));
+    } else if of.kind == GATEWAY_CLASS.kind {
+        effect.is_global = is_content;
+    } else if is_content {
+        effect.is_grant = true;
+        effect.statuses.extend(with_mode(Mode::Native).map(Resource::key));
+    }
+    effect
+}
+
+/// Whether the labels of a route's Namespace decide if kflare serves it through this Gateway.
+pub(crate) fn selects_namespaces(gateway: &Resource, topology: &Topology) -> bool {
+    class::mode(gateway, topology) != Mode::Foreign
+        && Listener::all(gateway).any(|one| one.namespaces()["from"] == "Selector")
+}

@@ -1,0 +1,253 @@
+//! Assigns an HTTPRoute to the tunnels of its native Gateways, and builds its exposures for each.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::Timestamp;
+use kinds::names::gateway::ADOPT_HOSTS;
+use kinds::resource::Meta;
+use kinds::{Key, Reason, Resource};
+
+use super::attach::{self, NOT_ALLOWED, attachments, covers, parents, possible_hosts};
+use super::class::{self, Mode};
+use super::conditions::Problem;
+use super::rules::{self, Rule, RulePath};
+use super::{GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES, grant, items};
+use crate::routing::backend::{FAILED, SERVICE};
+use crate::routing::exposure::{
+    Exposed, Exposure, HoldReason, OwnerState, PathOutcome, PathReport, Precedence, Reach,
+};
+use crate::routing::notice::Notice;
+use crate::routing::notice::Severity::{Advisory, Blocking};
+use crate::routing::observation::is_frozen;
+use crate::routing::options::{Options, OriginSettings};
+use crate::routing::source::{Assignment, Inputs, Role, Selection, Topology, Watched, annotations};
+
+/// The Gateways or the Services of a route.
+pub(super) fn references(route: &Resource, of: Watched) -> BTreeSet<Key> {
+    let backends = items(&route.spec["rules"]).iter().flat_map(|rule| items(&rule["backendRefs"]));
+    match of.role {
+        Role::Parent => parents(route).map(|(key, _)| key).collect(),
+        Role::Backend => backends.filter_map(|one| grant::target(route, one, SERVICE.kind)).collect(),
+        Role::Owner | Role::Class => BTreeSet::new(),
+    }
+}
+
+/// The Gateways of a route that are native, or were until recently, oldest first.
+fn gateways<'t>(route: &Resource, topology: &'t Topology) -> Vec<&'t Resource> {
+    let is_ours = |gateway: &&Resource| match class::mode(gateway, topology) {
+        Mode::Native if !gateway.is_deleting() => true,
+        Mode::Native | Mode::Foreign => GATEWAYS.is_prepared(gateway, &topology.settings),
+        Mode::Published => false,
+    };
+    let all = references(route, GATEWAY).into_iter().filter_map(|key| topology.get(GATEWAY, key));
+    let mut all: Vec<_> = all.filter(is_ours).collect();
+    all.sort_by_key(|gateway| gateway.metadata.creation_timestamp.unwrap_or(Timestamp::MAX));
+    all
+}
+
+/// Groups a route's Gateways by tunnel. The oldest comes first, and so gets the DNS records.
+pub(super) fn select(route: &Resource, topology: &Topology) -> Vec<Assignment> {
+    let (gateways, mut all) = (gateways(route, topology), Vec::<Assignment>::new());
+    for gateway in gateways.iter().filter(|gateway| !attachments(route, gateway, topology).is_empty()) {
+        let selection =
+            if gateway.is_deleting() { Selection::Foreign } else { class::select(gateway, topology) };
+        match all.iter_mut().find(|one| one.selection == selection) {
+            Some(same) => same.parents.push(gateway.key()),
+            None => all.push(Assignment { selection, parents: vec![gateway.key()] }),
+        }
+    }
+    if all.is_empty() {
+        let unwatched = parents(route).find(|(key, _)| topology.scope.excludes(&key.namespace));
+        let selection = match unwatched.filter(|_| ROUTES.is_prepared(route, &topology.settings)) {
+            Some((key, _)) => {
+                Selection::NoTunnel(format!("Gateway {key} is outside --watch-namespaces; add its namespace"))
+            }
+            None => Selection::Foreign,
+        };
+        all.push(Assignment { selection, parents: gateways.iter().map(|gateway| gateway.key()).collect() });
+    }
+    all
+}
+
+/// Makes a Gateway's annotations the defaults of its routes. Its deletion deletes their rules and records.
+pub(super) fn inherit(route: &mut Meta, gateway: &Meta) {
+    for (key, value) in
+        gateway.annotations.iter().filter(|(key, _)| annotations::known().any(|one| one == *key))
+    {
+        route.annotations.entry(key.clone()).or_insert_with(|| value.clone());
+    }
+    route.deletion_timestamp = route.deletion_timestamp.or(gateway.deletion_timestamp);
+}
+
+/// The hosts whose existing DNS records a Gateway allows replacing.
+pub(super) fn adopted_hosts(gateway: &Resource) -> impl Iterator<Item = String> {
+    let list = gateway.annotation(ADOPT_HOSTS).unwrap_or_default();
+    list.split([',', ' ', '\n']).filter(|host| !host.is_empty()).map(str::to_ascii_lowercase)
+}
+
+/// Resolves a route for the Gateways of one tunnel.
+pub(super) fn expose(route: &Resource, assignment: &Assignment, inputs: &Inputs<'_>) -> Exposed {
+    let topology = inputs.topology;
+    let its: Vec<&Resource> =
+        assignment.parents.iter().filter_map(|key| topology.get(GATEWAY, key.clone())).collect();
+    let (mut exposed, options) = annotations::begin(&ROUTES, route, inputs.around);
+    exposed.reach = Reach::Granted(grant::granted((HTTP_ROUTE, route), SERVICE.kind, topology).collect());
+    exposed.address = its.iter().find_map(|gateway| class::tunnel_address(gateway)).map(str::to_owned);
+    exposed.adopted_hosts = its.iter().flat_map(|gateway| adopted_hosts(gateway)).collect();
+    let hosts = hosts(route, &its, topology, &mut exposed);
+    match rules::translate(route, inputs) {
+        Ok(mut rules) => {
+            close_for_client_certificates(&mut rules, &its);
+            add_rules(&mut exposed, &rules, &hosts, &options);
+        }
+        Err(why) if exposed.standing == OwnerState::Served => {
+            (exposed.standing, exposed.hosts) = (OwnerState::Held(HoldReason::Unreadable), None);
+            exposed.notices.push(Notice::Invalid(why));
+        }
+        Err(_) => exposed.hosts = Some(hosts.keys().flatten().cloned().collect()),
+    }
+    annotations::warn_of_unknown(&mut exposed, &route.metadata, &[]);
+    let mut possible = possible_hosts(route, gateways(route, topology));
+    match assignment.selection {
+        Selection::Foreign if hosts.is_empty() => exposed.hosts = Some(possible.clone()),
+        Selection::Foreign => {}
+        _ => possible.retain(|host| !hosts.contains_key(&Some(host.clone()))),
+    }
+    exposed.withdrawn_hosts = possible;
+    if exposed.is_held() {
+        let refused = refused_hosts(route, topology);
+        exposed.without_hosts(|host| refused.contains(host));
+        exposed.denied_hosts.extend(refused);
+    }
+    exposed
+}
+
+/// The hosts of a route on these Gateways, each with the precedence of its best listener.
+fn hosts(
+    route: &Resource,
+    gateways: &[&Resource],
+    topology: &Topology,
+    exposed: &mut Exposed,
+) -> BTreeMap<Option<String>, Precedence> {
+    let (mut hosts, mut shadowed) = (BTreeMap::new(), BTreeSet::new());
+    for gateway in gateways {
+        for one in attachments(route, gateway, topology) {
+            if one.is_shadowed(gateway) {
+                shadowed.insert(one.host);
+                continue;
+            }
+            let others =
+                one.listener.more_specific(gateway).filter(|other| covers(one.host.as_deref(), other));
+            exposed.isolated_hosts.extend(others.map(str::to_owned));
+            let best = hosts.entry(one.host).or_insert(Precedence::Http);
+            if one.listener.is_https() {
+                *best = Precedence::Https;
+            }
+        }
+    }
+    for host in shadowed.into_iter().filter(|host| !hosts.contains_key(host)).flatten() {
+        let text = format!(
+            "host {host:?} is not served, because a listener with a more specific hostname gets its requests; attach the route to that listener"
+        );
+        exposed.notice(Blocking, Reason::RuleSkipped, text);
+    }
+    hosts
+}
+
+/// The hosts that a route has lost because a Gateway no longer allows it. Pausing the route does not keep them.
+fn refused_hosts(route: &Resource, topology: &Topology) -> BTreeSet<String> {
+    let gateways = gateways(route, topology);
+    let refuses = |gateway: &&Resource| {
+        let mut its = parents(route).filter(|(key, _)| *key == gateway.key());
+        !is_frozen(|key| gateway.annotation(key))
+            && its.any(|(_, one)| {
+                matches!(attach::attach(route, one, gateway, topology), Err(Problem(NOT_ALLOWED, _)))
+            })
+    };
+    let refused =
+        gateways.iter().copied().filter(refuses).flat_map(|gateway| possible_hosts(route, [gateway]));
+    let attached: BTreeSet<String> = gateways
+        .iter()
+        .flat_map(|one| attachments(route, one, topology))
+        .filter_map(|one| one.host)
+        .collect();
+    refused.filter(|host| !attached.contains(host)).collect()
+}
+
+/// Drops every rule if a Gateway requires client certificates, which cloudflared never sees.
+pub(super) fn close_for_client_certificates(rules: &mut [Rule], gateways: &[&Resource]) {
+    let Some(gateway) = gateways.iter().find(|gateway| !gateway.spec["tls"]["frontend"].is_null()) else {
+        return;
+    };
+    for rule in rules {
+        let why = "cloudflared cannot verify client certificates, so the rule is not served; remove it, and require them in Cloudflare";
+        (rule.origin, rule.dropped) =
+            (None, Some(format!("spec.tls.frontend of Gateway {}: {why}", gateway.key())));
+    }
+}
+
+fn add_rules(
+    exposed: &mut Exposed,
+    rules: &[Rule],
+    hosts: &BTreeMap<Option<String>, Precedence>,
+    options: &Options,
+) {
+    let mut best: BTreeMap<(&Option<String>, &Option<String>), Exposure> = BTreeMap::new();
+    for rule in rules {
+        let (outcome, origin) = destination(exposed, rule, options);
+        let service = if let PathOutcome::Leads(url) = &outcome { url } else { FAILED };
+        for (host, of_listener) in hosts {
+            for RulePath { path, expression, precedence } in &rule.paths {
+                let new = Exposure {
+                    expression: expression.clone(),
+                    precedence: precedence.unwrap_or(*of_listener),
+                    is_dropped: rule.dropped.is_some(),
+                    ..Exposure::new(host.clone(), path.clone(), service.to_owned(), origin.clone())
+                };
+                // Among equal matches, the first rule wins.
+                if best.get(&(host, expression)).is_none_or(|first| new.precedence < first.precedence) {
+                    best.insert((host, expression), new);
+                }
+                let (host, path) = (host.clone().unwrap_or_default(), path.text.clone());
+                exposed.paths.push(PathReport { host, path, outcome: outcome.clone() });
+            }
+        }
+    }
+    exposed.hosts = Some(best.keys().filter_map(|(host, _)| (*host).clone()).collect());
+    exposed.exposures = best.into_values().collect();
+    exposed.exposures.shrink_to_fit();
+    let ignored: Vec<&str> = rules.iter().flat_map(|rule| &rule.ignored).map(String::as_str).collect();
+    if !ignored.is_empty() {
+        let text =
+            format!("the route is served without {}, which cloudflared does not support", ignored.join(", "));
+        exposed.notice(Advisory, Reason::FieldIgnored, text);
+    }
+}
+
+/// Returns where a rule's requests go, and adds its Warnings.
+fn destination(exposed: &mut Exposed, rule: &Rule, options: &Options) -> (PathOutcome, OriginSettings) {
+    if let Some(to) = &rule.origin {
+        let is_https = ["https", "kubernetes.io/wss"].contains(&&*to.app_protocol.to_ascii_lowercase());
+        let (url, mut origin) = exposed.connect(to, is_https, options);
+        if to.looks_like_tls && url.starts_with("http:") {
+            let text = format!(
+                "{url} is accessed over plain HTTP; if it expects TLS, set the appProtocol of the Service's port to \"https\""
+            );
+            exposed.notice(Advisory, Reason::PlainHTTP, text);
+        }
+        origin.http_host_header = rule.host_header.clone().or(origin.http_host_header);
+        return (PathOutcome::Leads(url), origin);
+    }
+    let why = match (&rule.dropped, &rule.unresolved) {
+        (Some(why), _) => {
+            exposed.notice(Blocking, Reason::RuleSkipped, why);
+            "the rule is dropped"
+        }
+        (None, Some(Problem(_, why))) => {
+            exposed.notice(Blocking, Reason::BackendUnavailable, format!("a rule returns 500: {why}"));
+            why
+        }
+        (None, None) => "the rule reaches no backend",
+    };
+    (PathOutcome::Failed(why.to_owned()), OriginSettings::default())
+}

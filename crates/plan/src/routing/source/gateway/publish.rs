@@ -1,0 +1,217 @@
+//! Puts another controller's Gateway behind a tunnel, with one rule for each host of its accepted routes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::{IpAddr, Ipv6Addr};
+
+use kinds::names::gateway::{ANNOTATIONS, CONTROLLER_PREFIX, ORIGIN_SERVICE, PUBLISH_THROUGH};
+use kinds::{Key, Reason, Resource};
+use serde_json::Value;
+
+use super::attach::{Attachment, Listener, attachments, covers, gateway_of, has_hostnames, possible_hosts};
+use super::class::{self, Mode};
+use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, items, native, rules, text};
+use crate::routing::backend::{BackendPort, Origin, Resolved, SERVICE, UNAVAILABLE, Unavailable, resolve};
+use crate::routing::exposure::{
+    Exposed, Exposure, ExternalTargets, HoldReason, OwnerState, PathOutcome, PathReport, Reach,
+};
+use crate::routing::notice::Severity::{Advisory, Blocking};
+use crate::routing::options::OriginSettings;
+use crate::routing::path::{Path, PathKind};
+use crate::routing::source::{Assignment, Inputs, Selection, Topology, Watched, annotations};
+use crate::routing::{ExposureContext, Notice, host};
+
+/// Replaces the `*` of a host in the TLS server name. `matchSNItoHost` would reuse one host's connection for others.
+const WILDCARD_LABEL: &str = "wildcard";
+
+/// The classes or the origin Service of a Gateway.
+pub(super) fn references(gateway: &Resource, of: Watched) -> BTreeSet<Key> {
+    let classes = [gateway.spec["gatewayClassName"].as_str(), gateway.annotation(PUBLISH_THROUGH)];
+    let classes = classes
+        .into_iter()
+        .flatten()
+        .filter(|_| of.kind == GATEWAY_CLASS.kind)
+        .map(|name| Key::new("", name));
+    let service = gateway.annotation(ORIGIN_SERVICE).filter(|_| of.kind == SERVICE.kind);
+    classes.chain(service.map(|name| Key::new(&gateway.metadata.namespace, name))).collect()
+}
+
+/// A native Gateway has no hosts of its own.
+pub(super) fn select(gateway: &Resource, topology: &Topology) -> Vec<Assignment> {
+    match class::mode(gateway, topology) {
+        Mode::Native => Vec::new(),
+        Mode::Published => vec![class::select(gateway, topology).into()],
+        Mode::Foreign => vec![Selection::Foreign.into()],
+    }
+}
+
+/// The attachments of a route, if the Gateway's controller has accepted it. Any generation counts, so that an edit
+/// causes no gap.
+fn accepted<'g>(route: &Resource, gateway: &'g Resource, topology: &Topology) -> Vec<Attachment<'g>> {
+    let controller = class::own_class(gateway, topology).map(class::controller);
+    let accepts = |entry: &Value| {
+        let by = text(entry, "controllerName", "");
+        // The class is missing while its controller is being reinstalled.
+        controller.map_or(!by.starts_with(CONTROLLER_PREFIX), |controller| controller == by)
+            && gateway_of(route, &entry["parentRef"]) == Some(gateway.key())
+            && items(&entry["conditions"])
+                .iter()
+                .any(|one| one["type"] == "Accepted" && one["status"] == "True")
+    };
+    let is_accepted = !route.is_deleting() && items(&route.status["parents"]).iter().any(accepts);
+    if is_accepted { attachments(route, gateway, topology) } else { Vec::new() }
+}
+
+/// The hosts that a route publishes. It does not inherit a listener's wildcard, because some controllers serve all
+/// Gateways of a port together, so that a wildcard would expose the hosts of internal ones.
+pub(super) fn hosts<'g>(
+    route: &Resource,
+    gateway: &'g Resource,
+    topology: &Topology,
+) -> Vec<(String, Listener<'g>)> {
+    let all = accepted(route, gateway, topology).into_iter().filter(|one| !one.is_shadowed(gateway));
+    let all = all.filter_map(|one| Some((one.host?, one.listener)));
+    all.filter(|(host, _)| has_hostnames(route) || !host::is_wildcard(host)).collect()
+}
+
+/// Resolves a published Gateway. It is held if no host has an origin.
+pub(super) fn expose(gateway: &Resource, assignment: &Assignment, inputs: &Inputs<'_>) -> Exposed {
+    let (mut exposed, options) = annotations::begin(&GATEWAYS, gateway, inputs.around);
+    (exposed.reach, exposed.adopted_hosts) = (Reach::Address, native::adopted_hosts(gateway).collect());
+    let mut listeners: BTreeMap<String, Listener<'_>> = BTreeMap::new();
+    for route in inputs.children.of(gateway.key()) {
+        let its = hosts(&route, gateway, inputs.topology);
+        if assignment.selection == Selection::Foreign
+            || its.is_empty() && attachments(&route, gateway, inputs.topology).is_empty()
+        {
+            exposed.withdrawn_hosts.extend(possible_hosts(&route, [gateway]));
+        }
+        for (host, listener) in its {
+            let best = listeners.entry(host).or_insert(listener);
+            *best = std::cmp::min_by_key(*best, listener, |one| !one.is_https());
+        }
+    }
+    annotations::warn_of_unknown(&mut exposed, &gateway.metadata, ANNOTATIONS);
+    for host in exposed.adopted_hosts.clone().into_iter().filter(|host| !listeners.contains_key(host)) {
+        let text = format!(
+            "annotation kflare.dev/adopt-hosts lists {host:?}, which no accepted route names; correct or remove it"
+        );
+        exposed.notice(Advisory, Reason::AnnotationNotEnforced, text);
+    }
+    // A paused Gateway recognizes its rules by their origin, even once it has no route.
+    let origins = Listener::all(gateway).filter_map(|one| origin(gateway, one, inputs.around).ok());
+    exposed.outside = ExternalTargets::Names(origins.map(|to| to.host).collect());
+    for (host, listener) in &listeners {
+        let (outcome, service, origin) = match origin(gateway, *listener, inputs.around) {
+            Ok(to) => {
+                let (url, mut origin) = exposed.connect(&to, listener.is_https(), &options);
+                if url.starts_with("https:") {
+                    origin.origin_server_name.get_or_insert_with(|| host.replace('*', WILDCARD_LABEL));
+                }
+                (PathOutcome::Leads(url.clone()), url, origin)
+            }
+            Err(why) => {
+                exposed.notice(Blocking, Reason::BackendUnavailable, &why);
+                (PathOutcome::Unknown(why), UNAVAILABLE.to_owned(), OriginSettings::default())
+            }
+        };
+        exposed.paths.push(PathReport { host: host.clone(), path: "/".to_owned(), outcome });
+        exposed.exposures.push(Exposure::new(
+            Some(host.clone()),
+            Path::new(PathKind::Prefix, "/"),
+            service,
+            origin,
+        ));
+    }
+    let lacks_origin =
+        !listeners.is_empty() && exposed.exposures.iter().all(|one| one.service == UNAVAILABLE);
+    if lacks_origin && exposed.standing == OwnerState::Served && assignment.selection != Selection::Foreign {
+        exposed.standing = OwnerState::Held(HoldReason::LookupFailed);
+    }
+    Exposed { hosts: Some(listeners.into_keys().collect()), ..exposed }
+}
+
+/// Whether the address in a Gateway's status is its origin.
+pub(super) fn uses_address(gateway: &Resource, topology: &Topology) -> bool {
+    class::mode(gateway, topology) == Mode::Published && gateway.annotation(ORIGIN_SERVICE).is_none()
+}
+
+fn origin(
+    gateway: &Resource,
+    listener: Listener<'_>,
+    around: &ExposureContext<'_>,
+) -> Result<Origin, String> {
+    let port = listener.0["port"].as_i64().unwrap_or_default();
+    let Some(key) = references(gateway, SERVICE).pop_first() else {
+        // A tunnel's address is left from a time when the Gateway was native.
+        let address = class::address(gateway).filter(|_| class::tunnel_address(gateway).is_none());
+        let host = match address.map(|one| one.trim_end_matches('.').to_ascii_lowercase()) {
+            Some(one) if one.parse::<Ipv6Addr>().is_ok() => format!("[{one}]"),
+            Some(one) if one.parse::<IpAddr>().is_ok() || host::is_dns_name(&one) => one,
+            _ => {
+                return Err(format!(
+                    "no host is added, because the Gateway has no address in its status; check its controller, or set annotation {ORIGIN_SERVICE} to its Service"
+                ));
+            }
+        };
+        return Ok(Origin { host, port, ..Origin::default() });
+    };
+    let find = |name: &str| {
+        resolve(
+            key.clone(),
+            &BackendPort { name: name.to_owned(), number: port },
+            around.services,
+            around.cluster_domain,
+        )
+    };
+    let found = match find("") {
+        Resolved::Unavailable(Unavailable::NoPort { .. }) => find(listener.name()),
+        found => found,
+    };
+    let why = match found {
+        Resolved::Reached(origin) => return Ok(origin),
+        Resolved::Unavailable(why) => why.to_string(),
+        Resolved::Unknown(why) => why,
+    };
+    Err(format!(
+        "listener {:?} has no origin: {why}; set annotation {ORIGIN_SERVICE} to a Service with port {port}, or with a port of the listener's name",
+        listener.name()
+    ))
+}
+
+/// Warns of routes on unpublished Gateways that the same proxy may serve for a published host.
+pub(super) fn leaks(gateway: &Resource, Inputs { topology, children, .. }: &Inputs<'_>) -> Vec<Notice> {
+    let is_own =
+        |one: &Value| items(&gateway.status["addresses"]).iter().any(|own| own["value"] == one["value"]);
+    let shares_address = |other: &Resource| items(&other.status["addresses"]).iter().any(is_own);
+    let mut notices = Vec::new();
+    for other in topology
+        .all(GATEWAY)
+        .filter(|other| other.annotation(PUBLISH_THROUGH).is_none() && shares_address(other))
+    {
+        let public: BTreeSet<String> = children
+            .of(gateway.key())
+            .flat_map(|route| hosts(&route, gateway, topology))
+            .map(|(host, _)| host)
+            .collect();
+        for route in children.of(other.key()).filter(|route| accepted(route, gateway, topology).is_empty()) {
+            let only_redirects = items(&route.spec["rules"])
+                .iter()
+                .all(|rule| rules::redirects_to_https(items(&rule["filters"])));
+            let its = accepted(&route, other, topology);
+            let overlaps = |host: &&String| {
+                its.iter().any(|one| {
+                    one.host.as_deref().is_none_or(|own| covers(Some(own), host) || covers(Some(host), own))
+                })
+            };
+            if let Some(host) = public.iter().find(overlaps).filter(|_| !only_redirects) {
+                let text = format!(
+                    "HTTPRoute {} may be public through host {host:?}, because its unpublished Gateway {} has the same address; use another host, or give that Gateway its own proxy",
+                    route.key(),
+                    other.key()
+                );
+                notices.push(Notice::OfSource(Advisory, Reason::SharedAddress, text));
+            }
+        }
+    }
+    notices
+}

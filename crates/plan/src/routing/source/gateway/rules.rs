@@ -1,0 +1,267 @@
+//! Translates the rules of an HTTPRoute into paths and backends.
+//!
+//! cloudflared routes only by host and path. A rule that needs more is *dropped*: it keeps its paths and answers 500,
+//! because its requests would otherwise reach a backend without the filter or match that was meant to protect it.
+
+use kinds::Resource;
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::Value;
+
+use super::conditions::Problem;
+use super::{HTTP_ROUTE, grant, items, text};
+use crate::routing::backend::{BackendPort, Origin, Resolved, SERVICE, Unavailable, resolve};
+use crate::routing::exposure::Precedence;
+use crate::routing::parse;
+use crate::routing::path::{Compiles, Matching, Path, PathKind, SPECIAL, decoded};
+use crate::routing::source::Inputs;
+
+/// The advice for a dropped rule.
+const PUBLISH: &str = "remove it, or use another controller's Gateway and publish that with annotation kflare.dev/publish-through";
+/// Regular expressions that match the whole of every path.
+const EVERY_PATH: [&str; 6] = [".*", "/.*", "/(.*)", "^/.*", "^/.*$", "^.*$"];
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Spec {
+    /// Parsed so that a malformed list is not mistaken for a route that matches every host.
+    #[serde(rename = "hostnames")]
+    _hostnames: Vec<String>,
+    rules: Vec<RuleSpec>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct RuleSpec {
+    matches: Vec<Match>,
+    filters: Vec<Value>,
+    backend_refs: Vec<Value>,
+    timeouts: Option<IgnoredAny>,
+    retry: Option<IgnoredAny>,
+    session_persistence: Option<IgnoredAny>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct Match {
+    path: PathMatch,
+    headers: Vec<IgnoredAny>,
+    query_params: Vec<IgnoredAny>,
+    method: Option<IgnoredAny>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct PathMatch {
+    r#type: Option<String>,
+    value: Option<String>,
+}
+
+/// One match of a rule.
+pub(super) struct RulePath {
+    pub(super) path: Path,
+    pub(super) expression: Option<String>,
+    /// Set for a match that needs more than the path.
+    pub(super) precedence: Option<Precedence>,
+}
+
+/// One rule of a route.
+#[derive(Default)]
+pub(super) struct Rule {
+    pub(super) paths: Vec<RulePath>,
+    /// `None` if the rule answers 500.
+    pub(super) origin: Option<Origin>,
+    pub(super) host_header: Option<String>,
+    /// The reason why it is dropped, starting with the field.
+    pub(super) dropped: Option<String>,
+    /// The first of its backends that cannot be used.
+    pub(super) unresolved: Option<Problem>,
+    /// The fields that it is served without.
+    pub(super) ignored: Vec<String>,
+    has_invalid_path: bool,
+}
+
+/// Translates all rules. Fails if the route or one of its Services cannot be parsed.
+pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<Rule>, String> {
+    let Spec { rules: mut specs, .. } = parse::spec(route)?;
+    if specs.is_empty() {
+        specs.push(RuleSpec::default());
+    }
+    let mut rules = Vec::new();
+    for (number, mut spec) in specs.into_iter().enumerate() {
+        let (mut rule, at) = (Rule::default(), format!("spec.rules[{number}]"));
+        if spec.matches.is_empty() {
+            spec.matches.push(Match::default());
+        }
+        if redirects_to_https(&spec.filters) {
+            // A 500 would hide the site, because both listeners share the tunnel's rules.
+            rule.dropped = Some(format!(
+                "{at}.filters: cloudflared cannot redirect to HTTPS, so the rule has no effect; remove it, and turn on Always Use HTTPS for the zone"
+            ));
+        } else {
+            rule.read_matches(&at, &spec, inputs.around.compiles);
+            rule.read_filters(&at, &spec);
+            rule.read_backends(&at, &spec, route, inputs)?;
+        }
+        rules.push(rule);
+    }
+    // The requests that an invalid expression was meant for could match any other path.
+    let is_closed = rules.iter().any(|rule| rule.has_invalid_path);
+    for rule in rules.iter_mut().filter(|rule| is_closed || rule.dropped.is_some()) {
+        rule.origin = None;
+    }
+    Ok(rules)
+}
+
+/// Whether the filters of a rule do nothing but redirect to HTTPS.
+pub(super) fn redirects_to_https(filters: &[Value]) -> bool {
+    let [filter] = filters else { return false };
+    let to = &filter["requestRedirect"];
+    to["scheme"] == "https"
+        && to["hostname"].is_null()
+        && to["path"].is_null()
+        && to["port"].as_i64().is_none_or(|port| port == 443)
+}
+
+impl Rule {
+    fn drop_for(&mut self, field: String, what: &str) {
+        self.dropped.get_or_insert_with(|| {
+            format!("{field}: cloudflared cannot {what}, so the rule is not served; {PUBLISH}")
+        });
+    }
+
+    fn read_matches(&mut self, at: &str, spec: &RuleSpec, compiles: Compiles<'_>) {
+        let has_filters = |backend: &Value| !items(&backend["filters"]).is_empty();
+        let is_canary = spec.backend_refs.iter().any(has_weight)
+            && spec.filters.is_empty()
+            && !spec.backend_refs.iter().any(has_filters);
+        for (number, one) in spec.matches.iter().enumerate() {
+            let others = [
+                ("headers", !one.headers.is_empty()),
+                ("queryParams", !one.query_params.is_empty()),
+                ("method", one.method.is_some()),
+            ];
+            let precedence = others.iter().find(|(_, is_set)| *is_set).map(|(field, _)| {
+                self.drop_for(format!("{at}.matches[{number}].{field}"), "match more than the host and path");
+                if is_canary { Precedence::Yielding } else { Precedence::Closing }
+            });
+            let value = one.path.value.as_deref().unwrap_or("/");
+            let (path, expression) = match path(one.path.r#type.as_deref(), value, compiles) {
+                Ok(path) => (path.clone(), path.expression()),
+                Err(why) => {
+                    self.has_invalid_path = true;
+                    self.dropped = Some(format!(
+                        "{at}.matches[{number}].path: {why}; all paths of the route return 500 until it is corrected"
+                    ));
+                    let (path, expression) =
+                        Path::covering_invalid(value.trim_start_matches('^'), Matching::Start, compiles);
+                    (path, Some(expression))
+                }
+            };
+            self.paths.push(RulePath { path, expression, precedence });
+        }
+    }
+
+    fn read_filters(&mut self, at: &str, spec: &RuleSpec) {
+        for (number, filter) in spec.filters.iter().enumerate() {
+            let (kind, rewrite) = (text(filter, "type", ""), &filter["urlRewrite"]);
+            if kind == "URLRewrite" && rewrite["path"].is_null() {
+                self.host_header = rewrite["hostname"].as_str().map(str::to_owned);
+            } else {
+                self.drop_for(format!("{at}.filters[{number}]"), &format!("apply this {kind} filter"));
+            }
+        }
+        let optional = [
+            ("timeouts", spec.timeouts),
+            ("retry", spec.retry),
+            ("sessionPersistence", spec.session_persistence),
+        ];
+        self.ignored = optional
+            .iter()
+            .filter(|(_, value)| value.is_some())
+            .map(|(field, _)| format!("{at}.{field}"))
+            .collect();
+    }
+
+    fn read_backends(
+        &mut self,
+        at: &str,
+        spec: &RuleSpec,
+        route: &Resource,
+        inputs: &Inputs<'_>,
+    ) -> Result<(), String> {
+        if spec.backend_refs.iter().filter(|one| has_weight(one)).count() > 1 {
+            self.drop_for(format!("{at}.backendRefs"), "split requests by weight");
+        }
+        for (number, reference) in spec.backend_refs.iter().enumerate() {
+            let at = format!("{at}.backendRefs[{number}]");
+            if !items(&reference["filters"]).is_empty() {
+                self.drop_for(format!("{at}.filters"), "apply filters");
+            }
+            let Problem(reason, why) = match backend(route, reference, inputs)? {
+                Ok(_) if !has_weight(reference) => continue,
+                Ok(origin) if origin.app_protocol == "kubernetes.io/h2c" => {
+                    self.drop_for(at.clone(), "speak HTTP/2 without TLS (appProtocol kubernetes.io/h2c)");
+                    Problem(
+                        "UnsupportedProtocol",
+                        "appProtocol kubernetes.io/h2c is not supported".to_owned(),
+                    )
+                }
+                Ok(origin) => {
+                    self.origin = Some(origin);
+                    continue;
+                }
+                Err(problem) => problem,
+            };
+            self.unresolved.get_or_insert(Problem(reason, format!("{at}: {why}")));
+        }
+        Ok(())
+    }
+}
+
+fn has_weight(backend: &Value) -> bool {
+    backend["weight"] != 0
+}
+
+fn path(kind: Option<&str>, value: &str, compiles: Compiles<'_>) -> Result<Path, String> {
+    let check = |one: &str| {
+        compiles(one).map_err(|why| format!("it is not a valid regular expression for cloudflared: {why}"))
+    };
+    let path = match kind.unwrap_or("PathPrefix") {
+        "Exact" => Path::new(PathKind::Exact, &decoded(value, "")),
+        "PathPrefix" => Path::new(PathKind::Prefix, &decoded(value, "")),
+        "RegularExpression" if EVERY_PATH.contains(&value) => Path::new(PathKind::Prefix, "/"),
+        "RegularExpression" => {
+            // The group around it can make an invalid expression, such as `/a)|(/b`, valid.
+            check(value)?;
+            // Decoding after a backslash would change what the backslash escapes.
+            let text = if value.contains(r"\%") { value.to_owned() } else { decoded(value, SPECIAL) };
+            Path::regex(&text, Matching::Whole)
+        }
+        other => return Err(format!("its type is {other:?}; use Exact, PathPrefix or RegularExpression")),
+    };
+    path.expression().as_deref().map_or(Ok(()), check).map(|()| path)
+}
+
+/// Resolves a backend. The outer error means that its Service cannot be read.
+fn backend(
+    route: &Resource,
+    reference: &Value,
+    Inputs { topology, around, .. }: &Inputs<'_>,
+) -> Result<Result<Origin, Problem>, String> {
+    let Some(key) = grant::target(route, reference, SERVICE.kind) else {
+        return Ok(Err(Problem("InvalidKind", "only a Service can be a backend".to_owned())));
+    };
+    if let Err(problem) = grant::check((HTTP_ROUTE, route), SERVICE.kind, &key, topology) {
+        return Ok(Err(problem));
+    }
+    let port = BackendPort { name: String::new(), number: reference["port"].as_i64().unwrap_or_default() };
+    Ok(match resolve(key, &port, around.services, around.cluster_domain) {
+        Resolved::Reached(origin) => Ok(origin),
+        Resolved::Unavailable(why @ Unavailable::NotTcp { .. }) => {
+            Err(Problem("UnsupportedProtocol", why.to_string()))
+        }
+        Resolved::Unavailable(why) => Err(Problem("BackendNotFound", why.to_string())),
+        Resolved::Unknown(why) => return Err(why),
+    })
+}

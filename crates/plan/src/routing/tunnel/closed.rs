@@ -1,0 +1,29 @@
+//! Closes paths even while their owner's other rules are kept.
+//!
+//! A revoked grant, or a new filter that cloudflared cannot apply, must not wait for another mistake to be corrected.
+
+use serde_json::Value;
+
+use super::order::Candidate;
+use super::retained::LiveRule;
+use crate::routing::backend::FAILED;
+use crate::routing::exposure::{Exposed, HoldReason, OwnerState, Precedence};
+
+/// Adds an owner's paths that answer 500 to the `kept` rules, for the hosts that it already has rules for.
+///
+/// A paused owner's edits do not count. Only a live rule that it may no longer keep is closed, so that its requests do
+/// not fall through to a shorter path.
+pub(super) fn close(kept: &mut Vec<Candidate>, owner: &Exposed, live: &[Value]) {
+    let is_paused = owner.standing == OwnerState::Held(HoldReason::Paused);
+    for path in owner.named().iter().filter(|path| path.service == FAILED) {
+        let is_at_host = |rule: &Candidate| rule.owner.key == owner.owner.key && rule.host == path.host;
+        let is_at_path = |rule: &Candidate| is_at_host(rule) && rule.expression == path.expression;
+        let is_live = || live.iter().any(|rule| LiveRule::read(rule).is_by(path));
+        if !is_paused && kept.iter().any(is_at_host) {
+            kept.retain(|rule| !is_at_path(rule));
+            kept.push(Candidate::of(owner, path));
+        } else if !kept.iter().any(is_at_path) && is_live() {
+            kept.push(Candidate { precedence: Precedence::Yielding, ..Candidate::of(owner, path) });
+        }
+    }
+}
