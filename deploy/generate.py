@@ -156,6 +156,8 @@ def from_values() -> dict[str, str]:
 def from_templates() -> dict[str, str]:
     helm = os.environ.get("HELM") or run(".ci/tool", "helm").strip()
     rendered = run(helm, "template", "kflare", CHART, "--namespace", NAMESPACE, "--kube-version", "1.33.0")
+    # deploy/gateway/rbac.yaml alone then turns on Gateway API, and applying these manifests again does not turn it off.
+    rendered = re.sub(r"(name: CONTROLLERS\n.*)", r"\1,gateway", rendered)
     documents = [part.strip() + "\n" for part in re.split(r"(?m)^---\n", HELM_LINE.sub("", rendered)) if part.strip()]
     crds = [document for document in documents if "\nkind: CustomResourceDefinition\n" in document]
     operator = [NAMESPACE_MANIFEST, *(document for document in documents if document not in crds)]

@@ -512,7 +512,7 @@ spec:
           - name: CLUSTER_DOMAIN
             value: cluster.local
           - name: CONTROLLERS
-            value: resources,ingress,connector
+            value: resources,ingress,connector,gateway
           - name: CONTROLLER_CLASS
             value: strrl.dev/cloudflare-tunnel-ingress-controller
           - name: CONTROLLER_DEPLOYMENT_NAME

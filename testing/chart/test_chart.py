@@ -145,7 +145,7 @@ class Defaults(unittest.TestCase):
         # Libraries read these.
         known |= {"HTTPS_PROXY", "NO_PROXY", "SSL_CERT_DIR", "SSL_CERT_FILE"}
         cases = [values(path.stem) for path in HERE.glob("values/*.yaml")]
-        cases += [("--set", "cloudflare.accountRef=main,cloudflare.tunnelName=home")]
+        cases += [("--set", "cloudflare.accountRef=main,cloudflare.tunnelName=home,gatewayAPI.enabled=true")]
         for arguments in [*cases, (*values("strrl"), *FROM_STRRL, "--set", "prepareUninstall=true")]:
             release = Release(*arguments)
             flags = {argument.partition("=")[0] for argument in release.container["args"][1:]}
@@ -361,6 +361,36 @@ class Scope(unittest.TestCase):
         self.assertEqual(needed - release.grants(), set())
 
 
+class GatewayAPI(unittest.TestCase):
+    ENABLED = ("--set", "gatewayAPI.enabled=true")
+
+    def added(self, *arguments: str) -> set[Grant]:
+        return quick(*arguments, *self.ENABLED).grants() - quick(*arguments).grants()
+
+    def test_it_adds_the_controller_and_a_class(self) -> None:
+        self.assertNotIn("gateway", quick("--set", "gatewayAPI.labelSuffix=-gw").text.lower())
+        release = quick(*self.ENABLED)
+        self.assertEqual(release.env["CONTROLLERS"], "resources,ingress,connector,gateway")
+        self.assertEqual(release.objects["GatewayClass/cloudflare-tunnel"]["spec"], {"controllerName": "kflare.dev/gateway"})
+        account = {"kind": "CloudflareAccount", "name": "main"}
+        second = quick("--set-json", "gatewayAPI=" + json.dumps({"enabled": True, "controllerName": "kflare.dev/b", "parametersRef": account}))
+        expected = {"controllerName": second.env["GATEWAY_CONTROLLER_NAME"], "parametersRef": {"group": "kflare.dev", **account}}
+        self.assertEqual(second.objects["GatewayClass/cloudflare-tunnel"]["spec"], expected)
+        for setting in ("gatewayAPI.gatewayClassName=", "observeOnly=true"):
+            self.assertEqual(quick(*self.ENABLED, "--set", setting).of_kind("GatewayClass"), [])
+
+    def test_its_rights_follow_the_plain_manifest_and_the_scope(self) -> None:
+        role, _ = parse((CHART.parents[1] / "gateway/rbac.yaml").read_text())
+        plain = {Grant("", verb, resource, "") for rule in role["rules"] for verb, resource in product(rule["verbs"], rule["resources"])}
+        self.assertEqual(self.added(*values("tunnel"), "--set", "customResources=false"), plain - {Grant("", "create", "tunnels", "")})
+        plain -= quick().grants()
+        self.assertEqual(self.added(), plain)
+        self.assertEqual(self.added("--set", "observeOnly=true"), {each for each in plain if each.verb in READS})
+        cluster = {each for each in plain if each.resource.startswith("gatewayclasses")}
+        self.assertEqual(self.added("--set", "watchNamespaces={a}"), cluster | within("a", plain - cluster))
+        self.assertEqual(self.added("--set", "prepareUninstall=true") - plain, {Grant("", "delete", "tunnels", "")})
+
+
 class Errors(unittest.TestCase):
     def test_notes_warn_of_keys_that_no_chart_knows(self) -> None:
         cases = {
@@ -386,6 +416,10 @@ class Errors(unittest.TestCase):
             "prepareUninstall=true,watchSelector=team": "serves no Ingresses",
             "prepareUninstall=true,watchSelector=team,serveIngresses=true": "ignores watchSelector",
             "serveIngresses=false,cloudflare.accountRef=main,cloudflare.tunnelName=home": "needs serveIngresses=true",
+            "gatewayAPI.enabled=true,gatewayAPI.baseDomain=example.com": "no hostname of its own",
+            "gatewayAPI.enabled=true,gatewayAPI.labelSuffix=-gw": "no hostname of its own",
+            "gatewayAPI.enabled=true,watchSelector=team": "needs serveIngresses=true",
+            "gatewayAPI.controllerName=kflare.dev/finalizer": "controllerName",
             "watchNamespaces={Team_A}": "watchNamespaces",
             "cloudflareRateLimit=many": "cloudflareRateLimit",
             "cloudflare.apiToken=t,cloudflare.accountId=a": "set cloudflare.tunnelName",

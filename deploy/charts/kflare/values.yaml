@@ -37,15 +37,32 @@ ingressClass:
   # @schema {"enum": [true, false, "true", "false"]}
   isDefaultClass: false
 
-# -- Comment on the DNS records of Ingress hosts, as a Go template. Empty means no comment.
+# -- Comment on the DNS records of Ingresses and routes, as a Go template. Empty means no comment.
 dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
 # -- DNS domain of the cluster's Services.
 clusterDomain: cluster.local
-# -- `namespace` gives each Ingress host to the namespace of its oldest Ingress. `shared` lets any namespace add paths.
+# -- `namespace` gives each host to the namespace of its oldest Ingress or route. `shared` lets any namespace add paths.
 # @schema {"enum": ["shared", "namespace"]}
 hostOwnership: shared
-# -- Serve only Ingress hosts in these domains. Empty means all.
+# -- Serve only hosts in these domains. Empty means all.
 domainFilters: []
+
+## Gateway API
+
+gatewayAPI:
+  # -- Serve Gateways and HTTPRoutes, and add the roles for them. Install the CRDs of Gateway API first. Turning it off
+  # removes the rules and DNS records of all routes but not their finalizers, so delete the Gateways first.
+  enabled: false
+  # -- Name of the GatewayClass to create. Empty creates none.
+  gatewayClassName: cloudflare-tunnel
+  # -- The `spec.controllerName` of the GatewayClasses that kflare serves, and its finalizer on Gateways and routes. A second
+  # installation needs its own, such as `kflare.dev/team-b`.
+  # @schema {"pattern": "^kflare[.]dev/[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$", "not": {"enum": ["kflare.dev/finalizer", "kflare.dev/token-protection"]}}
+  controllerName: kflare.dev/gateway
+  # -- Replaces the default tunnel for the class: `{kind: Tunnel, namespace: edge, name: home}`, or
+  # `{kind: CloudflareAccount, name: main}` for one tunnel per Gateway.
+  # @schema {"properties": {"kind": {"enum": ["Tunnel", "CloudflareAccount"]}}, "dependencies": {"kind": ["name"], "name": ["kind"]}}
+  parametersRef: {}
 
 ## Operator
 
@@ -57,7 +74,7 @@ customResources: auto
 # `ingressClass.controllerValue`.
 # @schema {"enum": ["auto", true, false]}
 serveIngresses: auto
-# -- Report differences, but never write to Cloudflare or to Ingresses. The chart then creates no IngressClass.
+# -- Report differences, but never write to Cloudflare or to Ingresses, Gateways and routes. The chart then creates no class.
 observeOnly: false
 # -- Time between checks for changes made in Cloudflare. Empty or 0 turns them off.
 # @schema duration
@@ -103,10 +120,10 @@ extraEnv: []
 
 ## Scope
 
-# -- Manage only resources and Ingresses in these namespaces, and accounts whose token is in one. Empty means all.
+# -- Manage only resources, Ingresses, Gateways and routes in these namespaces, and accounts whose token is in one. Empty means all.
 # @schema namespaces
 watchNamespaces: []
-# -- Manage only custom resources, including accounts, whose labels match this selector. It does not apply to Ingresses.
+# -- Manage only custom resources, including accounts, whose labels match this selector. It does not apply to Ingresses or Gateway API.
 watchSelector: ""
 # -- Use Secrets only in these namespaces and the release's. Tokens, Tunnels and Workers with secret bindings must be there.
 # @schema namespaces
@@ -121,7 +138,7 @@ leaderElectionID: ""
 # asks the cluster. Argo CD and `helm template` cannot do that, so set it there.
 # @schema {"enum": ["auto", "strrl", "none"]}
 upgradeFrom: auto
-# -- Remove the tunnel rules, DNS records, finalizers and cloudflared of Ingresses, and stop serving them. Without
+# -- Remove the tunnel rules, DNS records, finalizers and cloudflared of Ingresses and Gateways, and stop serving them. Without
 # `customResources`, only those of the default tunnel. Set it before `helm uninstall`.
 prepareUninstall: false
 # -- Replaces the chart's name in object names and labels.

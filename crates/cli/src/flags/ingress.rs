@@ -5,7 +5,7 @@
 use anyhow::{Context, bail};
 use cf_api::token::Secret;
 use clap::Args;
-use kinds::names::ingress as names;
+use kinds::names::{FINALIZER, TOKEN_PROTECTION_FINALIZER, gateway, ingress as names};
 use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use plan::routing::dns::comment::Template;
 use plan::routing::domain_filter::{Domain, DomainFilter};
@@ -43,7 +43,7 @@ pub struct IngressArguments {
 
     /// Name of the default tunnel
     ///
-    /// The default tunnel serves Ingresses whose IngressClass names no Tunnel. It is created if it does not exist.
+    /// The default tunnel serves Ingresses and Gateways whose class has no parameters. It is created if it does not exist.
     #[arg(long, env = "CLOUDFLARE_TUNNEL_NAME", value_name = "NAME", value_parser = trimmed)]
     pub cloudflare_tunnel_name: Option<String>,
 
@@ -62,6 +62,13 @@ pub struct IngressArguments {
     #[arg(long, hide_short_help = true, env = "CONTROLLER_CLASS", value_name = "NAME", default_value = names::CONTROLLER, value_parser = trimmed)]
     pub controller_class: String,
 
+    /// Value of a GatewayClass's spec.controllerName that selects kflare
+    ///
+    /// It is also the finalizer on Gateways and HTTPRoutes, so do not change it while they exist. A second installation
+    /// needs its own, such as kflare.dev/team-b.
+    #[arg(long, hide_short_help = true, env = "GATEWAY_CONTROLLER_NAME", value_name = "NAME", default_value = gateway::CONTROLLER, value_parser = gateway_controller)]
+    pub gateway_controller_name: String,
+
     /// DNS domain of the cluster's Services
     #[arg(
         long,
@@ -73,7 +80,7 @@ pub struct IngressArguments {
     )]
     pub cluster_domain: String,
 
-    /// Comment for the DNS records of Ingress hosts
+    /// Comment for the DNS records of Ingresses and routes
     ///
     /// A Go template that can use .TunnelName, .TunnelId and .Hostname. Leave it empty for no comment.
     #[arg(long, hide_short_help = true, env = "DNS_COMMENT_TEMPLATE", value_name = "TEMPLATE", default_value = names::COMMENT_TEMPLATE)]
@@ -86,12 +93,12 @@ pub struct IngressArguments {
     /// Which namespaces may use a host
     ///
     /// With "shared", any namespace may add paths to any host. With "namespace", a host and what its wildcard covers
-    /// belong to the namespace of its oldest Ingress, which can admit others with the annotation
+    /// belong to the namespace of its oldest Ingress or route, which can admit others with the annotation
     /// kflare.dev/allowed-namespaces.
     #[arg(long, hide_short_help = true, env = "HOST_OWNERSHIP", value_name = "MODE", default_value = "shared", value_parser = ["shared", "namespace"])]
     pub host_ownership: String,
 
-    /// Serve only Ingress hosts in these domains
+    /// Serve only hosts in these domains
     ///
     /// Repeat the flag or separate domains with commas. A domain includes its subdomains; with a leading dot, it
     /// includes only them. Other hosts get no rule and no DNS record, and other zones are not read.
@@ -143,7 +150,7 @@ impl IngressArguments {
             sources: SourceSettings {
                 ingress_class: self.ingress_class.clone(),
                 controller_class: self.controller_class.clone(),
-                gateway_controller: Some(kinds::names::gateway::CONTROLLER.to_owned()),
+                gateway_controller: Some(self.gateway_controller_name.clone()),
             },
             flags,
             namespace: namespace.to_owned(),
@@ -187,6 +194,18 @@ impl IngressArguments {
             _ => bail!("{TOGETHER}: set --cloudflare-tunnel-name (CLOUDFLARE_TUNNEL_NAME)"),
         }
     }
+}
+
+/// Parses `--gateway-controller-name`, which must be a valid finalizer. Those have the syntax of a label's key.
+pub(crate) fn gateway_controller(text: &str) -> Result<String, &'static str> {
+    let name = text.trim();
+    if [FINALIZER, TOKEN_PROTECTION_FINALIZER].contains(&name) {
+        return Err("kflare uses this name as another finalizer; choose one such as kflare.dev/team-b");
+    }
+    let is_qualified = plan::model::access::is_valid(&serde_json::json!({ "matchLabels": { name: "" } }));
+    (is_qualified && name.starts_with(gateway::CONTROLLER_PREFIX)).then(|| name.to_owned()).ok_or(
+        "write kflare.dev/ and a name of at most 63 letters, digits, '-', '_' or '.', such as kflare.dev/team-b",
+    )
 }
 
 /// The start of the error message for an incomplete set of default tunnel flags.

@@ -47,7 +47,7 @@ pub struct RunArguments {
 
     /// Controllers to run, comma-separated
     ///
-    /// Without `resources`, kflare serves only Ingresses and needs neither its CRDs nor permissions for them (see
+    /// Without `resources`, kflare serves only Ingresses and Gateways, and needs neither its CRDs nor permissions for them (see
     /// deploy/ingress). It then cannot see DNSRecords, so it treats a DNSRecord's record for an Ingress host as
     /// unmanaged.
     #[arg(
@@ -56,9 +56,13 @@ pub struct RunArguments {
         value_name = "NAMES",
         value_enum,
         value_delimiter = ',',
-        default_value = "resources,ingress,connector"
+        default_value = "resources,ingress,connector,gateway"
     )]
     pub controllers: Vec<Controller>,
+
+    /// The flag of STRRL's ingress controller. It is refused if true, because kflare would remove its Gateways' hosts
+    #[arg(long, hide = true, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
+    pub enable_gateway_api: bool,
 
     /// Base URL of the Cloudflare API
     ///

@@ -16,8 +16,10 @@ pub enum Controller {
     Resources,
     /// Serves Ingresses through the default tunnel and, with `resources`, through Tunnels that IngressClasses name
     Ingress,
-    /// Runs cloudflared for the tunnels of Ingresses
+    /// Runs cloudflared for the tunnels of Ingresses and Gateways
     Connector,
+    /// Serves Gateways and HTTPRoutes, once their CRDs exist and kflare may list them. Requires `ingress`
+    Gateway,
     /// Runs no controller, only leader election and the probes. The chart uses it after `kflare uninstall`
     None,
 }
@@ -51,14 +53,29 @@ impl EnabledControllers {
                  ingress,connector"
             );
         }
+        if runs(Controller::Gateway) && !runs(Controller::Ingress) {
+            bail!(
+                "--controllers: the gateway controller requires the ingress controller: use ingress,gateway"
+            );
+        }
+        if arguments.enable_gateway_api {
+            bail!(
+                "--enable-gateway-api is not supported: kflare does not serve the GatewayClass of STRRL's ingress \
+                 controller, and would remove the hosts of its Gateways. Follow docs/migrate-from-strrl.md, then \
+                 remove this flag and keep gateway in --controllers"
+            );
+        }
         let connector: Option<ConnectorConfig> = match runs(Controller::Connector) {
             true => arguments.connector.config()?,
             false => None,
         };
-        let ingress = match runs(Controller::Ingress) {
+        let mut ingress = match runs(Controller::Ingress) {
             true => Some(arguments.ingress.config(namespace, connector)?),
             false => None,
         };
+        if let Some(ingress) = &mut ingress {
+            ingress.sources.gateway_controller.take_if(|_| !runs(Controller::Gateway));
+        }
         let kinds = if runs(Controller::Resources) { kinds::KINDS } else { &[] };
         let access = ingress.as_ref().and_then(|ingress| ingress.flags.as_ref()).map(|flags| &flags.access);
         match access {
@@ -118,6 +135,14 @@ mod tests {
     }
 
     #[test]
+    fn gateways_are_served_unless_the_controller_is_left_out() {
+        let name = |flags| duties(flags).unwrap().ingress.unwrap().sources.gateway_controller;
+        assert_eq!(name("--enable-gateway-api=false").unwrap(), "kflare.dev/gateway");
+        assert_eq!(name("--gateway-controller-name kflare.dev/b").unwrap(), "kflare.dev/b");
+        assert_eq!(name("--controllers resources,ingress"), None);
+    }
+
+    #[test]
     fn none_runs_nothing_even_with_a_default_tunnel() {
         let idle = duties(&format!("--controllers none {TUNNEL}")).unwrap();
         assert!(idle.kinds.is_empty() && idle.ingress.is_none());
@@ -128,6 +153,12 @@ mod tests {
         for (flags, fix) in [
             ("--controllers ingress", "--cloudflare-tunnel-name"),
             ("--controllers resources,connector", "ingress,connector"),
+            ("--controllers resources,gateway", "ingress,gateway"),
+            ("--enable-gateway-api", "migrate-from-strrl.md"),
+            ("--gateway-controller-name example.com/b", "write kflare.dev/"),
+            ("--gateway-controller-name kflare.dev/a/b", "write kflare.dev/"),
+            ("--gateway-controller-name kflare.dev/", "write kflare.dev/"),
+            ("--gateway-controller-name kflare.dev/finalizer", "another finalizer"),
             ("--controllers none,ingress", "cannot be combined"),
             ("--controllers dns", "resources, ingress, connector"),
             ("--cloudflare-account main", "--cloudflare-tunnel-name"),

@@ -19,6 +19,11 @@ dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{
 clusterDomain: cluster.local
 hostOwnership: shared
 domainFilters: []
+gatewayAPI:
+  enabled: false
+  gatewayClassName: cloudflare-tunnel
+  controllerName: kflare.dev/gateway
+  parametersRef: {}
 customResources: auto
 serveIngresses: auto
 observeOnly: false

@@ -5,6 +5,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
 {{- define "kflare.environment" -}}
 {{- $v := .Values -}}
 {{- $controllers := ternary "resources,ingress,connector" "ingress,connector" $v.customResources -}}
+{{- if $v.gatewayAPI.enabled }}{{ $controllers = print $controllers ",gateway" }}{{ end -}}
 {{- if or $v.prepareUninstall (not $v.serveIngresses) }}{{ $controllers = ternary "resources" "none" $v.customResources }}{{ end -}}
 {{- /* Empty entries are left out, so a value that may be 0 is converted to text first. */ -}}
 {{- $plain := dict
@@ -12,6 +13,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "CONTROLLER_DEPLOYMENT_NAME" (include "kflare.fullname" .)
     "CONTROLLER_CLASS" $v.ingressClass.controllerValue
     "INGRESS_CLASS" $v.ingressClass.name
+    "GATEWAY_CONTROLLER_NAME" (ternary $v.gatewayAPI.controllerName "" $v.gatewayAPI.enabled)
     "CLUSTER_DOMAIN" $v.clusterDomain
     "HOST_OWNERSHIP" $v.hostOwnership
     "DOMAIN_FILTER" (join "," $v.domainFilters)

@@ -4,6 +4,8 @@
 {{- define "kflare.predecessorKeys" -}}
 - allowDefaultNamespace
 - cloudflaredServiceMonitor
+- gatewayAPI.baseDomain
+- gatewayAPI.labelSuffix
 - healthProbe
 - leaderElection
 - serviceMonitor.honorLabels

@@ -20,6 +20,7 @@ Completes .Values in place, once. Every template includes this first. Afterwards
   {{- include "kflare.resolveAuto" . -}}
   {{- include "kflare.resolveTunnel" . -}}
   {{- include "kflare.resolveScope" . -}}
+  {{- include "kflare.checkGatewayAPI" . -}}
   {{- include "kflare.translateValues" . -}}
   {{- include "kflare.checkGoRelease" . -}}
 {{- end -}}

@@ -13,6 +13,9 @@ of resolved.roleNamespaces, and `secrets` for each of resolved.secretNamespaces.
 {{- if and $resolved.roleNamespaces $v.serveIngresses }}{{ $own = concat $own $generated.ingressNamespace | uniq }}{{ end -}}
 {{- $rules := dict "cluster" list "own" $own "watched" list "secrets" list -}}
 {{- range index $generated (print $role "Cluster") }}{{ include "kflare.placeRule" (list $ $rules .) }}{{ end -}}
+{{- if $v.gatewayAPI.enabled -}}
+  {{- range include "kflare.gatewayRules" . | fromYamlArray }}{{ include "kflare.placeRule" (list $ $rules .) }}{{ end -}}
+{{- end -}}
 
 {{- $added := include "kflare.optionalRules" . | fromYaml -}}
 {{- range $place, $list := $added }}{{ $_ := set $rules $place (concat (index $rules $place) ($list | default list)) }}{{ end -}}
@@ -30,8 +33,8 @@ of resolved.roleNamespaces, and `secrets` for each of resolved.secretNamespaces.
 {{- $resolved := (first .).Values.resolved -}}
 {{- $rules := index . 1 -}}
 {{- $rule := last . -}}
-{{- /* Events about a CloudflareAccount go to the namespace `default`. */ -}}
-{{- $clusterWide := list "cloudflareaccounts" "customresourcedefinitions" "events" "ingressclasses" "namespaces" -}}
+{{- /* Events about a CloudflareAccount or a GatewayClass go to the namespace `default`. */ -}}
+{{- $clusterWide := list "cloudflareaccounts" "customresourcedefinitions" "events" "gatewayclasses" "ingressclasses" "namespaces" -}}
 {{- $parts := dict -}}
 {{- range $resource := $rule.resources -}}
   {{- $place := ternary "cluster" "watched" (or (empty $resolved.roleNamespaces) (has (splitList "/" $resource | first) $clusterWide)) -}}
