@@ -55,6 +55,7 @@ impl Running {
     async fn with(place: &Environment, drift: Option<Duration>, ingress: bool) -> Result<Self, BenchError> {
         let since = Instant::now();
         let orders = ProcessOptions {
+            gateway: false,
             kubeconfig: place.kubeconfig(),
             cloudflare: place.cloudflare_url(),
             factor: 1.0,

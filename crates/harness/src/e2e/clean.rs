@@ -8,6 +8,7 @@ use serde_json::json;
 use tokio::time::Instant;
 
 use super::cluster::{Cluster, LOOK, said};
+use crate::world::gateway;
 
 /// Namespaces of the server's own.
 const SYSTEM: &str = "kube-";
@@ -31,10 +32,14 @@ impl Cluster {
             "ConfigMap",
             "Lease",
         ];
-        for kind in kinds::KINDS.iter().rev().map(|kind| kind.name).chain(others) {
-            for object in self.everywhere(kind)?.list(&ListParams::default()).await.map_err(said)? {
+        for kind in kinds::KINDS.iter().rev().map(|kind| kind.name).chain(gateway::KINDS).chain(others) {
+            for object in self.objects(kind).await? {
                 self.remove(kind, &object).await?;
             }
+        }
+        for crd in &*gateway::CRDS {
+            let crd = serde_json::from_value(crd.clone()).map_err(|error| error.to_string())?;
+            self.remove("CustomResourceDefinition", &crd).await?;
         }
         for namespace in self.everywhere("Namespace")?.list(&ListParams::default()).await.map_err(said)? {
             let name = namespace.metadata.name.clone().unwrap_or_default();

@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use anyhow::{Context, bail};
+use anyhow::Context;
 use k8s_openapi::api::authentication::v1::{TokenRequest, TokenRequestSpec};
 use k8s_openapi::api::core::v1::ServiceAccount;
 use kube::api::{Api, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams};
@@ -87,17 +87,23 @@ impl Cluster {
         for role in roles {
             self.put(role).await.map_err(anyhow::Error::msg).context("a role is refused")?;
         }
-        let began = Instant::now();
         for kind in kinds::KINDS {
-            while let Err(message) = self.list(kind.name).await {
-                if began.elapsed() > SERVED_MAX {
-                    bail!("{} is not served: {message}", kind.name);
-                }
-                tokio::time::sleep(LOOK).await;
-            }
+            self.served(kind.name).await.map_err(anyhow::Error::msg)?;
         }
         for account in accounts {
             self.write_account(&account).await?;
+        }
+        Ok(())
+    }
+
+    /// Waits until the kind of a new CRD can be listed.
+    async fn served(&self, kind: &str) -> Result<(), String> {
+        let began = Instant::now();
+        while let Err(error) = self.everywhere(kind)?.list(&ListParams::default()).await {
+            if began.elapsed() > SERVED_MAX {
+                return Err(format!("{kind} is not served: {}", said(error)));
+            }
+            tokio::time::sleep(LOOK).await;
         }
         Ok(())
     }
@@ -123,11 +129,18 @@ impl Cluster {
     }
 
     /// Creates or changes an object as `kubectl apply` does, which remembers what it set.
-    pub(crate) async fn apply(&self, object: Value) -> Result<(), String> {
+    pub(crate) async fn apply(&self, mut object: Value) -> Result<(), String> {
+        // Each kind is requested in one version, and those that have several differ only in its name.
+        object["apiVersion"] = known(object["kind"].as_str().unwrap_or_default())?.0.api_version.into();
+        let defined = object["spec"]["names"]["kind"].as_str().and_then(ResourceType::named);
         let (api, name) = self.place_of(&object)?;
         let found = api.get_opt(&name).await.map_err(said)?.map(value).transpose()?;
         let wanted = ApiServer::client_side_apply(found.as_ref(), object);
-        self.write(&api, &name, found.is_some(), wanted).await
+        self.write(&api, &name, found.is_some(), wanted).await?;
+        match defined {
+            Some(defined) => self.served(&defined.kind).await,
+            None => Ok(()),
+        }
     }
 
     /// Creates an object, or merges it into the one that is there.
@@ -178,10 +191,16 @@ impl Cluster {
         self.of(object)?.get_opt(&object.name).await.map_err(said)?.map(value).transpose()
     }
 
-    /// All objects of a kind.
+    /// All objects of a kind; none if it is not served.
     pub(crate) async fn list(&self, kind: &str) -> Result<Vec<Value>, String> {
-        let listed = self.everywhere(kind)?.list(&ListParams::default()).await.map_err(said)?;
-        listed.items.into_iter().map(value).collect()
+        self.objects(kind).await?.into_iter().map(value).collect()
+    }
+
+    pub(super) async fn objects(&self, kind: &str) -> Result<Vec<DynamicObject>, String> {
+        match self.everywhere(kind)?.list(&ListParams::default()).await {
+            Err(Error::Api(status)) if status.code == 404 => Ok(Vec::new()),
+            listed => Ok(listed.map_err(said)?.items),
+        }
     }
 
     /// All objects of a kind in all namespaces.

@@ -19,7 +19,7 @@ use super::process::{LEADS_MAX, ProcessOptions};
 use super::replica::Replica;
 use super::settle::Observed;
 use crate::scenario::{Environment, NeedsSandbox, ObjectName};
-use crate::world::{CrashPoint, Gate, Options, Settled, Side, Writes, fixture, wiring};
+use crate::world::{CrashPoint, Gate, GatewayApi, Options, Settled, Side, Writes, fixture, gateway, wiring};
 
 /// How long an expectation may take to come true. The namespace controller looks again at a namespace that was not empty
 /// after eight seconds; all else takes milliseconds, or is wrong.
@@ -54,7 +54,8 @@ impl RealEnvironment {
             cloudflare.hold_to_schemas();
         }
         fixture::furnish(&cloudflare);
-        for object in fixture::objects(&options) {
+        let crds = gateway::CRDS.iter().filter(|_| options.gateway == GatewayApi::On).cloned();
+        for object in crds.chain(fixture::objects(&options)) {
             cluster.apply(object).await.map_err(anyhow::Error::msg)?;
         }
         let orders = ProcessOptions {
@@ -64,6 +65,7 @@ impl RealEnvironment {
             drift: options.drift_interval,
             retain: options.retain,
             ingress: options.ingress.as_ref().map(|_| options.flags),
+            gateway: options.gateway != GatewayApi::Off,
             connector: options.connector,
             owned: options.owned,
             own_hosts: options.own_hosts,

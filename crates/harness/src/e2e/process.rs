@@ -37,6 +37,7 @@ pub(crate) struct ProcessOptions {
     pub(crate) drift: Option<Duration>,
     pub(crate) retain: bool,
     pub(crate) ingress: Option<DefaultTunnelFlags>,
+    pub(crate) gateway: bool,
     pub(crate) connector: bool,
     pub(crate) owned: bool,
     pub(crate) own_hosts: bool,
@@ -122,7 +123,8 @@ impl Process {
         if orders.ingress.is_none() {
             command.args(["--controllers", "resources"]);
         } else if !orders.resources {
-            command.args(["--controllers", "ingress,connector"]);
+            let gateway = if orders.gateway { ",gateway" } else { "" };
+            command.arg(format!("--controllers=ingress,connector{gateway}"));
         }
         command.args(["--host-ownership", if orders.own_hosts { "namespace" } else { "shared" }]);
         command.args(["--domain-filter", &orders.domains]);

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::perform::arm;
 use super::script::{FaultSpec, ObjectName};
-use crate::world::{CrashPoint, Settled, World, Writes};
+use crate::world::{CrashPoint, Settled, World, Writes, gateway};
 
 /// An operation that needs the in-memory environment, because it controls the clock or the API server.
 #[derive(Debug)]
@@ -84,11 +84,11 @@ pub trait Environment {
     fn patience(&self) -> Duration;
 }
 
-/// All objects of our kinds, parents before children, with the name of their kind.
+/// All objects of our kinds and of Gateway API, parents before children, with the name of their kind.
 pub(super) async fn resources(setting: &impl Environment) -> Result<Vec<(&'static str, Value)>, String> {
     let mut all = Vec::new();
-    for kind in kinds::KINDS {
-        all.extend(setting.list(kind.name).await?.into_iter().map(|object| (kind.name, object)));
+    for kind in kinds::KINDS.iter().map(|kind| kind.name).chain(gateway::KINDS) {
+        all.extend(setting.list(kind).await?.into_iter().map(|object| (kind, object)));
     }
     Ok(all)
 }

@@ -11,9 +11,8 @@ use super::environment::{Environment, resources};
 use super::perform::records;
 use super::run::Runner;
 use super::script::{Expectation, ObjectName, RecordName};
-use super::transcript::ready;
-use super::{objects, rules, tunnels};
-use crate::world::Side;
+use super::{objects, rules, transcript, tunnels};
+use crate::world::{Side, gateway};
 
 /// Between two looks at what is not yet as expected.
 const LOOK: Duration = Duration::from_millis(20);
@@ -37,9 +36,9 @@ pub(super) async fn check<S: Environment>(
 async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectation) -> Result<(), String> {
     let world = &runner.world;
     match expectation {
-        Expectation::Ready { object, status, reason, message } => {
+        Expectation::Condition { object, name, status, reason, message } => {
             let found = world.find(object).await?;
-            condition(found, status, reason.as_deref(), message.as_deref())
+            condition(found, name, status, reason.as_deref(), message.as_deref())
         }
         Expectation::Gone(object, gone) => match (world.find(object).await?, gone) {
             (Some(found), true) => Err(format!("the object still exists: {}", shown(&found))),
@@ -72,6 +71,9 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
             }
             if found == *rules { Ok(()) } else { Err(format!("the tunnel's rules are: {}", found.join(" "))) }
         }
+        Expectation::Url { tunnel, url, service } => {
+            tunnels::check_url(world.cloudflare(), tunnel, url, service)
+        }
         Expectation::Order { phase, zone, rules } => {
             let api = world.cloudflare();
             rules::check_order(api, &objects::zone_or_only(api, zone.as_deref())?, phase, rules)
@@ -102,8 +104,10 @@ fn calls(all: &BTreeMap<(String, String), u64>, method: &str, route: &str, count
 }
 
 fn shown(object: &Value) -> String {
-    let condition = ready(object).cloned().unwrap_or_default();
     let finalizers = &object["metadata"]["finalizers"];
+    let Some(condition) = transcript::ready(object) else {
+        return format!("{}; finalizers {finalizers}", transcript::other_conditions(object));
+    };
     format!(
         "Ready={} {}: {}; finalizers {finalizers}",
         condition["status"], condition["reason"], condition["message"]
@@ -112,12 +116,14 @@ fn shown(object: &Value) -> String {
 
 fn condition(
     found: Option<Value>,
+    name: &str,
     status: &str,
     reason: Option<&str>,
     message: Option<&str>,
 ) -> Result<(), String> {
     let found = found.ok_or("the object does not exist")?;
-    let Some(condition) = ready(&found) else { return Err("the object has no Ready condition".to_owned()) };
+    let condition = gateway::conditions(&found).take(1).flatten().find(|condition| condition["type"] == name);
+    let condition = condition.ok_or_else(|| format!("the object has no {name} condition"))?;
     let text = |field: &str| condition[field].as_str().unwrap_or_default();
     let fits = text("status") == status
         && reason.is_none_or(|reason| text("reason") == reason)

@@ -118,6 +118,7 @@ pub(crate) fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failur
         election: setup.election || setup.replicas > 1,
         replicas: setup.replicas,
         ingress: setup.ingress.map(|_| COMMENT_TEMPLATE.to_owned()),
+        gateway: setup.gateway,
         flags: setup.ingress.unwrap_or_default(),
         connector: setup.connector,
         owned: setup.owned,

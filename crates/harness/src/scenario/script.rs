@@ -8,7 +8,7 @@ use sandbox::fault::Fault;
 use serde_json::Value;
 
 use crate::world::Flags;
-use crate::world::{CrashPoint, DefaultTunnelFlags, ResourceType, Side};
+use crate::world::{CrashPoint, DefaultTunnelFlags, GatewayApi, ResourceType, Side};
 
 /// A parsed scenario.
 #[derive(Clone, Debug)]
@@ -67,6 +67,8 @@ pub struct Setup {
     pub replicas: u8,
     /// Ingresses are served, through tunnel `edge` if flags say so.
     pub ingress: Option<DefaultTunnelFlags>,
+    /// Whether Gateway API is served too.
+    pub gateway: GatewayApi,
     /// cloudflared is run for that tunnel.
     pub connector: bool,
     /// It belongs to a Deployment.
@@ -98,6 +100,7 @@ impl Default for Setup {
             election: false,
             replicas: 1,
             ingress: None,
+            gateway: GatewayApi::Off,
             connector: false,
             owned: false,
             pending: false,
@@ -282,10 +285,12 @@ pub struct FaultSpec {
 /// The condition that an `expect` command checks.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Expectation {
-    /// The Ready condition of an object.
-    Ready {
+    /// A condition of an object, or of the first parent of a route that kflare reports on.
+    Condition {
         /// Which.
         object: ObjectName,
+        /// The condition's type.
+        name: String,
         /// `True`, `False` or `Unknown`.
         status: String,
         /// The reason, if it matters.
@@ -339,6 +344,15 @@ pub enum Expectation {
         tunnel: String,
         /// Each as `HOST[PATH]=SERVICE`, `*` for every host, with `+SETTING=VALUE` for each of the origin's settings.
         rules: Vec<String>,
+    },
+    /// The service to which cloudflared sends a request.
+    Url {
+        /// The tunnel's name.
+        tunnel: String,
+        /// The request.
+        url: String,
+        /// The service of the first rule that matches.
+        service: String,
     },
     /// The rules of a phase's entry point, in order.
     Order {

@@ -74,6 +74,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
                  lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, rule-quota=N, \
                  list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
                  workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
+                 hostless-rules=refused|accepted, \
                  tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
                  tunnel-origin-request, tunnel-lists-deleted, \
                  tunnel-tells-connections and tunnel-connections-linger (on, off)"

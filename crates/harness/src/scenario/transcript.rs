@@ -6,7 +6,7 @@ use std::fmt::Write;
 
 use serde_json::Value;
 
-use crate::world::Settled;
+use crate::world::{Settled, gateway};
 
 /// Objects named when a world does not come to rest.
 const SHOWN_MAX: usize = 5;
@@ -69,7 +69,7 @@ fn conditions(resources: &[(&'static str, Value)]) -> BTreeMap<String, String> {
 pub(super) fn unready(resources: &[(&'static str, Value)]) -> String {
     let unready: Vec<String> = conditions(resources)
         .into_iter()
-        .filter(|(_, condition)| !condition.starts_with("Ready=True"))
+        .filter(|(_, condition)| condition.contains("=False") || !condition.contains("=True"))
         .take(SHOWN_MAX)
         .map(|(object, condition)| format!("{object} {condition}"))
         .collect();
@@ -87,12 +87,28 @@ fn title(kind: &str, object: &Value) -> String {
 fn condition(object: &Value) -> String {
     let text = |condition: &Value, field: &str| condition[field].as_str().unwrap_or_default().to_owned();
     match ready(object) {
-        None => "without a condition".to_owned(),
+        None => other_conditions(object),
         Some(condition) => {
             let (status, reason) = (text(condition, "status"), text(condition, "reason"));
             format!("Ready={status} {reason}: {}", text(condition, "message"))
         }
     }
+}
+
+/// The conditions of an object of Gateway API, with the details of those that are not plainly true.
+pub(super) fn other_conditions(object: &Value) -> String {
+    let one = |condition: &Value| {
+        let [name, status, reason, message] = ["type", "status", "reason", "message"]
+            .map(|field| condition[field].as_str().unwrap_or_default());
+        if gateway::is_problem(condition) || name != reason && !message.is_empty() {
+            format!("{name}={status} ({reason}: {message})")
+        } else {
+            format!("{name}={status}")
+        }
+    };
+    let lists = gateway::conditions(object).map(|list| list.iter().map(one).collect::<Vec<_>>().join(" "));
+    let text = lists.collect::<Vec<_>>().join(" | ");
+    if text.is_empty() { "without a condition".to_owned() } else { text }
 }
 
 /// The Ready condition of an object.

@@ -1,6 +1,8 @@
 //! Implements the scenario commands that change or inspect Cloudflare tunnels. Cloudflare still lists deleted tunnels,
 //! but these commands treat them as absent.
 
+use kinds::cloudflared::Configuration;
+use plan::routing::tunnel::dot_segments::{EMPTY_SEGMENTS, EXPRESSION};
 use sandbox::cloudflare::{ApiErrors, Cloudflare, Switches, Unconfigured};
 use serde_json::Value;
 
@@ -85,9 +87,18 @@ pub(super) fn rules(api: &Cloudflare, name: &str) -> Vec<String> {
     rules.flatten().map(rule).collect()
 }
 
-/// Whether a rule rejects `..` segments. Most scenarios are not about these rules, and leave them out.
+/// Checks the service of the rule that cloudflared chooses for a URL.
+pub(super) fn check_url(api: &Cloudflare, name: &str, url: &str, service: &str) -> Result<(), String> {
+    let tunnel = found(api, name).pop().ok_or_else(|| format!("tunnel {name} not found in Cloudflare"))?;
+    let config = &tunnel["configuration"]["config"];
+    let configuration = Configuration::read(config).map_err(|error| error.to_string())?;
+    let chosen = &config["ingress"][configuration.rule_for_url(url).map_err(|error| error.to_string())?];
+    if chosen["service"] == service { Ok(()) } else { Err(format!("the URL matches {}", rule(chosen))) }
+}
+
+/// Whether a rule rejects `..` or empty segments. Most scenarios are not about these rules, and leave them out.
 pub(super) fn is_path_guard(rule: &str) -> bool {
-    rule.contains(plan::routing::tunnel::dot_segments::EXPRESSION)
+    rule.contains(EXPRESSION) || rule.contains(EMPTY_SEGMENTS)
 }
 
 fn rule(rule: &Value) -> String {
@@ -114,6 +125,7 @@ pub(super) fn switch(switches: &mut Switches, name: &str, value: &str) -> bool {
         ("tunnel-unconfigured", "version-0") => switches.tunnel_unconfigured = Unconfigured::VersionZero,
         ("tunnel-unconfigured", "version-1") => switches.tunnel_unconfigured = Unconfigured::VersionOne,
         ("tunnel-rules", most) if most.parse::<usize>().is_ok() => switches.tunnel_rules = most.parse().ok(),
+        ("hostless-rules", "refused" | "accepted") => switches.hostless_rules_refused = value == "refused",
         ("tunnel-names-repeat", "on" | "off") => switches.tunnel_names_repeat = on,
         ("tunnel-warp-routing", "on" | "off") => switches.tunnel_warp_routing = on,
         ("tunnel-origin-request", "on" | "off") => switches.tunnel_origin_request = on,

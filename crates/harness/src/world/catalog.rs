@@ -20,7 +20,7 @@ pub struct ResourceType {
     pub namespaced: bool,
 }
 
-/// Built-in kinds: `apiVersion`, kind, words, namespaced.
+/// Built-in kinds and those of Gateway API: `apiVersion`, kind, words, namespaced.
 const BUILT_IN: &[(&str, &str, &[&str], bool)] = &[
     ("v1", "Namespace", &["namespaces", "ns"], false),
     ("v1", "Secret", &["secrets"], true),
@@ -31,6 +31,10 @@ const BUILT_IN: &[(&str, &str, &[&str], bool)] = &[
     ("coordination.k8s.io/v1", "Lease", &["leases"], true),
     ("networking.k8s.io/v1", "Ingress", &["ingresses", "ing"], true),
     ("networking.k8s.io/v1", "IngressClass", &["ingressclasses"], false),
+    ("gateway.networking.k8s.io/v1", "GatewayClass", &["gatewayclasses", "gc"], false),
+    ("gateway.networking.k8s.io/v1", "Gateway", &["gateways", "gtw"], true),
+    ("gateway.networking.k8s.io/v1", "HTTPRoute", &["httproutes"], true),
+    ("gateway.networking.k8s.io/v1beta1", "ReferenceGrant", &["referencegrants", "refgrant"], true),
     ("apps/v1", "Deployment", &["deployments", "deploy"], true),
     ("policy/v1", "PodDisruptionBudget", &["poddisruptionbudgets", "pdb"], true),
     ("rbac.authorization.k8s.io/v1", "Role", &["roles"], true),

@@ -9,6 +9,8 @@ use sandbox::cloudflare::{Cloudflare, Switches, Token};
 use sandbox::kubernetes::{ApiServer, Status};
 use serde_json::{Value, json};
 
+use super::gateway::{self, GatewayApi};
+
 /// The Cloudflare account, the one that the samples name.
 pub const ACCOUNT_ID: &str = "0123456789abcdef0123456789abcdef";
 /// How Cloudflare calls it.
@@ -58,6 +60,8 @@ pub struct Options {
     pub replicas: u8,
     /// Ingresses are served, with comments on records from this template.
     pub ingress: Option<String>,
+    /// Whether Gateway API is served too.
+    pub gateway: GatewayApi,
     /// What the flags say of tunnel [`TUNNEL`].
     pub flags: DefaultTunnelFlags,
     /// cloudflared is run for that tunnel, as the flags have it by default.
@@ -114,6 +118,7 @@ impl Default for Options {
             election: false,
             replicas: 1,
             ingress: None,
+            gateway: GatewayApi::Off,
             flags: DefaultTunnelFlags::default(),
             connector: false,
             owned: false,
@@ -158,6 +163,9 @@ pub(super) fn set(kubernetes: &ApiServer, cloudflare: &Cloudflare, options: &Opt
     } else {
         kubernetes.forget_owners();
         kubernetes.install_crds(&BARE_CRDS)?;
+    }
+    if options.gateway == GatewayApi::On {
+        kubernetes.install_crds(&gateway::CRDS)?;
     }
     if options.history {
         kubernetes.keep_history();

@@ -5,6 +5,7 @@ mod catalog;
 pub(crate) mod fixture;
 mod flags;
 mod gate;
+pub mod gateway;
 mod settle;
 pub(crate) mod wiring;
 
@@ -24,6 +25,7 @@ pub use self::fixture::{
 };
 pub use self::flags::Flags;
 pub use self::gate::{CrashPoint, CrashSide, Gate, Side, Writes};
+pub use self::gateway::GatewayApi;
 pub use self::settle::Settled;
 
 /// When every world begins, so that no output holds the wall clock.

@@ -23,7 +23,7 @@ use sandbox::serve::ResponseBody;
 use tower::util::MapResponse;
 
 use super::fixture::{ACCOUNT, ACCOUNT_ID, OWNER, SECRET_NAMESPACE, TOKEN, TUNNEL};
-use super::{DefaultTunnelFlags, Gate, Options, Side};
+use super::{DefaultTunnelFlags, Gate, GatewayApi, Options, Side};
 
 /// How the operators of a world call themselves in their Lease, each with a number.
 const IDENTITY: &str = "sandbox";
@@ -80,7 +80,8 @@ fn ingress(template: &str, options: &Options) -> RoutingConfig {
         sources: SourceSettings {
             ingress_class: "cloudflare-tunnel".to_owned(),
             controller_class: names::CONTROLLER.to_owned(),
-            gateway_controller: None,
+            gateway_controller: (options.gateway != GatewayApi::Off)
+                .then(|| kinds::names::gateway::CONTROLLER.to_owned()),
         },
         flags: access.map(|access| DefaultTunnel { name: TUNNEL.to_owned(), access }),
         namespace: SECRET_NAMESPACE.to_owned(),

@@ -208,6 +208,9 @@ pub struct Switches {
     pub tunnel_names_repeat: bool,
     /// How many rules a configuration may have. No source names a bound, nor how what exceeds it is refused.
     pub tunnel_rules: Option<usize>,
+    /// A rule with a path but no hostname is refused with 1056, as one project reports.
+    #[serde(default)]
+    pub hostless_rules_refused: bool,
     /// The server adds `warp-routing` to configurations that were sent without it.
     pub tunnel_warp_routing: bool,
     /// The server adds an empty `originRequest` to configurations that were sent without one.
@@ -279,6 +282,7 @@ impl Default for Switches {
             tunnel_unconfigured: Unconfigured::default(),
             tunnel_names_repeat: false,
             tunnel_rules: None,
+            hostless_rules_refused: false,
             tunnel_warp_routing: true,
             tunnel_origin_request: false,
             tunnel_lists_deleted: false,

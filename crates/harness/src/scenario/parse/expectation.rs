@@ -57,7 +57,7 @@ fn about_object(object: ObjectName, words: &mut Words) -> Result<Expectation, Pr
             },
         };
     }
-    let Some(status) = word.strip_prefix("Ready=") else {
+    let Some((name, status)) = word.split_once('=') else {
         return Err(Problem::unknown("expectation", &word, ["Ready=True", "Ready=False", "gone", "exists"]));
     };
     let (mut reason, mut message) = (None, None);
@@ -68,11 +68,12 @@ fn about_object(object: ObjectName, words: &mut Words) -> Result<Expectation, Pr
             None => return Err(words.surplus(word)),
         }
     }
-    Ok(Expectation::Ready { object, status: status.to_owned(), reason, message })
+    let name = if name == "Synced" { kinds::names::gateway::SYNCED } else { name };
+    Ok(Expectation::Condition { object, name: name.to_owned(), status: status.to_owned(), reason, message })
 }
 
 /// The words after `expect cf` that have their own forms.
-const EXPECTED: [&str; 5] = ["record", "zone", "tunnel", "rules", "order"];
+const EXPECTED: [&str; 6] = ["record", "zone", "tunnel", "rules", "url", "order"];
 
 fn cloudflare(words: &mut Words) -> Result<Expectation, Problem> {
     let what = words.need("`rules` or a product, such as `record`")?;
@@ -96,13 +97,20 @@ fn cloudflare(words: &mut Words) -> Result<Expectation, Problem> {
             Ok(Expectation::Tunnel { name, count, fields })
         }
         "rules" => Ok(Expectation::Rules { tunnel: name, rules: words.rest() }),
+        "url" => Ok(Expectation::Url {
+            tunnel: name,
+            url: words.need("the URL")?,
+            service: words.need("the service")?,
+        }),
         "order" => {
             let mut rules = words.rest();
             let zone = rules.first().and_then(|word| word.strip_prefix("zone=")).map(str::to_owned);
             rules.drain(..usize::from(zone.is_some()));
             Ok(Expectation::Order { phase: name, zone, rules })
         }
-        _ => Err(Problem::unknown("object type", &what, PRODUCTS.into_iter().chain(["rules", "order"]))),
+        _ => {
+            Err(Problem::unknown("object type", &what, PRODUCTS.into_iter().chain(["rules", "url", "order"])))
+        }
     }
 }
 

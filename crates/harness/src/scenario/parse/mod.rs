@@ -6,6 +6,7 @@ mod expectation;
 mod objects;
 mod value;
 mod words;
+mod world;
 
 use std::path::Path;
 
@@ -14,7 +15,7 @@ use self::words::{Words, cut};
 use super::error::{Problem, ScriptError};
 use super::script::{Command, FaultSpec, IdField, RecordName, Script, Setup, Step};
 use crate::text_file;
-use crate::world::{CrashPoint, CrashSide, DefaultTunnelFlags, Side};
+use crate::world::{CrashPoint, CrashSide, Side};
 
 /// Bytes of a scenario: thousands of lines.
 const FILE_BYTES_MAX: u64 = 4 * 1024 * 1024;
@@ -26,7 +27,7 @@ pub(super) const USAGES: &[(&str, &str)] = &[
     (
         "world",
         "world [empty] [stopped] [latency=DURATION] [drift=DURATION] [deletion=retain] [election=on] [replicas=2] \
-         [ingress=on] [connector=on] [resources=off] [sweep=off] [cf.SWITCH=VALUE]",
+         [ingress=on] [gateway=on] [connector=on] [resources=off] [sweep=off] [cf.SWITCH=VALUE]",
     ),
     ("apply", "apply FILE… | apply {JSON}"),
     ("delete", "delete KIND/NAME [-n NAMESPACE]"),
@@ -127,7 +128,7 @@ fn line_of(text: &str) -> Result<Option<Line>, Problem> {
         return Ok(Some(Line::Unswept(why.join(" "))));
     }
     if verb == "world" {
-        return Ok(Some(Line::World(shown, setup(&mut words)?)));
+        return Ok(Some(Line::World(shown, world::setup(&mut words)?)));
     }
     let command = command(verb, &mut words)?;
     words.end()?;
@@ -308,95 +309,6 @@ fn count(word: &str) -> Result<u32, Problem> {
     word.parse()
         .map_err(|_| Problem::Malformed { word: word.to_owned(), what: "a number of requests, as in `3`" })
 }
-
-fn setup(words: &mut Words) -> Result<Setup, Problem> {
-    let mut setup = Setup::default();
-    while let Some(word) = words.next() {
-        let settings = &mut setup.operator.settings;
-        match word.split_once('=') {
-            None if word == "empty" => setup.empty = true,
-            None if word == "stopped" => setup.stopped = true,
-            Some(("latency", most)) => setup.latency = duration(most)?,
-            Some(("drift", interval)) => setup.drift = Some(duration(interval)?),
-            Some(("deletion", policy)) => setup.retain = one_of("policy", policy, ["delete", "retain"])? == 1,
-            Some(("replicas", count)) => {
-                setup.replicas = if one_of("number", count, ["1", "2"])? == 0 { 1 } else { 2 };
-            }
-            Some(("election", state)) => setup.election = one_of("value", state, ["off", "on"])? == 1,
-            Some(("ingress", state)) => {
-                let known = [
-                    None,
-                    Some(DefaultTunnelFlags::Token),
-                    Some(DefaultTunnelFlags::Account),
-                    Some(DefaultTunnelFlags::None),
-                ];
-                setup.ingress = known[one_of("value", state, ["off", "on", "account", "classes"])?];
-            }
-            Some(("connector", state)) => {
-                let state = one_of("value", state, ["off", "on", "owned", "pending"])?;
-                (setup.connector, setup.owned, setup.pending) = (state > 0, state >= 2, state == 3);
-            }
-            Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
-            Some(("domains", list)) => list.clone_into(&mut setup.domains),
-            Some(("observe", state)) => settings.observes_only = one_of("value", state, ["off", "on"])? == 1,
-            Some(("guards", state)) => {
-                settings.skips_deletion_guards = one_of("value", state, ["off", "on"])? == 0
-            }
-            Some(("adopt-identical", state)) => {
-                settings.adopts_identical = one_of("value", state, ["off", "on"])? == 1
-            }
-            Some(("grace", time)) => settings.rename_grace = duration(time)?,
-            Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
-            Some(("token-warning", time)) => settings.token_expiry_warning = duration(time)?,
-            Some(("secrets", list)) => {
-                settings.secret_namespaces = list.split(',').map(str::to_owned).collect()
-            }
-            Some(("watch", list)) => setup.operator.watched = list.split(',').map(str::to_owned).collect(),
-            Some(("selector", label)) if label.contains('=') => {
-                setup.operator.label =
-                    label.split_once('=').map(|(key, value)| (key.to_owned(), value.to_owned()));
-            }
-            Some(("rate-limit", calls)) if calls.parse::<u64>().is_ok() => {
-                setup.operator.rate_limit = calls.parse().ok()
-            }
-            Some(("resources", state)) => setup.resources = one_of("value", state, ["off", "on"])? == 1,
-            Some(("sweep", state)) => setup.sweep = one_of("value", state, ["off", "on"])? == 1,
-            Some((name, value)) if name.starts_with("cf.") => {
-                setup.switches.insert(name[3..].to_owned(), value.to_owned());
-            }
-            _ => return Err(Problem::unknown("`world` option", &word, WORLD_OPTIONS)),
-        }
-    }
-    Ok(setup)
-}
-
-/// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 24] = [
-    "empty",
-    "stopped",
-    "latency=",
-    "drift=",
-    "deletion=",
-    "election=",
-    "replicas=",
-    "ingress=",
-    "connector=",
-    "hosts=",
-    "domains=",
-    "observe=",
-    "grace=",
-    "guards=",
-    "adopt-identical=",
-    "token-check=",
-    "token-warning=",
-    "secrets=",
-    "watch=",
-    "selector=",
-    "rate-limit=",
-    "resources=",
-    "sweep=",
-    "cf.",
-];
 
 /// The place of a word among known ones.
 fn one_of<const N: usize>(

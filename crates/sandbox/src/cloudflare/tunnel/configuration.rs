@@ -88,6 +88,12 @@ impl World {
                 TunnelRefusal::configuration(format!("{rules} ingress rules are more than {most}")).into()
             );
         }
+        let lacks = |at: usize, field: &str| config["ingress"][at][field].as_str().is_none_or(str::is_empty);
+        if self.switches.hostless_rules_refused
+            && (0..rules).any(|at| lacks(at, "hostname") && !lacks(at, "path"))
+        {
+            return Err(TunnelRefusal::configuration("a rule with a path needs a hostname").into());
+        }
         if self.switches.tunnel_warp_routing && config.get(ingress::WARP_ROUTING).is_none() {
             config[ingress::WARP_ROUTING] = json!({ "enabled": false });
         }

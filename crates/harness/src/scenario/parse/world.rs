@@ -1,0 +1,105 @@
+//! Parses the options of the `world` command.
+
+use super::super::error::Problem;
+use super::super::script::Setup;
+use super::one_of;
+use super::value::duration;
+use super::words::Words;
+use crate::world::{DefaultTunnelFlags, GatewayApi};
+
+pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
+    let mut setup = Setup::default();
+    while let Some(word) = words.next() {
+        let settings = &mut setup.operator.settings;
+        match word.split_once('=') {
+            None if word == "empty" => setup.empty = true,
+            None if word == "stopped" => setup.stopped = true,
+            Some(("latency", most)) => setup.latency = duration(most)?,
+            Some(("drift", interval)) => setup.drift = Some(duration(interval)?),
+            Some(("deletion", policy)) => setup.retain = one_of("policy", policy, ["delete", "retain"])? == 1,
+            Some(("replicas", count)) => {
+                setup.replicas = if one_of("number", count, ["1", "2"])? == 0 { 1 } else { 2 };
+            }
+            Some(("election", state)) => setup.election = is_on(state)?,
+            Some(("ingress", state)) => {
+                let known = [
+                    None,
+                    Some(DefaultTunnelFlags::Token),
+                    Some(DefaultTunnelFlags::Account),
+                    Some(DefaultTunnelFlags::None),
+                ];
+                setup.ingress = known[one_of("value", state, ["off", "on", "account", "classes"])?];
+            }
+            Some(("gateway", state)) => {
+                let known = [GatewayApi::Off, GatewayApi::Later, GatewayApi::On];
+                setup.gateway = known[one_of("value", state, ["off", "later", "on"])?];
+            }
+            Some(("connector", state)) => {
+                let state = one_of("value", state, ["off", "on", "owned", "pending"])?;
+                (setup.connector, setup.owned, setup.pending) = (state > 0, state >= 2, state == 3);
+            }
+            Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
+            Some(("domains", list)) => list.clone_into(&mut setup.domains),
+            Some(("observe", state)) => settings.observes_only = is_on(state)?,
+            Some(("guards", state)) => settings.skips_deletion_guards = !is_on(state)?,
+            Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
+            Some(("grace", time)) => settings.rename_grace = duration(time)?,
+            Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
+            Some(("token-warning", time)) => settings.token_expiry_warning = duration(time)?,
+            Some(("secrets", list)) => {
+                settings.secret_namespaces = list.split(',').map(str::to_owned).collect()
+            }
+            Some(("watch", list)) => setup.operator.watched = list.split(',').map(str::to_owned).collect(),
+            Some(("selector", label)) if label.contains('=') => {
+                setup.operator.label =
+                    label.split_once('=').map(|(key, value)| (key.to_owned(), value.to_owned()));
+            }
+            Some(("rate-limit", calls)) if calls.parse::<u64>().is_ok() => {
+                setup.operator.rate_limit = calls.parse().ok()
+            }
+            Some(("resources", state)) => setup.resources = is_on(state)?,
+            Some(("sweep", state)) => setup.sweep = is_on(state)?,
+            Some((name, value)) if name.starts_with("cf.") => {
+                setup.switches.insert(name[3..].to_owned(), value.to_owned());
+            }
+            _ => return Err(Problem::unknown("`world` option", &word, WORLD_OPTIONS)),
+        }
+    }
+    if setup.gateway != GatewayApi::Off {
+        setup.ingress.get_or_insert_default();
+    }
+    Ok(setup)
+}
+
+/// The options of `world`, for suggestions in an error message.
+const WORLD_OPTIONS: [&str; 25] = [
+    "empty",
+    "stopped",
+    "latency=",
+    "drift=",
+    "deletion=",
+    "election=",
+    "replicas=",
+    "ingress=",
+    "gateway=",
+    "connector=",
+    "hosts=",
+    "domains=",
+    "observe=",
+    "grace=",
+    "guards=",
+    "adopt-identical=",
+    "token-check=",
+    "token-warning=",
+    "secrets=",
+    "watch=",
+    "selector=",
+    "rate-limit=",
+    "resources=",
+    "sweep=",
+    "cf.",
+];
+
+fn is_on(state: &str) -> Result<bool, Problem> {
+    Ok(one_of("value", state, ["off", "on"])? == 1)
+}
