@@ -99,9 +99,13 @@ fn an_exported_worker_is_uploaded_after_an_edit_and_everything_is_kept_on_deleti
             assert_eq!(worker(world)[field], before[field], "{field}");
         }
         // The upload also repeats the defaults that a read fills in.
-        for field in ["enabled", "head_sampling_rate"] {
-            assert_eq!(worker(world)["observability"][field], before["observability"][field], "{field}");
-        }
+        let mut expected = before["observability"].clone();
+        let (enabled, rate) = (&expected["enabled"], &expected["head_sampling_rate"]);
+        expected["logs"] =
+            json!({"enabled": enabled, "head_sampling_rate": rate, "persist": true, "invocation_logs": true});
+        expected["traces"] = json!({"enabled": false, "head_sampling_rate": 1, "persist": true});
+        expected["redact_query_string"] = json!(false);
+        assert_eq!(worker(world)["observability"], expected);
         for document in &output.documents {
             world.kubernetes.delete(document.kind.name, None, &document.order.1).unwrap();
         }

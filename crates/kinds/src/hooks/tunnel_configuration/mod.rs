@@ -334,7 +334,9 @@ mod tests {
             let differs = |wide, live, spec| {
                 compared(&config(wide, live), &config(&unset, spec)).is_some_and(|[a, b]| a != b)
             };
-            assert_eq!(differs(&on, &off, &unset), !overrides::KEPT.contains(&name), "{name}");
+            let is_kept = ["bastionMode", "proxyAddress"].contains(&name);
+            assert_eq!(differs(&on, &off, &unset), !is_kept, "{name}");
+            assert!(differs(&unset, &off, &on) && differs(&unset, &on, &off), "an edit of {name} is drift");
             assert!(differs(&on, &unset, &off), "{name}");
             assert!(!differs(&on, &off, &off) && !differs(&off, &off, &unset), "{name}");
             assert_eq!(differs(&on, &unset, &on), name == "access", "{name}");

@@ -12,7 +12,7 @@ const ACCESS: &str = "access";
 const PROXY_ADDRESS: &str = "proxyAddress";
 
 /// The settings that a rule keeps unless its spec sets them. Dropping `ipRules` would change what a proxy may reach.
-pub(super) const KEPT: [&str; 4] = ["bastionMode", "ipRules", PROXY_ADDRESS, "proxyPort"];
+const KEPT: [&str; 4] = ["bastionMode", "ipRules", PROXY_ADDRESS, "proxyPort"];
 
 /// cloudflared's default, which version 4 of the Terraform provider writes into every rule.
 const PROXY_ADDRESS_DEFAULT: &str = "127.0.0.1";

@@ -445,3 +445,41 @@ fn an_undocumented_member_excuses_none_beside_it() {
         assert!(violations.iter().any(|it| it.pointer == pointer), "{path}: {violations:?}");
     }
 }
+
+#[test]
+fn an_excused_null_type_value_or_omission_excuses_no_other_flaw() {
+    let settings = "/workers/scripts/w/settings";
+    for (path, result, pointer) in [
+        ("/cfd_tunnel/t/configurations", json!({ "config": 1 }), "/result/config"),
+        ("/queues", json!([]), "/messages"),
+        ("/workers/scripts/w/versions", json!({ "items": [] }), "/messages"),
+        (
+            "/workers/scripts/w/versions/v",
+            json!({ "resources": { "script": 1 } }),
+            "/result/resources/script",
+        ),
+        (settings, json!({ "tail_consumers": 1 }), "/result/tail_consumers"),
+        (settings, json!({ "placement": { "mode": 1 } }), "/result/placement/mode"),
+        (settings, json!({ "bindings": [{ "type": "mtls_certificate" }] }), "/result/bindings/0/name"),
+    ] {
+        let answer = json!({ "success": true, "errors": [], "messages": 1, "result": result });
+        let violations =
+            looked_at("curl/8", Method::GET, &format!("/accounts/{ACCOUNT}{path}"), &Value::Null, &answer);
+        assert!(violations.iter().any(|it| it.pointer == pointer), "{pointer}: {violations:?}");
+    }
+    let rule = json!({ "action": "set_cache_control", "action_parameters": { "no-cache": {} } });
+    for (method, uri, body, pointer) in [
+        (Method::GET, format!("/zones/{ACCOUNT}/rulesets/phases/invented/entrypoint"), Value::Null, "/path"),
+        (
+            Method::POST,
+            format!("/zones/{ACCOUNT}/rulesets/{ACCOUNT}/rules"),
+            rule,
+            "/body/action_parameters/no-cache/operation",
+        ),
+        // Only Wrangler may call an undocumented operation.
+        (Method::PUT, format!("/accounts/{ACCOUNT}/workers/scripts/w/routes"), json!([]), ""),
+    ] {
+        let violations = looked_at("kflare/1", method, &uri, &body, &Value::Null);
+        assert!(violations.iter().any(|it| it.pointer == pointer), "{uri}: {violations:?}");
+    }
+}

@@ -225,3 +225,31 @@ fn what_a_deletion_leaves_behind_is_detected() {
         assert!(problems.contains(problem), "{resource}: {problems}");
     }
 }
+
+#[test]
+fn a_waf_exception_excuses_no_wrong_order_reason_or_empty_entry_point() {
+    let exception =
+        apply("ManagedRulesetException", "skip", json!({ "expression": "true", "ruleset": "current" }));
+    let ready = format!("start\n{exception}advance 2m\n");
+    let lies = found(
+        &format!("{ready}crash\ncf set rule cfexception/skip position.after=cfmanaged/it"),
+        |world, facts| {
+            let (kind, live) = (super::EXCEPTION, &world.cloudflare.objects());
+            let subject = Subject { world, facts, live, kind, object: &world.kubernetes.list(kind)[0] };
+            for reason in ["RulesetNotDeployed", "IPListNotReady", "InvalidSpec"] {
+                assert!(!subject.is_explained(reason, "", true), "{reason}");
+            }
+            ready::lies(world, facts)
+        },
+    );
+    assert!(lies.contains("default/skip is Ready, but its rule comes after"), "{lies}");
+    let deleted = format!("{ready}delete cfmanaged/it\nadvance 5m\ndelete cfexception/skip\nadvance 5m");
+    let left = found(&deleted, |world, facts| {
+        let mut changes = facts.changes.clone();
+        changes.retain(|it| {
+            it.after.is_some() || it.object != sandbox::cloudflare::ObjectKind::Product("ruleset")
+        });
+        rules::orphans(&History::new(world.kubernetes.history_of(|_| true), changes))
+    });
+    assert!(left.contains("left the managed entry point empty"), "{left}");
+}

@@ -198,3 +198,17 @@ fn a_secret_that_a_status_once_showed_is_detected() {
         patch workerscript/it status {"appliedCode": null}"#;
     assert_eq!(found(lines, leaks::in_history), "a secret was shown in WorkerScript default/it");
 }
+
+#[test]
+fn the_loss_of_a_foreign_custom_domain_is_detected_without_its_record() {
+    let script = "cf create zone example.com\ncf create worker theirs\ncf create worker-domain a.example.com
+        cf delete worker-domain a.example.com\ncf create record a AAAA content=100:: proxied=true";
+    let broken = after(script, |runner| {
+        let mut facts = History::of(&runner.world);
+        let records = facts.changes.iter().filter(|it| products::json(it)["type"] == "AAAA");
+        assert_eq!(records.count(), 1, "a record that only looks like a domain's is still checked");
+        facts.changes.iter_mut().filter(|it| it.after.is_none()).for_each(|it| it.who = "token".to_owned());
+        products::unmanaged_writes(&runner.world, &facts).join("\n")
+    });
+    assert!(broken.contains("foreign object was touched") && broken.contains("a.example.com"), "{broken}");
+}
