@@ -45,7 +45,10 @@ fn what_a_plan_says_is_what_a_run_then_does() {
                     left_out.extend(rejected);
                     continue;
                 }
-                Err(Mismatch { has_race: true, .. }) => skipped += 1,
+                Err(Mismatch { has_race: true, text, .. }) => {
+                    println!("seed {seed} has a race: {text}");
+                    skipped += 1;
+                }
                 Err(mismatch) => problems.push(format!("seed {seed} without {left_out:?}: {mismatch}")),
             }
             break;
@@ -210,7 +213,7 @@ struct Mismatch {
     text: String,
     /// The resources whose manifest or write was rejected, which may explain it.
     rejected: BTreeSet<ResourceName>,
-    /// Whether the run depends on which resource comes first, as when two create the same zone or bucket.
+    /// Whether the run depends on which resource comes first, as when two create the same zone.
     has_race: bool,
 }
 
@@ -276,6 +279,10 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
         let MemberId { kind, key } = &object.member;
         let stored = world.kubernetes.get(kind, Some(&key.namespace), &key.name).unwrap_or_default();
         match &object.blocker {
+            // Buckets are reconciled apart, so both that have one name may try to create it.
+            Some(blocker) if *kind == "R2Bucket" && &*blocker.reason == "NameConflict" => {
+                rejections.iter().any(|line| line.path.ends_with("/r2/buckets"))
+            }
             // The operator starts anew here, so it retries what the plan shows as rejected.
             Some(blocker) => {
                 (!rejections.is_empty() || kinds::kind(kind).unwrap().traits().is_ordered)
@@ -294,9 +301,7 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
     compare_writes(world, &planned, &sent).await.map_err(|text| Mismatch {
         text,
         rejected,
-        has_race: rejections
-            .iter()
-            .any(|line| line.path.ends_with("/zones") || line.path.ends_with("/r2/buckets")),
+        has_race: rejections.iter().any(|line| line.path.ends_with("/zones")),
     })
 }
 
@@ -335,6 +340,7 @@ async fn compare_writes(world: &World, planned: &Findings, sent: &[String]) -> R
         {
             *line = format!("{path}/rulesets/NEW/rules{rest}");
         }
+        drop_late_position(line);
     }
     expected.sort();
     found.sort();
@@ -354,6 +360,19 @@ async fn compare_writes(world: &World, planned: &Findings, sent: &[String]) -> R
         Ok(found.len() as u64)
     } else {
         Err(text::render(&again, Style { colour: false, verbose: true, columns: None }))
+    }
+}
+
+/// A rule that waits for its list is created after new rules that follow it, so it needs a position that the plan, whose
+/// lists fill at once, does not. The second plan checks the resulting order.
+fn drop_late_position(line: &mut String) {
+    let Some((request, body)) = line.split_once("/rules ") else { return };
+    let mut body: Value = serde_json::from_str(body).unwrap();
+    if body["expression"].to_string().contains('$')
+        && body["position"]["before"].as_str().is_some_and(is_placeholder_id)
+    {
+        body.as_object_mut().unwrap().remove("position");
+        *line = format!("{request}/rules {body}");
     }
 }
 
@@ -433,9 +452,8 @@ fn known(planned: &Findings, world: &World, mut line: String) -> String {
         if is_new {
             line = line.replace(&resource.metadata.uid, &placeholder_id(member));
         }
-        if let Some(id) =
-            kind.external_id(&resource).filter(|_| made && kind.identity.format != IdFormat::Name)
-        {
+        let has_new_id = made && kind.identity.format != IdFormat::Name && !kind.traits().is_part_of_parent;
+        if let Some(id) = kind.external_id(&resource).filter(|_| has_new_id) {
             line = line.replace(&kinds::names::id_to_label(id), id).replace(id, &placeholder_id(member));
         }
     }
