@@ -125,17 +125,17 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
     }
     let mut report = match step {
         Step::Done => {
-            let mut report = final_report(member, None, now);
+            let mut report = final_report(snapshot, member, None, now);
             if report.next == NextCheck::Drift && lag::may_hide_revert(snapshot, id, member) {
                 report.next = NextCheck::Unsettled(limits::READS_MAY_LAG);
             }
             report
         }
-        Step::Held(hold) => final_report(member, Some(hold), now),
+        Step::Held(hold) => final_report(snapshot, member, Some(hold), now),
         Step::Ended => silent(NextCheck::Forget),
         Step::Reading if !(shape::of(member.kind).is_readable)(snapshot, member) => {
             let message = "cannot build a required Cloudflare request; please report this bug with the log";
-            final_report(member, Some(Hold::new(Reason::InternalError, message)), now)
+            final_report(snapshot, member, Some(Hold::new(Reason::InternalError, message)), now)
         }
         Step::Reading | Step::Kubernetes(..) | Step::Cloudflare(..) => silent(NextCheck::Now(member.class)),
     };
@@ -145,13 +145,13 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
     report
 }
 
-fn final_report(member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
+fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     let (old, hold) = (&member.object, hold.as_ref());
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
     record_object(member, hold, &mut status);
     let (reason, event) = match hold.filter(|hold| stays_ready(member, hold)) {
         Some(hold) => (hold.reason, None),
-        None => record_conditions(member, hold, &mut status, now),
+        None => record_conditions(snapshot, member, hold, &mut status, now),
     };
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
     let is_applied =
@@ -217,13 +217,16 @@ fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
 
 /// Writes the conditions. Returns their reason, and an Event if they tell something new.
 fn record_conditions(
+    snapshot: &Snapshot,
     member: &Member,
     hold: Option<&Hold>,
     status: &mut Value,
     now: Timestamp,
 ) -> (Reason, Option<Event>) {
     let old = &member.object;
-    let remark = (member.kind.hooks.remark)(&old.spec).filter(|_| hold.is_none());
+    let remark =
+        (member.kind.hooks.remark)(&old.spec).or_else(|| (shape::of(member.kind).remark)(snapshot, member));
+    let remark = remark.filter(|_| hold.is_none());
     let (ready, reason, mut message) = match hold {
         None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark.as_deref())),
         None => ("True", member.kind.ready, synced(member, remark.as_deref())),

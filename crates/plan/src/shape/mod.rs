@@ -63,6 +63,8 @@ pub struct Driver {
     pub(crate) claimed: fn(&mut Member),
     /// Adds to the status what the shape must remember about an object that has been written or is in sync.
     record: fn(&Member, status: &mut Value),
+    /// Returns a warning about a member that is in sync, if it depends on the objects around it.
+    pub(crate) remark: fn(&Snapshot, &Member) -> Option<String>,
     /// Returns the delay after which the members that are in sync need an extra check.
     pub(crate) recheck: fn(&Snapshot) -> Option<Duration>,
     /// Returns Cloudflare's result for a write, if it accepts it.

@@ -35,6 +35,7 @@ pub(super) const DRIVER: Driver = Driver {
     absorb: absorb::absorb,
     claimed: absorb::claimed,
     record: |_, _| (),
+    remark: |_, _| None,
     recheck: |_| None,
     predict: predict::predict,
     created: |result, _| Some(result),

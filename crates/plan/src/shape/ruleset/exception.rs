@@ -2,10 +2,11 @@
 
 use kinds::Reason;
 use kinds::hooks::rule::REF_PREFIX;
+use serde_json::Value;
 
 use crate::model::phase::text;
 use crate::model::step::ApplyTask;
-use crate::{Hold, Member};
+use crate::{Hold, Member, Snapshot};
 
 /// The location of the billing plan in a Zone's status.
 const PLAN: &str = "/cloudflareMetadata/plan";
@@ -27,4 +28,21 @@ pub(super) fn ensure_default_stays(task: &ApplyTask<'_>) -> Result<(), Hold> {
     let message = "an exception alone turns off the Free Managed Ruleset for all requests; add a ManagedRuleset with \
                    id 77454fe2d30c4220b5701f6fdfb893ba to the zone, or delete its exceptions";
     Err(Hold::new(Reason::RulesetNotDeployed, message))
+}
+
+/// Warns about an exception that comes after every ruleset that it could skip.
+pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
+    let own = member.live.seen().filter(|rule| is_exception(member) && rule["enabled"] != false)?;
+    let (rules, skipped) = (snapshot.phase.rules(), &own["action_parameters"]);
+    let is_skipped = |rule: &Value| {
+        rule["action_parameters"]["id"].as_str().is_some_and(|id| {
+            skipped["ruleset"] == "current"
+                || skipped["rules"].get(id).is_some()
+                || skipped["rulesets"].as_array().is_some_and(|all| all.iter().any(|it| it == id))
+        })
+    };
+    let is_late = rules.iter().rposition(is_skipped)? < rules.iter().position(|it| it["id"] == own["id"])?;
+    let warning = "the exception has no effect, because it comes after its ruleset; lower spec.priority, or set \
+                   spec.position.before if the ruleset is unmanaged";
+    is_late.then(|| warning.to_owned())
 }

@@ -42,6 +42,7 @@ pub(super) const DRIVER: Driver = Driver {
     // A rule is assigned to its member when the phase is read.
     claimed: |_| (),
     record: arrange::record_priority,
+    remark: exception::remark,
     recheck: arrange::recheck,
     predict: predict::predict,
     created: |entry_point, rule| entry_point["rules"].as_array()?.iter().find(|it| it["ref"] == rule["ref"]),
