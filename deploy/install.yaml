@@ -1226,7 +1226,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen,
+      9b9ce240da388824382ac4a3e62ed45d9ab72c7b7552c78763d039eb39a569ea) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -1381,6 +1381,18 @@ spec:
                     names nor selector; correct or omit from'
                   rule: '!has(self.from) || (self.from == ''All'' ? !has(self.names)
                     && !has(self.selector) : has(self.selector))'
+              allowedRawBindings:
+                description: The types of `raw` bindings that WorkerScripts may add
+                  or change although `allowedNamespaces` restricts the account, such
+                  as `hyperdrive`, or `*` for all. Every allowed namespace can then
+                  bind every object of that type.
+                items:
+                  maxLength: 256
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
               rateLimit:
                 description: Limits kflare's Cloudflare API calls with this account's
                   token, instead of `--cloudflare-rate-limit`. If several accounts
@@ -3073,7 +3085,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 3d65c719e2ad3819992f861b9f9b5a82d5028df5e2eb23f7482a6444d2ce546f)
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -3184,7 +3196,7 @@ spec:
                   required:
                   - ip
                   type: object
-                maxItems: 10000
+                maxItems: 100000
                 type: array
                 x-kubernetes-list-map-keys:
                 - ip
@@ -5468,7 +5480,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405)
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 2df0d37d1dbab5a9dab6d998ab6eda7fdf785ae8d4d20e0fd22dba688f60c47e)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5600,8 +5612,8 @@ spec:
                 properties:
                   characteristics:
                     description: 'The request properties that identify a client: `cf.colo.id`
-                      and at least one more, such as `ip.src`. Others need a paid
-                      plan. Changing only their order does not update the rule.'
+                      and usually one more, such as `ip.src`. Others need a paid plan.
+                      Changing only their order does not update the rule.'
                     items:
                       maxLength: 4096
                       minLength: 1
@@ -5632,8 +5644,7 @@ spec:
                   requestsPerPeriod:
                     description: The number of requests that a client may send in
                       one period.
-                    format: int32
-                    maximum: 1000000
+                    format: int64
                     minimum: 1
                     type: integer
                   requestsToOrigin:
@@ -5670,9 +5681,6 @@ spec:
                 - message: 'characteristics: Cloudflare counts per data center; add
                     cf.colo.id'
                   rule: '''cf.colo.id'' in self.characteristics'
-                - message: 'characteristics: cf.colo.id is not enough; add another
-                    one, such as ip.src'
-                  rule: self.characteristics.exists(c, c != 'cf.colo.id')
               response:
                 description: 'For `block`: the response to send instead of the default
                   block page.'
@@ -6467,7 +6475,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      db7506b7c4fd78faf3bebeb8a3c91e4b94b65bdf7646c30fe0554c5a5361676e) by kindgen,
+      37cbeef9d154ed7bfdd76bb178b7b477822b80e96b3a76617fa5b017ab2d26da) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6745,7 +6753,7 @@ spec:
                       to handle all other requests'
                     rule: has(self.hostname) && self.hostname != '' || has(self.path)
                       && self.path != ''
-                maxItems: 1000
+                maxItems: 19000
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: atomic
@@ -8307,7 +8315,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 a9ff1108947eaca3ebf6f391db716f3f674a9d309bf4eccb42d909f1eccbff72)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 440d4fe5bca70504ce6bed6f08c56aa85cb066c79d146f0f6ff7ba1ef29e891e)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

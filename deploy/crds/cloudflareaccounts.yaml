@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 9b9ce240da388824382ac4a3e62ed45d9ab72c7b7552c78763d039eb39a569ea) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 9b9ce240da388824382ac4a3e62ed45d9ab72c7b7552c78763d039eb39a569ea) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:
@@ -134,6 +134,15 @@ spec:
                   rule: has(self.from) || has(self.names) || has(self.selector)
                 - message: "from: Selector needs selector, and All allows neither names nor selector; correct or omit from"
                   rule: "!has(self.from) || (self.from == 'All' ? !has(self.names) && !has(self.selector) : has(self.selector))"
+              allowedRawBindings:
+                description: The types of `raw` bindings that WorkerScripts may add or change although `allowedNamespaces` restricts the account, such as `hyperdrive`, or `*` for all. Every allowed namespace can then bind every object of that type.
+                items:
+                  maxLength: 256
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
               rateLimit:
                 description: Limits kflare's Cloudflare API calls with this account's token, instead of `--cloudflare-rate-limit`. If several accounts share a token, the lowest limit applies.
                 properties:

@@ -1,10 +1,10 @@
-# Generated from kinds/ip_list.toml (sha256 3d65c719e2ad3819992f861b9f9b5a82d5028df5e2eb23f7482a6444d2ce546f) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 3d65c719e2ad3819992f861b9f9b5a82d5028df5e2eb23f7482a6444d2ce546f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: iplists.kflare.dev
 spec:
@@ -98,7 +98,7 @@ spec:
                   required:
                   - ip
                   type: object
-                maxItems: 10000
+                maxItems: 100000
                 type: array
                 x-kubernetes-list-map-keys:
                 - ip

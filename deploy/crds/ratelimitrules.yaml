@@ -1,10 +1,10 @@
-# Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405) by kindgen, do not edit.
+# Generated from kinds/rate_limit_rule.toml (sha256 2df0d37d1dbab5a9dab6d998ab6eda7fdf785ae8d4d20e0fd22dba688f60c47e) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 2df0d37d1dbab5a9dab6d998ab6eda7fdf785ae8d4d20e0fd22dba688f60c47e) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: ratelimitrules.kflare.dev
 spec:
@@ -116,7 +116,7 @@ spec:
                 description: The limit, and how requests are counted.
                 properties:
                   characteristics:
-                    description: "The request properties that identify a client: `cf.colo.id` and at least one more, such as `ip.src`. Others need a paid plan. Changing only their order does not update the rule."
+                    description: "The request properties that identify a client: `cf.colo.id` and usually one more, such as `ip.src`. Others need a paid plan. Changing only their order does not update the rule."
                     items:
                       maxLength: 4096
                       minLength: 1
@@ -142,8 +142,7 @@ spec:
                     type: integer
                   requestsPerPeriod:
                     description: The number of requests that a client may send in one period.
-                    format: int32
-                    maximum: 1000000
+                    format: int64
                     minimum: 1
                     type: integer
                   requestsToOrigin:
@@ -173,8 +172,6 @@ spec:
                   rule: self.mitigationTimeout == 0 || self.mitigationTimeout >= self.period
                 - message: "characteristics: Cloudflare counts per data center; add cf.colo.id"
                   rule: "'cf.colo.id' in self.characteristics"
-                - message: "characteristics: cf.colo.id is not enough; add another one, such as ip.src"
-                  rule: self.characteristics.exists(c, c != 'cf.colo.id')
               response:
                 description: "For `block`: the response to send instead of the default block page."
                 properties:

@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 db7506b7c4fd78faf3bebeb8a3c91e4b94b65bdf7646c30fe0554c5a5361676e) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 37cbeef9d154ed7bfdd76bb178b7b477822b80e96b3a76617fa5b017ab2d26da) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 db7506b7c4fd78faf3bebeb8a3c91e4b94b65bdf7646c30fe0554c5a5361676e) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 37cbeef9d154ed7bfdd76bb178b7b477822b80e96b3a76617fa5b017ab2d26da) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelconfigurations.kflare.dev
 spec:
@@ -224,7 +224,7 @@ spec:
                   x-kubernetes-validations:
                   - message: "hostname: a rule needs a hostname or a path; use defaultService to handle all other requests"
                     rule: has(self.hostname) && self.hostname != '' || has(self.path) && self.path != ''
-                maxItems: 1000
+                maxItems: 19000
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: atomic

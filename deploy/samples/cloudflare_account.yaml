@@ -1,4 +1,4 @@
-# Generated from kinds/cloudflare_account.toml (sha256 1dac5132c014b19336daf0eccbabbaf564a9a3c761c08530231210f1b0aec95d) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 9b9ce240da388824382ac4a3e62ed45d9ab72c7b7552c78763d039eb39a569ea) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

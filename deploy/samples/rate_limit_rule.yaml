@@ -1,4 +1,4 @@
-# Generated from kinds/rate_limit_rule.toml (sha256 b5247efd9dbb7f03775b9e88340e7938b8ac6b4a10172eecceb52afee0f79405) by kindgen, do not edit.
+# Generated from kinds/rate_limit_rule.toml (sha256 2df0d37d1dbab5a9dab6d998ab6eda7fdf785ae8d4d20e0fd22dba688f60c47e) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: RateLimitRule
 metadata:

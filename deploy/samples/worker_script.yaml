@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 a9ff1108947eaca3ebf6f391db716f3f674a9d309bf4eccb42d909f1eccbff72) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 440d4fe5bca70504ce6bed6f08c56aa85cb066c79d146f0f6ff7ba1ef29e891e) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 ea58bc918a58b1d1c380808c23f130d650fac15a075b05357175a224a084092e) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 8adac406b4af7d47129777288fc6883852688ddc6941ccb794b5b611237a131b) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones

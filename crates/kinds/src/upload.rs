@@ -108,6 +108,8 @@ pub struct Existing<'e> {
     pub settings: &'e Value,
     /// Its latest version, if that was needed.
     pub version: &'e Value,
+    /// The files and package dependencies of its latest version.
+    pub build: &'e Value,
 }
 
 /// A change that an upload makes, as (spec field, old value, new value).

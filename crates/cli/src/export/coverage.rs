@@ -6,6 +6,7 @@ use kinds::table::Paging;
 use operator::cloudflare::reader::Reader;
 use plan::model::read::unexpected_response;
 use plan::model::snapshot::ReadFault;
+use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use super::object::{Inventory, Object, RECORD, ZONE};
@@ -45,6 +46,17 @@ pub(super) fn settings(object: &Object) -> Vec<&'static str> {
     let is_pulled =
         object.wire["consumers"].as_array().into_iter().flatten().any(|it| it["type"] == "http_pull");
     set.map(|(_, _, name)| *name).chain(is_pulled.then_some("its http_pull consumer")).collect()
+}
+
+/// Records the internal zones, which Cloudflare lists only on request. If that fails, [`PRODUCTS`] still mentions them.
+pub(super) async fn read_internal_zones(reader: &Reader, account: &str, inventory: &mut Inventory) {
+    let list = kinds::kind(ZONE).and_then(|kind| ObjectList::all(kind, account, account).pop()?.request());
+    let Some((request, Some(paging))) = list else { return };
+    let Ok(zones) = reader.list(&request.query("type", "internal"), paging).await else { return };
+    for zone in zones.iter().filter(|zone| zone["type"] == "internal") {
+        let what = format!("the internal zone {} and its records; a Zone must be public", zone["name"]);
+        inventory.uncovered.entry(what).or_default().push("the account".to_owned());
+    }
 }
 
 /// Records the rulesets of the account and of the exported zones that no kind covers. No manifest depends on these

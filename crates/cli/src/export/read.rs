@@ -77,6 +77,7 @@ pub(super) async fn account(
     if arguments.kinds.is_empty() {
         progress.set_message(|| "listing rulesets".to_owned());
         coverage::read_rulesets(reader, &mut reading.inventory).await;
+        coverage::read_internal_zones(reader, account, &mut reading.inventory).await;
     }
     Ok(reading.inventory)
 }

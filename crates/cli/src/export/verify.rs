@@ -16,6 +16,9 @@ use super::object::Object;
 use crate::manifest::admission::Admission;
 use crate::manifest::{Location, Manifest};
 
+/// etcd's default limit on a request, and so on a resource.
+const RESOURCE_BYTES_MAX: usize = 1536 * 1024;
+
 /// The resources that have passed the check.
 pub(super) struct Verifier {
     admission: Admission,
@@ -78,6 +81,12 @@ impl Verifier {
 
     /// Returns the spec with its defaults.
     fn admitted(&self, object: &Value) -> Result<Value, String> {
+        let bytes = object.to_string().len();
+        if bytes > RESOURCE_BYTES_MAX {
+            return Err(format!(
+                "its manifest would have {bytes} bytes, and Kubernetes stores {RESOURCE_BYTES_MAX}"
+            ));
+        }
         let manifest = Manifest {
             location: Location::PRUNED,
             object: object.clone(),

@@ -182,6 +182,8 @@ pub struct Upload {
     pub versions: String,
     /// Path template of one version.
     pub version: String,
+    /// Path template of the files and package dependencies of one version.
+    pub build: String,
     /// The error code of its settings while it has no version.
     pub no_version: i64,
     /// JSON pointer to its modification time.

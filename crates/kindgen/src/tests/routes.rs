@@ -53,7 +53,7 @@ fn without_hooks_a_key_field_needs_a_wire() {
 
 #[test]
 fn an_upload_needs_hooks() {
-    let upload = "upload = { settings = \"/w/{id}/s\", content = \"/w/{id}/c\", secret = \"/w/{id}/s/{name}\", versions = \"/w/{id}/v\", version = \"/w/{id}/v/{v}\", no_version = 1, modified = \"/modified_on\" }";
+    let upload = "upload = { settings = \"/w/{id}/s\", content = \"/w/{id}/c\", secret = \"/w/{id}/s/{name}\", versions = \"/w/{id}/v\", version = \"/w/{id}/v/{v}\", build = \"/w/{id}/b\", no_version = 1, modified = \"/modified_on\" }";
     check(
         "page_size = 100",
         &format!("page_size = 100\n{upload}"),

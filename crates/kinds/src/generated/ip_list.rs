@@ -1,4 +1,4 @@
-// Generated from kinds/ip_list.toml (sha256 3d65c719e2ad3819992f861b9f9b5a82d5028df5e2eb23f7482a6444d2ce546f) by kindgen, do not edit.
+// Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d) by kindgen, do not edit.
 //! The metadata of IPList.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel_configuration.toml (sha256 db7506b7c4fd78faf3bebeb8a3c91e4b94b65bdf7646c30fe0554c5a5361676e) by kindgen, do not edit.
+// Generated from kinds/tunnel_configuration.toml (sha256 37cbeef9d154ed7bfdd76bb178b7b477822b80e96b3a76617fa5b017ab2d26da) by kindgen, do not edit.
 //! The metadata of TunnelConfiguration.
 
 use crate::Reason;

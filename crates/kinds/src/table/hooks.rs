@@ -101,6 +101,8 @@ pub struct Hooks {
     pub destroys: fn(body: &Value) -> Vec<(&'static str, String)>,
     /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
     pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
+    /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.
+    pub privileged: for<'s> fn(spec: &'s Value, upload: &Upload, settings: &Value) -> Vec<[&'s str; 2]>,
     /// Returns the entries of the object `id` in one item of a separate list that has pages.
     pub entries: fn(item: Value, id: &str) -> Vec<Value>,
     /// For a kind with [`super::Shape::Upload`]: returns the secrets that an earlier upload set and this one omits. If
@@ -142,6 +144,7 @@ impl Hooks {
         needs_version: |_, _| false,
         destroys: |_| Vec::new(),
         takes_from: |_, _| Vec::new(),
+        privileged: |_, _, _| Vec::new(),
         entries: |item, _| vec![item],
         leftovers: |_, _, _| Vec::new(),
     };

@@ -198,6 +198,8 @@ pub struct UploadRoute {
     pub versions: &'static str,
     /// Path template of the GET request for one version. Its placeholders are the parent, the ID and the version's ID.
     pub version: &'static str,
+    /// Path template of the GET request for the files and package dependencies of one version, as JSON.
+    pub build: &'static str,
     /// The error code with which `settings` answers for an object that has never been uploaded.
     pub no_version: i64,
     /// JSON pointer to the modification time in Cloudflare's object. A status field must copy it.

@@ -29,7 +29,14 @@ impl Cache {
             let row = store.rows.get(key).filter(|row| self.parents_exist(store.kind, row))?;
             let member = MemberId { kind, key: key.clone() };
             let label = Labelled::of(row.seen.claim.as_deref().filter(|_| row.is_labelled), id);
-            Some(Claim { member, recorded: row.recorded.as_deref() == Some(id), label, created: row.created })
+            let recorded = row.recorded.as_deref() == Some(id);
+            Some(Claim {
+                member,
+                recorded,
+                managed: recorded && row.has_managed,
+                label,
+                created: row.created,
+            })
         };
         let of_id = |id: &'i str| {
             let first = (Box::from(id), Key::default());

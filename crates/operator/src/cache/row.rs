@@ -24,6 +24,7 @@ pub(super) struct Row {
     pub(super) seen: ObjectSummary,
     /// The external ID in the status. It also counts as a claim, even if a user has edited the ID label.
     pub(super) recorded: Option<Box<str>>,
+    pub(super) has_managed: bool,
     pub(super) created: Option<Timestamp>,
     pub(super) secrets: Box<[Key]>,
     pub(super) config_maps: Box<[Key]>,
@@ -96,6 +97,7 @@ impl Row {
             },
             phase: kind.phase(resource),
             recorded: resource.status_str(kind.identity.status).map(Box::from),
+            has_managed: plan::model::snapshot::has_managed(kind, resource),
             created: resource.metadata.creation_timestamp,
             secrets: secrets.collect::<BTreeSet<_>>().into_iter().collect(),
             config_maps: inputs(table::Source::ConfigMap).collect(),

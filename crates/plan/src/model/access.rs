@@ -51,6 +51,14 @@ pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
     Err(Hold::new(Reason::NamespaceNotAllowed, message))
 }
 
+/// Whether an account's namespaces may add raw bindings of this type. An unrestricted account has no tenants to keep apart.
+pub(crate) fn allows_binding(account: &Resource, binding_type: &str) -> bool {
+    let selection = &account.spec[ALLOWED_NAMESPACES];
+    selection.is_null()
+        || selection["from"] == "All"
+        || items(&account.spec["allowedRawBindings"]).any(|it| it == binding_type || it == "*")
+}
+
 /// Fails if an account's selector is invalid. The CRD cannot check the syntax of labels.
 pub(crate) fn ensure_valid_selector(account: &Resource) -> Result<(), Hold> {
     if is_valid(&account.spec[ALLOWED_NAMESPACES]["selector"]) {

@@ -19,7 +19,7 @@ use crate::model::access::{self, allowed};
 use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
-use crate::model::snapshot::{Credential, Lookup, Member, Snapshot};
+use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, holder};
 use crate::model::{inputs, namesakes, policy};
 
 /// The values that every Cloudflare request for a member needs.
@@ -117,6 +117,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
             let message = format!("{} {} {state}", reference.kind, resource.key());
             return Err(Hold::new(reference.not_ready, message));
         }
+        ensure_not_taken(member, reference, resource)?;
         parents.insert(place, resource);
     }
     let account = account(member)?;
@@ -127,6 +128,21 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     access::ensure_secrets_allowed(member, account)?;
     namesakes::ensure_not_foreign(member, account)?;
     Ok(Context::new(member, usable(&member.credential)?, account, parents))
+}
+
+/// Fails if another namespace manages the object of a referenced resource. One that observed the object earlier stays
+/// Ready until its next check, or for as long as it is paused.
+fn ensure_not_taken(member: &Member, reference: &Reference, resource: &Resource) -> Result<(), Hold> {
+    let manager = external_id(reference, resource).and_then(|id| holder(member.bound_claims.get(id)?));
+    let Some(manager) = manager.filter(|it| it.key.namespace != resource.metadata.namespace) else {
+        return Ok(());
+    };
+    let message = format!(
+        "{manager} manages the object of {} {}; remove the reference to it from the spec",
+        reference.kind,
+        resource.key()
+    );
+    Err(Hold::new(reference.not_ready, message))
 }
 
 /// Resolves the context for a deletion. The parent does not have to be Ready, because it may itself be waiting for this

@@ -6,7 +6,7 @@ use kinds::{Reason, Resource};
 
 use crate::model::context::{account_id, is_barred};
 use crate::model::policy;
-use crate::model::snapshot::{Claim, Labelled, holder};
+use crate::model::snapshot::{Claim, Labelled, has_managed, holder};
 use crate::{Hold, Member};
 
 /// Returns the reference and the name of the object that the member uses. A referenced resource does not prove that the
@@ -53,6 +53,7 @@ fn claim(other: &Member, name: &str) -> Option<Claim> {
     (recorded || other.external_id() == Some(name)).then(|| Claim {
         member: other.id(),
         recorded,
+        managed: recorded && has_managed(other.kind, &other.object),
         label: Labelled::of(other.label(), name),
         created: other.object.metadata.creation_timestamp,
     })

@@ -102,10 +102,21 @@ pub struct Claim {
     pub member: MemberId,
     /// Whether the resource's status records the ID, which means that it already owned the object.
     pub recorded: bool,
+    /// Whether that status comes from managing the object. An observer records the ID too, and can add the label.
+    pub managed: bool,
     /// What the resource's ID label says.
     pub label: Labelled,
     /// The resource's creation timestamp.
     pub created: Option<Timestamp>,
+}
+
+/// The status field that stores a hash of the desired state that was last in sync.
+pub(crate) const SYNCED_HASH: &str = "syncedHash";
+
+/// Whether a resource's status has a field that an observed resource never gets.
+#[must_use]
+pub fn has_managed(kind: &Kind, resource: &Resource) -> bool {
+    resource.status.get(SYNCED_HASH).is_some() || kind.uploaded_at(resource).is_some()
 }
 
 /// How a resource's ID label relates to an ID that the resource claims, strongest first.
@@ -128,12 +139,12 @@ impl Labelled {
 }
 
 /// Picks the owner of an ID that several resources claim. Prefers a resource whose status records the ID, then one
-/// whose label has it, then the oldest, then the first by name.
+/// that has managed the object, then one whose label has it, then the oldest, then the first by name.
 #[must_use]
 pub fn holder(claims: &[Claim]) -> Option<&MemberId> {
     claims
         .iter()
-        .min_by_key(|claim| (!claim.recorded, claim.label, claim.created, &claim.member))
+        .min_by_key(|claim| (!claim.recorded, !claim.managed, claim.label, claim.created, &claim.member))
         .map(|claim| &claim.member)
 }
 
@@ -192,6 +203,8 @@ pub struct Member {
     pub references: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
     /// The CloudflareAccount of each referenced resource that must be in the member's own account, by the same path.
     pub accounts: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
+    /// For a kind with bindings: the claims on the objects of the referenced resources, by Cloudflare ID.
+    pub bound_claims: BTreeMap<String, Vec<Claim>>,
     /// For a rule: the list resources of each name that it uses, if one of them lacks its first items.
     pub lists: Vec<Arc<Member>>,
     /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
@@ -269,6 +282,7 @@ impl Member {
             is_due: true,
             references: BTreeMap::new(),
             accounts: BTreeMap::new(),
+            bound_claims: BTreeMap::new(),
             lists: Vec::new(),
             inputs: BTreeMap::new(),
             account: Lookup::Unread,

@@ -9,7 +9,7 @@ use crate::model::act::{Part, Target};
 use crate::model::create_intent::CreateIntent;
 use crate::model::lag;
 use crate::model::progress::{End, Intent};
-use crate::model::snapshot::{Claim, ExistingSecret, Labelled};
+use crate::model::snapshot::{Claim, ExistingSecret, Labelled, has_managed};
 use crate::ownership::issued_secret;
 use crate::{Act, Hold, Lookup, Member, MemberId, Observed, Outcome, Reply, Request, Snapshot, Write, shape};
 
@@ -156,6 +156,7 @@ fn count_claim(snapshot: &mut Snapshot, id: &MemberId) {
         claims.push(Claim {
             member: id.clone(),
             recorded: recorded == Some(claimed),
+            managed: recorded == Some(claimed) && has_managed(member.kind, &member.object),
             label: Labelled::of(member.label(), claimed),
             created: member.object.metadata.creation_timestamp,
         });

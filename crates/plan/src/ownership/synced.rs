@@ -5,10 +5,8 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use crate::Member;
+pub(crate) use crate::model::snapshot::SYNCED_HASH;
 use crate::ownership::fingerprint::digest;
-
-/// The status field that stores [`synced_hash`].
-pub(crate) const SYNCED_HASH: &str = "syncedHash";
 
 /// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
 /// referenced resources, and the content of an upload.

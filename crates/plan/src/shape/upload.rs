@@ -11,6 +11,7 @@ use kinds::upload::{APPLIED_REFERENCES, Existing, Upload};
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
+use crate::model::access::allows_binding;
 use crate::model::act::Part;
 use crate::model::api_error::hold_from_fault;
 use crate::model::context::Desired;
@@ -115,6 +116,7 @@ pub(crate) fn need(member: &Member, desired: &Desired, live: &Value, external: &
     Some(
         detail(route.settings)
             .or_else(version)
+            .or_else(|| is_unread(route.build).then(|| Need::Build(route.build, external.to_owned())))
             .or_else(|| entries::need(member, external))
             .unwrap_or(Need::Nothing),
     )
@@ -138,9 +140,22 @@ fn existing<'m>(
             .ok_or_else(|| Hold::new(Reason::APIError, "Cloudflare lists no version of the object"))?;
         version = detail(member, route.version)?;
     }
+    let build = match member.detail(route.build) {
+        // An object that has never been uploaded has no version.
+        Observed::Absent(_) => Some(&Value::Null),
+        _ => detail(member, route.build)?,
+    };
+    let Some(build) = build else { return Ok(None) };
     let is_unmodified =
         member.kind.uploaded_at(&member.object).is_some() && !is_modified(member, route, wire);
-    Ok(version.map(|version| Existing { resource: &member.object, is_unmodified, wire, settings, version }))
+    Ok(version.map(|version| Existing {
+        resource: &member.object,
+        is_unmodified,
+        wire,
+        settings,
+        version,
+        build,
+    }))
 }
 
 /// Returns the settings at this path, or `None` if they must be read first.
@@ -229,7 +244,8 @@ fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Ho
 pub(crate) fn create(task: &ApplyTask<'_>, upload: &Upload, body: Value) -> Result<Step, Hold> {
     let name = task.member.kind.id_of(&body).unwrap_or_default();
     let (resource, null) = (&Resource::default(), &Value::Null);
-    let nothing = Existing { resource, is_unmodified: false, wire: null, settings: null, version: null };
+    let nothing =
+        Existing { resource, is_unmodified: false, wire: null, settings: null, version: null, build: null };
     let (call, why) = prepare(task, name, upload, &nothing)?;
     Ok(Step::call(task.context, Write::Create(body), call, why, Proof::NotNeeded))
 }
@@ -244,6 +260,7 @@ fn prepare(
     let (kind, mut upload) = (task.member.kind, upload.clone());
     ensure_nothing_is_taken(task, existing.wire)?;
     let changes = (kind.hooks.replace)(&mut upload, existing).map_err(refusal)?;
+    ensure_may_bind(task.member, &upload, existing.settings)?;
     let why = changes.into_iter().map(|(field, from, to)| FieldDiff { field, from, to }).collect();
     let files = upload.files.into_iter();
     let files =
@@ -253,8 +270,25 @@ fn prepare(
     Ok((call.body(upload.metadata).form(Form::new(files.collect(), upload.secrets)), why))
 }
 
+/// Fails if the upload that creates the object would cross a boundary between tenants.
+pub(crate) fn ensure_may_create(task: &ApplyTask<'_>) -> Result<(), Hold> {
+    let Some(upload) = &task.desired.upload else { return Ok(()) };
+    ensure_nothing_is_taken(task, &Value::Null)?;
+    ensure_may_bind(task.member, upload, &Value::Null)
+}
+
+fn ensure_may_bind(member: &Member, upload: &Upload, settings: &Value) -> Result<(), Hold> {
+    let mut bindings = (member.kind.hooks.privileged)(&member.object.spec, upload, settings).into_iter();
+    let is_allowed = |of_type| member.account.found().is_some_and(|it| allows_binding(it, of_type));
+    let Some([name, of_type]) = bindings.find(|[_, of_type]| !is_allowed(*of_type)) else { return Ok(()) };
+    Err(refusal(format!(
+        "spec.bindings adds or changes the raw binding {name:?}, but the CloudflareAccount is restricted to some \
+         namespaces; ask its owner to add {of_type:?} to its spec.allowedRawBindings"
+    )))
+}
+
 /// Fails if an upload would move or bind the data of an object that another namespace manages.
-pub(crate) fn ensure_nothing_is_taken(task: &ApplyTask<'_>, live: &Value) -> Result<(), Hold> {
+fn ensure_nothing_is_taken(task: &ApplyTask<'_>, live: &Value) -> Result<(), Hold> {
     let ApplyTask { snapshot, id, member, .. } = *task;
     let is_foreign = |source: &&str| {
         snapshot.other_holder(id, source).is_some_and(|it| it.key.namespace != id.key.namespace)

@@ -30,6 +30,7 @@ import type * as Scripts from 'cloudflare/resources/workers/scripts/scripts';
 import type * as Domains from 'cloudflare/resources/workers/domains';
 import type * as Secrets from 'cloudflare/resources/workers/scripts/secrets';
 import type * as Subdomain from 'cloudflare/resources/workers/scripts/subdomain';
+import type * as BetaVersions from 'cloudflare/resources/workers/beta/workers/versions';
 import type * as Versions from 'cloudflare/resources/workers/scripts/versions';
 import type * as Subdomains from 'cloudflare/resources/workers/subdomains';
 import type * as Workflows from 'cloudflare/resources/workflows/workflows';
@@ -93,6 +94,9 @@ type Rule =
   | Rulesets.RulesetGetResponse.JavaScriptChallengeRule;
 type Ruleset = Single<Omit<Rulesets.RulesetGetResponse, 'rules'> & { rules: Rule[] }>;
 
+/** In a query string, a list of one type is just that type. */
+type ZoneQuery = Omit<Zones.ZoneListParams, 'type'> & { type?: NonNullable<Zones.ZoneListParams['type']>[number] };
+
 /** `answer` is that of a call that succeeds; `query` and `body` stand where the client sends some. */
 export interface Operations {
   'GET /user/tokens/verify': { answer: Single<UserTokens.TokenVerifyResponse> };
@@ -134,7 +138,7 @@ export interface Operations {
   'DELETE /accounts/{}/tokens/{}': { answer: Single<AccountTokens.TokenDeleteResponse> };
   'PUT /accounts/{}/tokens/{}/value': { answer: Single<Shared.TokenValue> };
   'GET /accounts/{}/dns_records/usage': { answer: Single<AccountUsage.AccountGetResponse> };
-  'GET /zones': { query: Zones.ZoneListParams; answer: Page<Zones.Zone> };
+  'GET /zones': { query: ZoneQuery; answer: Page<Zones.Zone> };
   'POST /zones': { body: Zones.ZoneCreateParams; answer: Single<Zones.Zone> };
   'GET /zones/{}': { answer: Single<Zones.Zone> };
   'PATCH /zones/{}': { body: Without<Zones.ZoneEditParams, InZone>; answer: Single<Zones.Zone> };
@@ -255,6 +259,12 @@ export interface Operations {
     answer: Listing<{ items: Versions.VersionListResponse[] }>;
   };
   'GET /accounts/{}/workers/scripts/{}/versions/{}': { answer: Single<Versions.VersionGetResponse> };
+  'GET /accounts/{}/workers/workers/{}/versions/{}': {
+    query: Pick<BetaVersions.VersionGetParams, 'include'>;
+    answer: Single<
+      Pick<BetaVersions.Version, 'id' | 'created_on' | 'number' | 'urls' | 'main_module' | 'modules' | 'package_dependencies'>
+    >;
+  };
   'GET /accounts/{}/workers/scripts/{}/deployments': { answer: Listing<Deployments.DeploymentListResponse> };
   'POST /accounts/{}/workers/scripts/{}/deployments': { answer: Single<Deployments.Deployment> };
   'POST /accounts/{}/workers/scripts/{}/subdomain': {

@@ -5,11 +5,13 @@ use expect_test::expect;
 use super::*;
 use crate::plan::tests::planned;
 
-/// Exports the world's account, but answers the paths with these endings itself. A null result is a refusal.
+/// Exports the world's account, but answers the requests with these path endings or parameters itself. A null result is a refusal.
 async fn export_with(world: &World, answers: Value) -> Output {
     let (arguments, (_, transport, config)) = (arguments(""), world.ways());
     let transport = tower::service_fn(move |request: http::Request<bytes::Bytes>| {
-        let found = answers.as_object().unwrap().iter().find(|(end, _)| request.uri().path().ends_with(*end));
+        let found = answers.as_object().unwrap().iter().find(|(end, _)| {
+            request.uri().path().ends_with(*end) || request.uri().query().is_some_and(|it| it.contains(*end))
+        });
         let (transport, result) = (transport.clone(), found.map(|(_, result)| result.clone()));
         async move {
             let (status, body) = match result {
@@ -51,6 +53,7 @@ fn rules_and_settings_that_no_kind_covers_are_named() {
             ],
             format!("{unreadable}/rulesets"): null,
             "/full": {"rules": [{}, {}]}, "/one": {"rules": [{}]}, "/empty": {}, "/closed": null,
+            "type=internal": [{"id": "1", "name": "corp.example", "type": "internal"}],
         });
         expect![[r#"
             Not exported, because no kind or field covers it:
@@ -59,7 +62,8 @@ fn rules_and_settings_that_no_kind_covers_are_named() {
               In the account: 2 rules in the phase http_request_redirect
               In example.org: any rules in phases that have no kind; the rulesets could not be listed (not authorized)
               In example.com: any rules in the phase http_request_sanitize, which could not be read (not authorized)
-              In Queue jobs: delivery_paused, which kflare leaves as it is"#]].assert_eq(section(&export_with(world, answers).await, "Not exported"));
+              In Queue jobs: delivery_paused, which kflare leaves as it is
+              In the account: the internal zone "corp.example" and its records; a Zone must be public"#]].assert_eq(section(&export_with(world, answers).await, "Not exported"));
     });
 }
 
@@ -130,5 +134,39 @@ fn what_flux_would_substitute_is_exempt_from_it() {
         });
         let names = Vec::from_iter(objects.iter().map(|it| it["metadata"]["name"].as_str().unwrap()));
         assert_eq!(names, ["api-code", "example-com-braces-txt", "example-com-dollars-txt"]);
+    });
+}
+
+#[test]
+fn a_large_object_is_exported_if_kubernetes_can_store_it() {
+    in_world(Options::default(), async |world| {
+        let list = |count: u32, comment: &str| {
+            let item = |at| json!({"id": format!("{at}"), "ip": std::net::Ipv4Addr::from(0x0b00_0000 + at), "comment": comment});
+            Value::from_iter((0..count).map(item))
+        };
+        add_zone(world, "example.com");
+        let limit =
+            json!({"characteristics": ["cf.colo.id"], "period": 60, "requests_per_period": 2_000_000});
+        let rule = json!({"id": "1", "ref": "1", "action": "block", "expression": "true", "enabled": true, "ratelimit": limit});
+        put(world, "list", ACCOUNT_ID, json!({"name": "office", "kind": "ip"}));
+        world
+            .cloudflare
+            .put_tunnel(ACCOUNT_ID, &json!({"name": "edge", "config_src": "cloudflare"}))
+            .unwrap();
+        let rules =
+            (0..1001).map(|at| json!({"hostname": format!("h{at}.example.com"), "service": "http://a"}));
+        let rules = Value::from_iter(rules.chain([json!({"service": "http_status:404"})]));
+        let answers = json!({
+            "/items": list(10_001, ""), "/configurations": {"config": {"ingress": rules}},
+            "/http_ratelimit/entrypoint": {"id": "2", "version": "1", "rules": [rule]},
+        });
+        let output = export_with(world, answers).await;
+        assert_eq!(output.documents.len(), 6, "{}", output.summary);
+        let output = export_with(world, json!({"/items": list(3100, &"x".repeat(500))})).await;
+        assert!(
+            section(&output, "Skipped").contains("office: its manifest would have"),
+            "{}",
+            output.summary
+        );
     });
 }

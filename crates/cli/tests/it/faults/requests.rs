@@ -55,6 +55,7 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
         routes.list.map(|_| ("GET", routes.collection)),
         (!routes.read_by_list).then_some(("GET", routes.item)),
         Some(kind.content_routes().map_or((create, routes.collection), |upload| ("GET", upload.settings))),
+        kind.content_routes().map(|upload| ("GET", upload.build)),
         update.map(|method| (method, updated)),
         Some(("DELETE", routes.item)),
     ];

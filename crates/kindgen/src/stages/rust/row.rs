@@ -129,7 +129,7 @@ fn shape(routes: &Routes) -> Code {
         Routes { whole: Some(it), .. } => Code::Wrapped("Shape::Singleton(", singleton(it).into()),
         Routes { upload: Some(it), .. } => Code::Wrapped(
             "Shape::Upload(",
-            literal!(it => UploadRoute { settings, content, secret, versions, version, no_version, modified }).into(),
+            literal!(it => UploadRoute { settings, content, secret, versions, version, build, no_version, modified }).into(),
         ),
         _ => Code::atom("Shape::Object"),
     }

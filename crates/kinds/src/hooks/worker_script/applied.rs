@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::APPLIED_SECRETS;
 use super::bindings::is_secret;
+use super::{APPLIED_SECRETS, without};
 use crate::hooks::json_field::{items, text};
 use crate::upload::Existing;
 
@@ -16,12 +16,25 @@ pub(super) const DATE: &str = "compatibilityDate";
 pub(super) const FLAGS: &str = "compatibilityFlags";
 pub(super) const SAMPLING: &str = "observability/samplingPercent";
 
+/// The optional members of typed bindings, each with a location in the spec that sets it.
+const OPTIONAL: [(&str, &str); 4] = [
+    ("entrypoint", "/service/entrypoint"),
+    ("jurisdiction", "/r2BucketRef"),
+    ("jurisdiction", "/r2Jurisdiction"),
+    ("script_name", "/durableObject/scriptName"),
+];
+
 /// Returns the paths of what the spec names, such as `bindings/CACHE`.
 pub(super) fn fields(spec: &Value) -> BTreeSet<String> {
     let set = [DATE, FLAGS, SAMPLING].into_iter().filter(|path| spec.pointer(&format!("/{path}")).is_some());
     let mut fields: BTreeSet<String> = set.chain([ALWAYS]).map(str::to_owned).collect();
     for binding in items(spec, "bindings") {
         add_paths(&mut fields, path_of(binding), &binding["raw"]);
+        let set = OPTIONAL.iter().filter(|(_, at)| binding.pointer(at).is_some());
+        fields.extend(set.map(|(member, _)| format!("{}/{member}", path_of(binding))));
+    }
+    for map in items(spec, "modules").iter().filter(|module| module["type"] == "sourceMap") {
+        fields.insert(format!("modules/{}", map["name"].as_str().unwrap_or(text(map, "key"))));
     }
     fields
 }
@@ -57,6 +70,10 @@ impl<'a> Applied<'a> {
         self.is_everything || self.fields.contains(path)
     }
 
+    pub(super) fn has_source_map(&self, name: &str) -> bool {
+        self.fields.contains(format!("modules/{name}").as_str())
+    }
+
     pub(super) fn has_binding(&self, live: &Value) -> bool {
         match is_secret(live) {
             true => self.secrets.get(text(live, "name")).is_some(),
@@ -69,6 +86,12 @@ impl<'a> Applied<'a> {
     /// Removes the members of a binding that the spec has dropped.
     pub(super) fn remove_dropped(&self, live: &mut Value, named: &BTreeSet<String>) {
         let prefix = path_of(live);
+        for (name, _) in OPTIONAL {
+            // A spec can also name a default, which the upload expresses by omitting the member.
+            if self.is_everything || named.contains(&format!("{prefix}/{name}")) {
+                *live = without(live, &[name]);
+            }
+        }
         for path in self.fields.iter().filter(|path| !named.contains(**path)) {
             if let Some((outer, name)) = path.strip_prefix(&prefix).and_then(|it| it.rsplit_once('/'))
                 && let Some(Value::Object(members)) = live.pointer_mut(outer)

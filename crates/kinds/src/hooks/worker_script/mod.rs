@@ -8,8 +8,10 @@ mod export;
 mod go_hash;
 mod migrations;
 mod modules;
+mod privileged;
 mod replace;
 mod settings;
+mod source_maps;
 #[cfg(test)]
 mod tests;
 
@@ -45,6 +47,7 @@ pub static HOOKS: Hooks = Hooks {
     needs_version: settings::needs_version,
     destroys: migrations::destroys,
     takes_from: migrations::takes_from,
+    privileged: privileged::privileged,
     entries: consumers::entries,
     ..derived_hooks!(KIND)
 };

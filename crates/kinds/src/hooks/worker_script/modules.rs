@@ -20,7 +20,7 @@ const SCRIPT: &str = "application/javascript";
 const WASM: &str = "application/wasm";
 const DATA: &str = "application/octet-stream";
 const TEXT: &str = "text/plain";
-const SOURCE_MAP: &str = "application/source-map";
+pub(super) const SOURCE_MAP: &str = "application/source-map";
 const PYTHON: &str = "text/x-python";
 const REQUIREMENT: &str = "text/x-python-requirement";
 

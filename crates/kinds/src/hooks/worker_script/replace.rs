@@ -4,13 +4,18 @@ use serde_json::{Map, Value, json};
 
 use super::applied::Applied;
 use super::bindings::{is_secret, writable};
-use super::{APPLIED_CODE, APPLIED_SECRETS, migrations, overlay, settings, sorted_texts, without};
+use super::{
+    APPLIED_CODE, APPLIED_SECRETS, migrations, overlay, settings, sorted_texts, source_maps, without,
+};
 use crate::Resource;
 use crate::hooks::json_field::{items, present, text};
 use crate::upload::{Change, Existing, HIDDEN, Upload};
 
-/// The members of a binding that are its value, or whose absence selects a target. Only the spec decides them.
-const NEVER_KEPT: [&str; 5] = ["text", "json", "jurisdiction", "entrypoint", "script_name"];
+/// The members of a binding that are its value. Only the spec decides them.
+const NEVER_KEPT: [&str; 2] = ["text", "json"];
+
+/// The strings of a binding that can change while its other members still apply.
+const OPTIONS: [&str; 3] = ["destination_address", "entrypoint", "key_base64"];
 
 /// Shown in place of code or secrets that kflare did not upload, and therefore cannot compare.
 const UNKNOWN: &str = "(uploaded outside kflare)";
@@ -32,6 +37,7 @@ pub(super) fn replace(upload: &mut Upload, existing: &Existing<'_>) -> Result<Ve
     }
     settings::preserve(upload, existing, &applied)?;
     let mut changes = changes(upload, existing, &managed);
+    changes.extend(source_maps::preserve(upload, existing.build, &applied)?);
     changes.extend(migrations::narrow(&mut upload.metadata, existing.wire)?);
     if changes.is_empty() {
         // Only the modification time shows that something changed, such as the value of a secret.
@@ -48,7 +54,8 @@ pub(super) fn replace(upload: &mut Upload, existing: &Existing<'_>) -> Result<Ve
 /// The strings of a binding say what it binds. The options for one target may be wrong for another.
 fn has_same_target(live: &Value, wanted: &Value) -> bool {
     let mut strings = wanted.as_object().into_iter().flatten().filter(|(_, value)| value.is_string());
-    live["name"] == wanted["name"] && strings.all(|(name, value)| writable(live)[name] == *value)
+    live["name"] == wanted["name"]
+        && strings.all(|(name, value)| OPTIONS.contains(&name.as_str()) || writable(live)[name] == *value)
 }
 
 /// Fails if the Worker has something that the spec's format cannot have.

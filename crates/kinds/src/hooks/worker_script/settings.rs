@@ -91,6 +91,7 @@ fn writable(existing: &Existing<'_>) -> Result<Value, String> {
     let annotations =
         ["workers/message", "workers/tag"].map(|it| (it.to_owned(), settings["annotations"][it].clone()));
     kept["annotations"] = Map::from_iter(annotations).into();
+    kept["package_dependencies"] = existing.build["package_dependencies"].clone();
     kept["placement"] = placement(existing)?;
     // This also keeps the assets' configuration.
     let binds_assets = items(settings, "bindings").iter().any(|binding| binding["type"] == "assets");

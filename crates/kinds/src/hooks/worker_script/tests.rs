@@ -32,7 +32,14 @@ fn replace(
 ) -> Result<Vec<Change>, String> {
     (HOOKS.replace)(
         upload,
-        &Existing { resource, is_unmodified: false, wire, settings, version: &Value::Null },
+        &Existing {
+            resource,
+            is_unmodified: false,
+            wire,
+            settings,
+            version: &Value::Null,
+            build: &Value::Null,
+        },
     )
 }
 
@@ -177,4 +184,30 @@ fn only_a_numeric_weekday_gets_a_warning() {
         let remark = (HOOKS.remark)(&json!({ "crons": [format!("0 9 1 * {day}")] }));
         assert_eq!(remark.is_some_and(|it| it.contains("Sunday")), warns, "{day}");
     }
+}
+
+#[test]
+fn a_jurisdiction_is_kept_unless_the_spec_names_the_default() {
+    let live = json!({ "name": "B", "type": "r2_bucket", "bucket_name": "b", "jurisdiction": "eu" });
+    for (binding, sent) in [
+        (json!({ "name": "B", "r2BucketName": "b" }), json!("eu")),
+        (json!({ "name": "B", "r2BucketName": "b", "r2Jurisdiction": "default" }), Value::Null),
+    ] {
+        let mut upload = upload_of(&json!({ "bindings": [binding] }));
+        replace(&mut upload, &Resource::default(), &json!({}), &json!({ "bindings": [live] })).unwrap();
+        assert_eq!(upload.metadata["bindings"][0]["jurisdiction"], sent);
+    }
+}
+
+#[test]
+fn a_source_map_that_the_spec_drops_is_removed() {
+    let fields = super::applied::fields(&json!({ "modules": [{ "key": "own.map", "type": "sourceMap" }] }));
+    let resource = &Resource { status: json!({ "appliedFields": fields }), ..Resource::default() };
+    let map = |name| json!({ "name": name, "content_type": "application/source-map", "content_base64": "" });
+    let (build, none) = (&json!({ "modules": [map("own.map"), map("other.map")] }), &Value::Null);
+    let existing =
+        Existing { resource, is_unmodified: true, wire: none, settings: none, version: none, build };
+    let mut upload = upload_of(&json!({}));
+    (HOOKS.replace)(&mut upload, &existing).unwrap();
+    assert_eq!(Vec::from_iter(upload.files.iter().map(|it| it.name.as_str())), ["worker.js", "other.map"]);
 }

@@ -57,6 +57,10 @@ impl<'c> CacheView<'c> {
                     && let (Some(kind), Some(named)) = (kinds::kind(reference.kind), named.found())
                 {
                     member.accounts.insert(place.clone(), self.account(kind, named));
+                    // A name, unlike an ID, may be claimed in another account or jurisdiction.
+                    if member.kind.traits().has_bindings && kind.name_id(named).is_none() {
+                        member.bound_claims.extend(self.cache.claims(kind.name, kind.shown_id(named)));
+                    }
                 }
                 if named == Lookup::Missing && member.unwatched.is_none() {
                     let target = MemberId { kind: reference.kind, key };

@@ -86,7 +86,7 @@ fn create(
     if let Some(missing) = (member.kind.hooks.uncreatable)(&desired.body) {
         return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
     }
-    upload::ensure_nothing_is_taken(task, &Value::Null)?;
+    upload::ensure_may_create(task)?;
     let expected = fingerprint_of_create(member, context, desired);
     // Do not overwrite the annotation of an earlier create that produced, or may still produce, a different object. It
     // is the only proof that kflare owns that object.

@@ -38,6 +38,8 @@ pub(crate) enum Need {
     Detail(&'static str, String, Option<Paging>),
     /// A path template whose placeholders are the parent and these two IDs.
     Nested(&'static str, [String; 2]),
+    /// The path template of an upload's latest build, and the value of its `{id}`.
+    Build(&'static str, String),
 }
 
 pub(crate) fn reads(snapshot: &Snapshot) -> Vec<Read> {
@@ -108,6 +110,10 @@ fn single_request(
             Request::new(Method::Get, path, &[context.parent, &outer, &inner]).ok()?,
             None,
         ),
+        Need::Build(path, id) => {
+            let request = Request::new(Method::Get, path, &[context.parent, &id, "latest"]).ok()?;
+            (ReadTarget::Detail(path), request.query("include", "modules"), None)
+        }
         Need::Issued(external) => {
             let path = member.kind.issued?.path;
             (ReadTarget::Issued, request(Method::Get, path, context, &external)?, None)

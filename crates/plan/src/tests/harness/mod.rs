@@ -272,6 +272,7 @@ impl World {
             claims.entry(external.clone()).or_default().push(Claim {
                 member,
                 recorded: true,
+                managed: false,
                 label: Labelled::Same,
                 created: None,
             });
@@ -292,13 +293,8 @@ impl World {
                 let claim = Claim {
                     member: id.clone(),
                     recorded,
-                    label: Labelled::of(
-                        kind.identity
-                            .label
-                            .and_then(|name| member.object.metadata.labels.get(name))
-                            .map(String::as_str),
-                        external,
-                    ),
+                    managed: false,
+                    label: Labelled::of(member.label(), external),
                     created: member.object.metadata.creation_timestamp,
                 };
                 claims.entry(external.to_owned()).or_default().push(claim);

@@ -40,6 +40,7 @@ const SCHEDULES: &str = "/accounts/{account_id}/workers/scripts/{script_name}/sc
 const SCRIPT_SETTINGS: &str = "/accounts/{account_id}/workers/scripts/{script_name}/script-settings";
 const SUBDOMAIN: &str = "/accounts/{account_id}/workers/scripts/{script_name}/subdomain";
 const VERSIONS: &str = "/accounts/{account_id}/workers/scripts/{script_name}/versions";
+const BETA_VERSION: &str = "/accounts/{account_id}/workers/workers/{script_name}/versions/{version}";
 const VERSION: &str = "/accounts/{account_id}/workers/scripts/{script_name}/versions/{version}";
 const BINDINGS: &str = "/accounts/{account_id}/workers/scripts/{script_name}/bindings";
 const ASSET_SESSION: &str = "/accounts/{account_id}/workers/scripts/{script_name}/assets-upload-session";
@@ -92,6 +93,7 @@ pub(super) const PRODUCT: Product = Product {
         route(GROUP, "PUT", "/accounts/{account_id}/workflows/{workflow_name}", wrangler::put_workflow),
         route(GROUP, "GET", VERSIONS, versions::list),
         route(GROUP, "GET", VERSION, versions::get),
+        route(GROUP, "GET", BETA_VERSION, versions::get_beta),
         Row { body: BodyKind::Any, ..route(GROUP, "POST", VERSIONS, versions::upload) },
         route(GROUP, "GET", DEPLOYMENTS, versions::list_deployments),
         route(GROUP, "POST", DEPLOYMENTS, versions::deploy),

@@ -2,6 +2,8 @@
 //!
 //! Wrangler uses a PUT for a new Worker or a migration. Otherwise it uploads a version and then deploys it.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use super::error::{WorkerError, invalid};
@@ -57,6 +59,21 @@ pub(super) fn get(world: &mut World, context: &Context<'_>, call: &Call) -> Outc
         "script_runtime": script_runtime,
     });
     Ok(Reply::value(&result))
+}
+
+/// A version in the newer Workers API. Its settings and bindings are not simulated.
+pub(super) fn get_beta(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+    let script = find(world, context, call.id(1))?;
+    let id = if call.id(2) == "latest" { &script.latest().id } else { call.id(2) };
+    let Version { number, created, code, runtime, .. } = script.version_with(id)?;
+    let mut result = json!({ "id": id, "number": number, "created_on": stamp(*created), "urls": [], "main_module": code.entry });
+    if call.query.get("include") == Some("modules") {
+        let modules = code.modules.iter().map(|(name, part)| {
+            json!({ "name": name, "content_type": part.content_type, "content_base64": STANDARD.encode(&part.content) })
+        });
+        result["modules"] = modules.collect();
+    }
+    Ok(Reply::value(&overlaid(result, &[&only(runtime, &["package_dependencies"])])))
 }
 
 pub(super) fn upload(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {

@@ -156,6 +156,8 @@ pub(in crate::cloudflare::tests) async fn as_wrangler(scene: &Scene) {
     let version =
         scene.form("POST", &format!("{script}/versions"), json!({ "main_module": "new.js" }), &modules).await;
     assert_eq!(scene.view("worker", "app")["main_module"], "main.js", "an uploaded version does not run yet");
+    let latest = scene.get(&account("workers/workers/app/versions/latest?include=modules")).await.ok();
+    assert_eq!(latest["modules"][0]["name"], "new.js");
     let deployment = json!({ "versions": [{ "version_id": version.id(), "percentage": 100 }] });
     scene.ask("POST", &format!("{script}/deployments"), deployment).await.ok();
     assert_eq!(scene.view("worker", "app")["main_module"], "new.js");
