@@ -6,6 +6,7 @@
 use kinds::Reason;
 use kinds::names;
 
+use super::source::gateway::GATEWAY;
 use super::source::{OWNER, OWNERS};
 use crate::OwnerKey;
 use crate::model::unit::MemberId;
@@ -105,10 +106,12 @@ pub enum Notice {
     },
     /// The host has a DNS record that kflare does not manage.
     #[error(
-        "cannot create the DNS record for host {host:?}: {why}; use another host, or, if the record is no longer needed, set annotation {} to \"adopt\", which replaces it for good",
-        names::ADOPTION_POLICY
+        "cannot create the DNS record for host {host:?}: {why}; use another host, or, if the record is no longer needed, {}, which replaces it for good",
+        how_to_adopt(.kind)
     )]
     DnsConflict {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
         /// The host of the rule.
         host: String,
         /// A description of the conflict.
@@ -264,6 +267,14 @@ pub enum Notice {
     /// The tunnel rules and DNS records of the Ingress are up to date.
     #[error("Tunnel rules and DNS records are up to date")]
     Synced,
+}
+
+/// On a Gateway, the adoption policy would also replace the records of all other routes.
+fn how_to_adopt(kind: &str) -> String {
+    match kind == GATEWAY.kind {
+        true => format!("add the host to annotation {}", names::gateway::ADOPT_HOSTS),
+        false => format!("set annotation {} to \"adopt\"", names::ADOPTION_POLICY),
+    }
 }
 
 impl Notice {

@@ -22,7 +22,7 @@ use self::owner_record::OwnerRecord;
 use self::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
 use self::zone::{Zone, is_deeper_than_certificate, zone_of};
 use super::notice::Notice;
-use super::source::OWNER;
+use super::source::{OWNER, Watched};
 use crate::OwnerKey;
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
 
@@ -131,7 +131,7 @@ pub fn host_notices<'p>(
             let (kind, host) = (key.kind, host.clone());
             let notice = match (zone, outcome) {
                 (None, _) => Notice::NoZone { host },
-                (_, Some(HostOutcome::Conflict(why))) => Notice::DnsConflict { host, why: why.clone() },
+                (_, Some(HostOutcome::Conflict(why))) => Notice::DnsConflict { kind, host, why: why.clone() },
                 (_, Some(HostOutcome::Rejected(why))) => Notice::DnsRejected { host, why: why.clone() },
                 (_, Some(HostOutcome::Claimed { is_elsewhere: true })) => Notice::HostClaimed { kind, host },
                 (Some(zone), _) if is_deeper_than_certificate(&host, zone) => {
@@ -193,16 +193,19 @@ impl ZoneScope<'_> {
 }
 
 /// The zone's address records and ownership TXT records, indexed by host.
+#[derive(Default)]
 struct LiveRecords<'a> {
     addresses: BTreeMap<&'a str, Vec<&'a LiveRecord>>,
     owner_records: BTreeMap<String, Vec<(&'a LiveRecord, OwnerRecord)>>,
     owned: BTreeSet<String>,
+    /// The names of the ownership TXT records of external-dns.
+    of_external_dns: Vec<&'a str>,
 }
 
 impl<'a> LiveRecords<'a> {
     fn new(scope: &ZoneScope<'_>, live: &'a [LiveRecord]) -> Self {
         let mut standing =
-            Self { addresses: BTreeMap::new(), owner_records: BTreeMap::new(), owned: BTreeSet::new() };
+            Self::default();
         let mut in_order: Vec<&LiveRecord> = live.iter().collect();
         in_order.sort_by(|one, other| one.id.cmp(&other.id));
         for record in in_order {
@@ -214,6 +217,7 @@ impl<'a> LiveRecords<'a> {
                     }
                     standing.addresses.entry(&record.name).or_default().push(record);
                 }
+                "TXT" if record.content.contains("heritage=external-dns") => standing.of_external_dns.push(&record.name),
                 "TXT" if !record.is_claimed => {
                     let Some((host, txt)) =
                         owner_record::read(&record.name, &record.content, &scope.zone.name)
@@ -297,13 +301,22 @@ impl<'a> HostPlanner<'a> {
         self.scope.deleted_tunnels.contains(&id).then_some(CnameTarget::Deleted(id))
     }
 
+    /// Whether external-dns may have pointed a route's host at the tunnel. Its TXT names contain the host's first label,
+    /// whatever their prefix. An Ingress takes such a CNAME, as it does with STRRL's ingress controller.
+    fn may_be_of_external_dns(&self) -> bool {
+        let mut owners = self.scope.desired_hosts.named_by.get(self.host).into_iter().flatten();
+        let label = self.host.split(['*', '.']).next().unwrap_or_default();
+        owners.all(|owner| Watched::of(owner.kind).is_some_and(|of| of.is_optional))
+            && self.standing.of_external_dns.iter().any(|name| name.contains(label))
+    }
+
     /// Returns the proof that kflare may manage the existing CNAME of a served host, or a description of the conflict.
     fn claim(&self, cname: &LiveRecord, adopter: Option<&OwnerKey>) -> Result<Proof, String> {
         let aim = self.aim(cname);
         let is_foreign_tunnel = cname.tunnel().is_some() && aim.is_none();
         let proof = match (self.ownership(cname), &aim) {
             (Some(ownership), _) if !is_foreign_tunnel => Some(Proof::Owned(ownership)),
-            (None, Some(CnameTarget::Ours(_))) => Some(Proof::PointsAtManagedTunnel),
+            (None, Some(CnameTarget::Ours(_))) if !self.may_be_of_external_dns() => Some(Proof::PointsAtManagedTunnel),
             _ => None,
         };
         proof.or_else(|| adopter.cloned().map(Proof::Adoption)).ok_or_else(|| {
