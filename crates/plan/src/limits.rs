@@ -119,6 +119,10 @@ pub const MASS_REMOVAL_CONFIRM_DELAY: Duration = Duration::from_secs(60);
 /// The retry delay of an Ingress reconcile that waits for a watch, a list or another reconcile to catch up.
 pub const CATCH_UP_DELAY: Duration = Duration::from_secs(1);
 
+/// The number of routes above which a Gateway's status is computed at most once a second. Applying many routes would
+/// otherwise take quadratic time.
+pub const ROUTES_WITHOUT_DELAY_MAX: usize = 20;
+
 /// How long the status of a route waits for its rules and records. It exceeds the longest batching delay, so that one
 /// write is usually enough.
 pub const STATUS_DELAY_MAX: Duration = Duration::from_secs(15);
