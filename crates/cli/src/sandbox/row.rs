@@ -1,9 +1,11 @@
 //! The sandbox's table of objects: one row per object with its Ready condition.
 //!
 //! An Ingress has no Ready condition. It counts as Ready once it has an address, and shows its latest Warning until then.
+//! An object of Gateway API counts as Ready unless one of its conditions reports a problem.
 
-use harness::world::World;
+use harness::world::{World, gateway};
 use kinds::Resource;
+use kinds::names::gateway::CONTROLLER;
 use kinds::names::ingress::FINALIZER;
 use serde_json::Value;
 
@@ -69,6 +71,23 @@ impl Row {
         row
     }
 
+    /// Builds the row of an object of Gateway API from its first problem, or else from its last condition.
+    fn gateway(kind: &'static str, object: &Value) -> Self {
+        let conditions = || gateway::conditions(object).flatten();
+        let problem = conditions().find(|condition| gateway::is_problem(condition));
+        let mut row = Self::new(kind, object);
+        if let Some(shown) = problem.or_else(|| conditions().last()) {
+            let text = |field: &str| shown[field].as_str().unwrap_or_default().to_owned();
+            let ready = if problem.is_some() && shown["status"] == "True" {
+                "False".to_owned()
+            } else {
+                text("status")
+            };
+            (row.ready, row.reason, row.message) = (ready, text("reason"), text("message"));
+        }
+        row
+    }
+
     pub(crate) fn is_ready(&self) -> bool {
         self.ready == "True" && !self.is_deleting
     }
@@ -130,13 +149,27 @@ impl Row {
     }
 }
 
-/// Returns a row for each of kflare's resources, parents first, then for each Ingress that kflare manages.
+/// Returns a row for each of kflare's resources, parents first, then for the Ingresses and Gateway API objects that it serves.
 pub(crate) fn all(world: &World) -> Vec<Row> {
     let mut rows: Vec<Row> = world.resources().iter().map(|(kind, object)| Row::new(kind, object)).collect();
     let ingresses = world.kubernetes.list(INGRESS);
     if ingresses.iter().any(is_served) {
         let events = world.kubernetes.list("Event");
         rows.extend(ingresses.iter().filter(|one| is_served(one)).map(|one| Row::ingress(one, &events)));
+    }
+    let classes = world.kubernetes.list("GatewayClass");
+    let is_our_class = |name: &Value| {
+        classes
+            .iter()
+            .any(|class| class["metadata"]["name"] == *name && class["spec"]["controllerName"] == CONTROLLER)
+    };
+    for kind in gateway::KINDS {
+        let ours = world.kubernetes.list(kind).into_iter().filter(|one| match kind {
+            "GatewayClass" => is_our_class(&one["metadata"]["name"]),
+            "Gateway" => is_our_class(&one["spec"]["gatewayClassName"]),
+            _ => gateway::conditions(one).next().is_some(),
+        });
+        rows.extend(ours.map(|one| Row::gateway(kind, &one)));
     }
     rows
 }
@@ -233,6 +266,19 @@ mod tests {
         let row = Row::ingress(&shop, &events);
         assert!(row.is_ready(), "{row:?}");
         assert_eq!(row.message, "shop.example.com, www.example.com at 1.cfargotunnel.com");
+    }
+
+    #[test]
+    fn a_route_with_a_dropped_rule_is_not_ready() {
+        let condition = |name| json!({ "type": name, "status": "True", "reason": name });
+        let ready = |names: [&'static str; 2]| {
+            let parent = json!({ "controllerName": CONTROLLER, "conditions": names.map(condition) });
+            Row::gateway("HTTPRoute", &json!({ "status": { "parents": [parent] } })).ready
+        };
+        assert_eq!(
+            [["Accepted", "ResolvedRefs"], ["PartiallyInvalid", "Accepted"]].map(ready),
+            ["True", "False"]
+        );
     }
 
     #[test]

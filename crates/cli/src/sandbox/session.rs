@@ -4,7 +4,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
-use harness::world::{DefaultTunnelFlags, Options, SECRET_NAMESPACE, World};
+use harness::world::{DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World};
 use kinds::names::ingress::COMMENT_TEMPLATE;
 use sandbox::serve::{self, Served};
 use tokio::time::{Instant, MissedTickBehavior};
@@ -49,7 +49,7 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
     let mut signals = ShutdownSignals::listen().context("cannot listen for signals")?;
     let mut manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
     if manifests.is_empty() {
-        manifests = manifest::samples()?;
+        manifests = setup::samples(!arguments.no_operator)?;
     }
     let options = options(arguments.seed);
     let mut world = {
@@ -84,6 +84,7 @@ fn options(seed: u64) -> Options {
         owners: true,
         ingress: Some(COMMENT_TEMPLATE.to_owned()),
         flags: DefaultTunnelFlags::None,
+        gateway: GatewayApi::Later,
         connector: true,
         ..Options::default()
     }
@@ -348,7 +349,7 @@ spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
     fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
         simulate(async {
             let mut world = World::new(options(1)).unwrap();
-            let manifests = manifest::samples().unwrap();
+            let manifests = setup::samples(true).unwrap();
             registration::register(&world.cloudflare, &manifests, Plan::Free);
             apply(&world, &manifests, &Progress::default()).unwrap();
             world.start();
@@ -357,7 +358,7 @@ spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
                 tokio::time::sleep(POLL_INTERVAL).await;
                 watch.poll(&world);
             }
-            let kinds = kinds::KINDS.iter().map(|kind| kind.name);
+            let kinds = kinds::KINDS.iter().map(|kind| kind.name).chain(harness::world::gateway::KINDS);
             let absent: Vec<_> =
                 kinds.filter(|kind| watch.rows.iter().all(|row| row.kind != *kind)).collect();
             assert_eq!(absent, ["CustomErrorRule", "LogFieldsRule"], "only these need a paid plan");

@@ -1,7 +1,7 @@
 //! Applies the user's manifests to a new sandbox.
 
 use anyhow::anyhow;
-use harness::world::World;
+use harness::world::{World, gateway};
 use sandbox::cloudflare::Plan;
 use sandbox::kubernetes::ApiServer;
 use serde_json::json;
@@ -13,6 +13,19 @@ use crate::output::progress::Progress;
 
 /// The most validation errors to print. More would scroll the first one off the screen.
 const ERRORS_SHOWN: usize = 10;
+
+/// It has its own directory, so that the other samples can be applied to a cluster without Gateway API.
+const GATEWAY_SAMPLE: &str = include_str!("../../../../deploy/samples/gateway/gateway.yaml");
+
+/// Returns the samples. The stand-in CRDs are applied like a manifest, so that kubectl can replace them without a conflict.
+pub(super) fn samples(has_gateway_api: bool) -> anyhow::Result<Vec<Manifest>> {
+    let mut manifests = manifest::samples()?;
+    if has_gateway_api {
+        manifests.extend(manifest::parse("gateway-crds.yaml", gateway::CRDS_YAML)?);
+        manifests.extend(manifest::parse("gateway.yaml", GATEWAY_SAMPLE)?);
+    }
+    Ok(manifests)
+}
 
 /// Registers the manifests' accounts in the simulated Cloudflare and applies the manifests. Returns notes about them.
 pub(super) fn load(

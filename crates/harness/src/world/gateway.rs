@@ -3,14 +3,17 @@
 use std::sync::LazyLock;
 
 use kinds::names::gateway::CONTROLLER;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// The kinds that have a status, parents before children.
 pub const KINDS: [&str; 3] = ["GatewayClass", "Gateway", "HTTPRoute"];
 
 /// The CRDs of those kinds and of ReferenceGrant.
+pub const CRDS_YAML: &str = include_str!("gateway-crds.yaml");
+
+/// The same, parsed.
 pub static CRDS: LazyLock<Vec<Value>> =
-    LazyLock::new(|| serde_saphyr::from_multiple(include_str!("gateway-crds.yaml")).unwrap_or_default());
+    LazyLock::new(|| serde_saphyr::from_multiple(CRDS_YAML).unwrap_or_default());
 
 /// Whether an environment that serves Ingresses also serves Gateway API.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -35,4 +38,20 @@ pub fn conditions(object: &Value) -> impl Iterator<Item = &Vec<Value>> {
 #[must_use]
 pub fn is_problem(condition: &Value) -> bool {
     (condition["status"] == "True") == (condition["type"] == "PartiallyInvalid")
+}
+
+/// The name of a controller that is not kflare.
+pub(crate) const OTHER_CONTROLLER: &str = "example.net/other";
+
+/// A manifest of one of the four kinds. The API server ignores the namespace of a GatewayClass.
+pub(crate) fn manifest(kind: &str, namespace: &str, name: &str, spec: &Value) -> Value {
+    let metadata = json!({ "namespace": namespace, "name": name });
+    json!({ "apiVersion": "gateway.networking.k8s.io/v1", "kind": kind, "metadata": metadata, "spec": spec })
+}
+
+/// The status that [`OTHER_CONTROLLER`] gives to a route.
+pub(crate) fn verdict(parent: &Value, is_accepted: bool, message: &str) -> Value {
+    let status = if is_accepted { "True" } else { "False" };
+    let conditions = json!([{ "type": "Accepted", "status": status, "message": message }]);
+    json!({ "parents": [{ "parentRef": parent, "controllerName": OTHER_CONTROLLER, "conditions": conditions }] })
 }
