@@ -57,21 +57,24 @@ fn class() -> Value {
     })
 }
 
-fn service() -> Value {
+pub(super) fn service() -> Value {
     json!({
         "apiVersion": "v1", "kind": "Service", "metadata": { "name": "web", "namespace": "default" },
         "spec": { "clusterIP": "10.0.0.10", "ports": [{ "name": "a", "port": 80 }, { "name": "b", "port": 81 }] },
     })
 }
 
+pub(super) fn host(number: usize) -> String {
+    format!("h{number}.zone{}.example", u64::try_from(number).unwrap_or_default() % ZONES)
+}
+
 fn ingress(number: usize, path: &str) -> Value {
     let backend = json!({ "service": { "name": "web", "port": { "number": 80 } } });
-    let zone = u64::try_from(number).unwrap_or_default() % ZONES;
     json!({
         "apiVersion": "networking.k8s.io/v1", "kind": "Ingress",
         "metadata": { "name": format!("i{number}"), "namespace": "default" },
         "spec": { "ingressClassName": "tunnel", "rules": [{
-            "host": format!("h{number}.zone{zone}.example"),
+            "host": host(number),
             "http": { "paths": [{ "path": path, "pathType": "Prefix", "backend": backend }] },
         }] },
     })

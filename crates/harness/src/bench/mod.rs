@@ -10,6 +10,7 @@ mod ingresses;
 mod latency;
 mod objects;
 mod process;
+mod routes;
 mod rows;
 mod rules;
 mod scale;
@@ -111,6 +112,10 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
         tell("counting the calls of the rules in one phase".to_owned());
         table.rows.extend(rules::measure()?);
     }
+    if is_sandbox && order.wants(&["route-new", "route-status"]) {
+        tell("counting the calls of single changes among HTTPRoutes".to_owned());
+        table.rows.extend(crate::scenario::simulate(routes::changes()).map_err(BenchError::Runtime)??);
+    }
     runtime.block_on(measured(table, order, tell))
 }
 
@@ -152,6 +157,10 @@ async fn measured(
     if is_sandbox && order.wants(&["config-maps"]) {
         tell("measuring memory with unrelated ConfigMaps".to_owned());
         table.rows.push(config_maps::measure().await?);
+    }
+    if is_sandbox && order.wants(&["routes"]) {
+        tell("comparing HTTPRoutes with Ingresses".to_owned());
+        table.rows.push(routes::against_ingresses().await?);
     }
     if is_sandbox && order.wants(&["zone-file"]) {
         tell("converting a large zone file".to_owned());

@@ -37,6 +37,8 @@ pub(super) enum Done {
     Ready(&'static str),
     /// So many Ingresses have an address.
     Ingresses(usize),
+    /// So many HTTPRoutes are synced.
+    Routes(usize),
     /// Whatever it has to do.
     Nothing,
 }
@@ -55,7 +57,7 @@ impl Running {
     async fn with(place: &Environment, drift: Option<Duration>, ingress: bool) -> Result<Self, BenchError> {
         let since = Instant::now();
         let orders = ProcessOptions {
-            gateway: false,
+            gateway: ingress,
             kubeconfig: place.kubeconfig(),
             cloudflare: place.cloudflare_url(),
             factor: 1.0,
@@ -165,6 +167,11 @@ impl Done {
                 let objects = place.list("Ingress").await?;
                 let with = objects.iter().filter(|object| has_address(object)).count();
                 return Ok((with != wanted).then(|| format!("of {wanted} Ingresses {with} have an address")));
+            }
+            Self::Routes(wanted) => {
+                let synced =
+                    place.list("HTTPRoute").await?.into_iter().filter(super::routes::is_synced).count();
+                return Ok((synced != wanted).then(|| format!("of {wanted} HTTPRoutes {synced} are synced")));
             }
             Self::Nothing => return Ok(None),
         };
