@@ -39,7 +39,7 @@ pub(crate) fn run(root: &Path, build: Build, options: &Options) -> anyhow::Resul
         anyhow::Ok(running)
     })?;
     let mut words = Vec::new();
-    for roles in ["deploy/rbac/manager.yaml", "deploy/ingress/rbac.yaml"] {
+    for roles in ["deploy/rbac/manager.yaml", "deploy/ingress/rbac.yaml", "deploy/gateway/rbac.yaml"] {
         words.extend(["--roles".to_owned(), roles.to_owned()]);
     }
     for server in &running {

@@ -84,7 +84,13 @@ impl Cluster {
             .filter(|object| object["kind"] == "ServiceAccount")
             .filter_map(|account| account["metadata"]["name"].as_str().map(str::to_owned))
             .collect();
-        for role in roles {
+        for mut role in roles {
+            // As deploy/gateway asks of those who use deploy/ingress.
+            if role["metadata"]["name"] == "kflare-gateway"
+                && let Some(Value::Array(subjects)) = role.get_mut("subjects")
+            {
+                subjects.push(serde_json::json!({ "kind": "ServiceAccount", "name": ALONE, "namespace": SECRET_NAMESPACE }));
+            }
             self.put(role).await.map_err(anyhow::Error::msg).context("a role is refused")?;
         }
         for kind in kinds::KINDS {
