@@ -6,15 +6,23 @@ use std::collections::BTreeMap;
 use sandbox::cloudflare::CloudObject;
 use serde_json::{Value, json};
 
-use crate::world::World;
+use crate::world::{World, gateway};
 
 /// Lines shown of a difference.
 const SHOWN_MAX: usize = 12;
 
-/// Fields of Cloudflare's objects that differ from run to run, apart from the times, whose names end in `_on` or `_at`.
+/// Fields that differ from run to run, apart from the times, whose names end in `_on` or `_at`.
 /// A repeated write changes a `version` or `deployment_id`, and is harmless.
-const VOLATILE: [&str; 7] =
-    ["id", "name_servers", "creation_date", "last_updated", "version", "deployment_id", "connections"];
+const VOLATILE: [&str; 8] = [
+    "id",
+    "name_servers",
+    "creation_date",
+    "last_updated",
+    "version",
+    "deployment_id",
+    "connections",
+    "lastTransitionTime",
+];
 
 /// A field that is compared as it is. The IDs in it are those of Cloudflare's managed rules, which no run changes.
 const VERBATIM: &str = "action_parameters";
@@ -53,6 +61,10 @@ impl EndState {
                 resource(&ingress),
                 ingress["status"]["loadBalancer"].is_object()
             ));
+        }
+        for object in gateway::KINDS.iter().flat_map(|kind| world.kubernetes.list(kind)) {
+            let status = steady(&object["status"], &BTreeMap::new());
+            add(format!("{} {} status={status}", object["kind"], resource(&object)));
         }
         let objects = world.cloudflare.objects();
         // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.

@@ -183,11 +183,16 @@ fn mend(world: &World) {
     let held = [names::PAUSED, names::DELETION_POLICY, ingress::PROXY_SSL_VERIFY, ingress::CONNECT_TIMEOUT];
     let held = held.into_iter().chain([ingress::HTTP2_ORIGIN]).map(|key| (key.to_owned(), Value::Null));
     let whole = json!({ "metadata": { "annotations": held.collect::<serde_json::Map<_, _>>() } });
-    for one in world.kubernetes.list("Ingress") {
+    for one in routing(world) {
         let (namespace, name) = key(&one);
         // One that went with an earlier patch needs none.
-        let _ = world.kubernetes.patch("Ingress", Some(&namespace), &name, whole.clone());
+        let _ = world.kubernetes.patch(text(&one, "/kind"), Some(&namespace), &name, whole.clone());
     }
+}
+
+/// The objects of other kinds on which kflare may put a finalizer.
+fn routing(world: &World) -> Vec<Value> {
+    ["Ingress", "Gateway", "HTTPRoute"].map(|kind| world.kubernetes.list(kind)).concat()
 }
 
 fn patch_all(world: &World, patch: impl Fn(&Value) -> Option<Value>) {
@@ -209,9 +214,9 @@ async fn end_phase(world: &mut World, drawn: &GeneratedWorld, limits: &mut Known
         // Objects that went with an earlier deletion are no failure.
         let _ = world.kubernetes.delete(kind, Some(&namespace), &name);
     }
-    for one in world.kubernetes.list("Ingress") {
+    for one in routing(world) {
         let (namespace, name) = key(&one);
-        let _ = world.kubernetes.delete("Ingress", Some(&namespace), &name);
+        let _ = world.kubernetes.delete(text(&one, "/kind"), Some(&namespace), &name);
     }
     calm(world).await;
     // An invalid deletion policy blocks the deletion of the resource and of those it depends on. So does a 403, because
@@ -236,8 +241,7 @@ async fn end_phase(world: &mut World, drawn: &GeneratedWorld, limits: &mut Known
     problems.extend(hanging(world, |_| false));
     problems.extend(protected_secrets(world));
     problems.extend(checker::unserved(world, limits));
-    let ingresses = world.kubernetes.list("Ingress");
-    problems.extend(ingresses.iter().map(|one| format!("Ingress {} hangs", key(one).1)));
+    problems.extend(routing(world).iter().map(|one| format!("{} {} hangs", text(one, "/kind"), key(one).1)));
     problems.extend(checker::orphans(world, drawn, limits));
     problems
 }

@@ -1,11 +1,13 @@
-//! Determines when an Ingress may change a Cloudflare object that kflare did not create: a DNS record for one of its
+//! Determines when an Ingress or a route may change a Cloudflare object that kflare did not create: a DNS record for one of its
 //! hosts, or a tunnel that has no rules yet. The answer is derived from the manifests, independently of the planner.
 
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::{annotation, text};
+use super::super::object::{annotation, items, text};
+use super::gateway_model::refers_to;
+use super::ingress_model::adopts;
 use super::paused;
 use crate::simulation::history::{History, before};
 
@@ -13,13 +15,30 @@ use crate::simulation::history::{History, before};
 pub(super) fn asked_for(facts: &History, change: &Change, seconds: i64) -> bool {
     match (change.object, &change.before) {
         (ObjectKind::DnsRecord, Some(_)) if deletes_adopted_cname(facts, change, seconds) => true,
-        (ObjectKind::DnsRecord, Some(record)) => facts.others_of("Ingress").any(|life| {
-            life.between(before(change.at, seconds), change.at).any(|version| {
-                let host = text(record, "/name");
-                let asks = annotation(&version.object, names::ADOPTION_POLICY) == "adopt";
-                (asks || is_put_back(facts, change, host)) && names_host(&version.object, host)
-            })
-        }),
+        (ObjectKind::DnsRecord, Some(record)) => {
+            let host = text(record, "/name");
+            let recent = |kind| {
+                let versions = facts
+                    .others_of(kind)
+                    .flat_map(|life| life.between(before(change.at, seconds), change.at));
+                versions.map(|version| &*version.object)
+            };
+            let asks = |one: &Value| {
+                adopts(one)
+                    || annotation(one, names::gateway::ADOPT_HOSTS)
+                        .split(',')
+                        .any(|listed| listed.trim() == host)
+                    || is_put_back(facts, change, host)
+            };
+            let through_gateway = |route| {
+                let mut pairs = recent("Gateway")
+                    .filter(|gateway| refers_to(route, gateway))
+                    .map(|gateway| [route, gateway]);
+                pairs.any(|pair| pair.iter().any(|one| names_host(one, host)) && pair.into_iter().any(asks))
+            };
+            recent("Ingress").any(|one| names_host(one, host) && asks(one))
+                || recent("HTTPRoute").any(through_gateway)
+        }
         (ObjectKind::TunnelConfiguration, found) => {
             is_empty(found.as_ref()) || was_taken(facts, change) || was_recorded_while_empty(facts, change)
         }
@@ -77,9 +96,10 @@ fn was_recorded_while_empty(facts: &History, change: &Change) -> bool {
     of_tunnel().map(|other| other.at).filter(|at| (read..=taken).contains(at)).chain([read]).any(was_empty)
 }
 
-fn names_host(ingress: &Value, host: &str) -> bool {
-    let rules = ingress.pointer("/spec/rules").and_then(Value::as_array).into_iter().flatten();
-    rules.filter_map(|rule| rule["host"].as_str()).any(|named| named.eq_ignore_ascii_case(host))
+fn names_host(object: &Value, host: &str) -> bool {
+    [("/spec/rules", "/host"), ("/spec/hostnames", ""), ("/spec/listeners", "/hostname")].iter().any(
+        |(list, field)| items(object, list).iter().any(|item| text(item, field).eq_ignore_ascii_case(host)),
+    )
 }
 
 #[cfg(test)]

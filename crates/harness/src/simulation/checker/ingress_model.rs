@@ -8,8 +8,9 @@ use kinds::cloudflared::Configuration;
 use kinds::names::{self, ingress as key};
 use serde_json::{Value, json};
 
-use super::super::object::{annotation, is_going, key as key_of, text};
-use crate::simulation::history::History;
+use super::super::object::{annotation, is_going, items, key as key_of, text};
+use super::gateway_model::{owners, tunnel_of};
+use crate::simulation::history::{History, Versions};
 use crate::world::World;
 
 /// The answer to a request that no backend serves.
@@ -26,12 +27,14 @@ pub(super) enum OwnerState {
     Leaving,
 }
 
-/// All Ingresses of a world.
+/// All Ingresses of a world, and the objects of Gateway API in the same form, with their hosts on one tunnel.
 pub(super) struct Traffic {
     /// Each with what becomes of it, oldest first.
     pub(super) ingresses: Vec<(Value, OwnerState)>,
     /// Hosts at which something may stay for one that is held: all that its namespace ever named.
     kept: BTreeSet<String>,
+    /// The hosts that routes have ever named, at which a rule may have been left behind.
+    former: BTreeSet<String>,
     paths: Vec<Path>,
     /// The namespaces that name each host, even without paths.
     namespaces: BTreeMap<String, BTreeSet<String>>,
@@ -47,12 +50,16 @@ struct Path {
     host: String,
     path: String,
     kind: String,
-    owner: usize,
+    /// Decides between equal paths: whether it is a dropped canary, its owner's age, and its rule's index in a route.
+    tie: (bool, usize, Option<u64>),
     leads_to: String,
 }
 
 /// Whether an Ingress is kflare's, given the class of that name.
 pub(super) fn is_controlled(ingress: &Value, class: impl Fn(&str) -> Option<Value>) -> bool {
+    if ingress["kind"] != "Ingress" {
+        return ingress["isPublished"] == true || rules(ingress).next().is_some();
+    }
     let by_class = class(text(ingress, "/spec/ingressClassName"));
     annotation(ingress, key::LEGACY_CLASS) == "cloudflare-tunnel"
         || by_class.is_some_and(|class| text(&class, "/spec/controller") == key::CONTROLLER)
@@ -61,7 +68,9 @@ pub(super) fn is_controlled(ingress: &Value, class: impl Fn(&str) -> Option<Valu
 /// Whether it carries the finalizer.
 pub(super) fn is_prepared(ingress: &Value) -> bool {
     let finalizers = ingress["metadata"]["finalizers"].as_array().into_iter().flatten();
-    finalizers.into_iter().any(|finalizer| finalizer == key::FINALIZER)
+    finalizers
+        .into_iter()
+        .any(|finalizer| finalizer == key::FINALIZER || finalizer == names::gateway::CONTROLLER)
 }
 
 /// Whether records of its hosts are kflare's business.
@@ -78,7 +87,8 @@ pub(super) fn adopts(ingress: &Value) -> bool {
 pub(super) fn hosts(ingress: &Value) -> BTreeSet<String> {
     let has_default = ingress["spec"]["defaultBackend"].is_object();
     let served = rules(ingress).filter(|rule| has_default || rule["http"].is_object());
-    served.map(|rule| text(rule, "/host").to_lowercase()).collect()
+    let of_route = items(ingress, "/spec/hostnames").iter().filter_map(Value::as_str);
+    served.map(|rule| text(rule, "/host")).chain(of_route).map(str::to_lowercase).collect()
 }
 
 fn rules(ingress: &Value) -> impl Iterator<Item = &Value> {
@@ -120,23 +130,29 @@ fn standing(ingress: &Value, controlled: bool) -> OwnerState {
 }
 
 /// Whether a wildcard answers for this other host.
-fn covers(wildcard: &str, host: &str) -> bool {
+pub(super) fn covers(wildcard: &str, host: &str) -> bool {
     wildcard.strip_prefix('*').is_some_and(|rest| host.ends_with(rest))
 }
 
 impl Traffic {
-    pub(super) fn of(world: &World, facts: &History) -> Self {
+    pub(super) fn of(world: &World, facts: &History, tunnel: &str) -> Self {
         let class = |name: &str| world.kubernetes.get("IngressClass", None, name);
-        let mut all = world.kubernetes.list("Ingress");
+        let mut all = owners(|kind| world.kubernetes.list(kind));
         all.sort_by_key(|one| (text(one, "/metadata/creationTimestamp").to_owned(), key_of(one)));
-        let judged = |one: Value| {
+        let judged = |mut one: Value| {
             let standing = standing(&one, is_controlled(&one, class));
+            if tunnel_of(text(&one, "/spec/rules/0/host")) != tunnel {
+                one["spec"].take();
+            }
             (one, standing)
         };
         let ingresses: Vec<(Value, OwnerState)> = all.into_iter().map(judged).collect();
         let kept = kept(facts, &ingresses);
+        let versions = facts.others_of("HTTPRoute").flat_map(|life| &life.versions);
+        let former = versions.flat_map(|version| hosts(&version.object)).collect();
         let (namespaces, defaults) = (BTreeMap::new(), BTreeMap::new());
-        let mut traffic = Self { ingresses, kept, paths: Vec::new(), namespaces, defaults, last: None };
+        let mut traffic =
+            Self { ingresses, kept, former, paths: Vec::new(), namespaces, defaults, last: None };
         traffic.read(world);
         traffic
     }
@@ -163,7 +179,7 @@ impl Traffic {
                         leads_to: target(world, ingress, &entry["backend"]),
                         path,
                         kind,
-                        owner,
+                        tie: (entry["yields"] == true, owner, entry["index"].as_u64()),
                     };
                     self.paths.push(path);
                 }
@@ -208,7 +224,7 @@ impl Traffic {
         {
             return BTreeSet::from(["http_status:503".to_owned()]);
         }
-        let order = |one: &Path| (usize::MAX - one.path.len(), one.path.clone(), one.rank(), one.owner);
+        let order = |one: &Path| (usize::MAX - one.path.len(), one.path.clone(), one.rank(), one.tie);
         let Some(first) = self.paths.iter().filter(fits).min_by_key(|one| order(one)) else {
             return BTreeSet::from([self.unmatched(closest)]);
         };
@@ -222,6 +238,9 @@ impl Traffic {
         let unknown = self.last.iter().map(|_| "any.example.net".to_owned());
         let mut samples: BTreeSet<_> =
             named.chain(unknown).map(|host| (host, "/elsewhere".to_owned())).collect();
+        for host in &self.former {
+            samples.extend(["/", "/a"].map(|path| (host.replace('*', "w"), path.to_owned())));
+        }
         for one in &self.paths {
             let host = match one.host.as_str() {
                 "" => "any.example.net".to_owned(),
@@ -260,7 +279,8 @@ impl Path {
             "Exact" => path == self.path,
             "Prefix" => path.strip_prefix(whole).is_some_and(|rest| rest.is_empty() || rest.starts_with('/')),
             _ => {
-                let anchored = format!("^(?:{})", self.path);
+                let end = if self.kind == "RegularExpression" { "$" } else { "" };
+                let anchored = format!("^(?:{}){end}", self.path);
                 let rule = json!({ "hostname": "h.example", "path": anchored, "service": "http://h:1" });
                 let config = json!({ "ingress": [rule, { "service": "http_status:404" }] });
                 Configuration::read(&config)
@@ -272,8 +292,11 @@ impl Path {
 
 /// What a backend stands for.
 fn target(world: &World, ingress: &Value, backend: &Value) -> String {
-    let (namespace, _) = key_of(ingress);
-    let unavailable = || "http_status:503".to_owned();
+    if let Some(url) = backend["url"].as_str() {
+        return url.to_owned();
+    }
+    let namespace = backend["namespace"].as_str().map_or_else(|| key_of(ingress).0, str::to_owned);
+    let unavailable = || format!("http_status:{}", if ingress["kind"] == "Ingress" { 503 } else { 500 });
     let name = text(backend, "/service/name");
     let Some(service) = world.kubernetes.get("Service", Some(&namespace), name) else { return unavailable() };
     let is_headless = text(&service, "/spec/clusterIP") == "None";
@@ -301,6 +324,11 @@ fn target(world: &World, ingress: &Value, backend: &Value) -> String {
     format!("{}://{host}:{port}", scheme(ingress))
 }
 
+/// The Ingresses and HTTPRoutes that ever existed.
+pub(super) fn declaring(facts: &History) -> impl Iterator<Item = &Versions> {
+    facts.others_of("Ingress").chain(facts.others_of("HTTPRoute"))
+}
+
 /// All hosts that the namespaces of held Ingresses ever named. Where a Service leads out of the cluster, rules of any
 /// namespace may be theirs.
 fn kept(facts: &History, ingresses: &[(Value, OwnerState)]) -> BTreeSet<String> {
@@ -309,9 +337,9 @@ fn kept(facts: &History, ingresses: &[(Value, OwnerState)]) -> BTreeSet<String> 
     let leads_out = facts.others_of("Service").any(|life| {
         life.versions.iter().any(|version| text(&version.object, "/spec/type") == "ExternalName")
     });
-    let all = facts.others_of("Ingress").flat_map(|life| &life.versions);
+    let all = declaring(facts).flat_map(|life| &life.versions);
     let of_them = all.filter(|version| namespaces.contains(&key_of(&version.object).0));
-    let all = facts.others_of("Ingress").flat_map(|life| &life.versions);
+    let all = declaring(facts).flat_map(|life| &life.versions);
     let others = all.filter(|_| leads_out && !namespaces.is_empty());
     let mut kept = BTreeSet::new();
     for version in of_them.chain(others) {

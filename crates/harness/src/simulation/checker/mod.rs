@@ -4,6 +4,7 @@
 mod account;
 mod backoff;
 mod deletions;
+mod gateway_model;
 mod idle;
 mod ingress;
 mod ingress_model;
@@ -26,6 +27,7 @@ mod tests;
 
 use serde_json::Value;
 
+pub(super) use self::gateway_model::OWN;
 pub(super) use self::idle::IdleCheck;
 pub(super) use self::known_limits::KnownLimits;
 pub(super) use self::leaks::SECRET_MARKER;

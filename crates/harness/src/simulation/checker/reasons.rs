@@ -176,7 +176,9 @@ impl Subject<'_> {
         let is_here = |ingress: &Value| {
             manages_records(ingress) && hosts(ingress).iter().any(|host| host.ends_with(zone))
         };
-        let ingresses = self.world.kubernetes.list("Ingress").into_iter().filter(is_prepared);
+        let ingresses = super::gateway_model::owners(|kind| self.world.kubernetes.list(kind))
+            .into_iter()
+            .filter(is_prepared);
         match self.kind {
             "Tunnel" => ingresses.count() > 0,
             "Zone" => ingresses.filter(is_here).count() > 0,

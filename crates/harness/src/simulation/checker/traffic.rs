@@ -1,4 +1,4 @@
-//! Checks the Ingress invariants.
+//! Checks the invariants of Ingresses and routes.
 //!
 //! After convergence, each URL routes to the right Service, each host has its DNS records, and deleted Ingresses have
 //! left nothing behind. Throughout the run, no host loses a record while its Ingress exists, and no tunnel receives a
@@ -12,37 +12,67 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
 use super::super::object::{annotation, is_going, is_ready, key as key_of, ready, text};
+use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
-    NOT_FOUND, OwnerState, Traffic, adopts, hosts, is_controlled, is_prepared, manages_records,
+    NOT_FOUND, OwnerState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, manages_records,
 };
 use super::known_limits::KnownLimits;
 use crate::simulation::history::{History, before, named_ids};
-use crate::world::{ACCOUNT, DefaultTunnelFlags, SECRET_NAMESPACE, TUNNEL, World};
+use crate::world::{ACCOUNT, DefaultTunnelFlags, GatewayApi, SECRET_NAMESPACE, TUNNEL, World};
 
 /// Everything about Ingresses that is not as it should be, once all is quiet and was looked at.
 pub(super) fn broken(world: &World, facts: &History, limits: &mut KnownLimits) -> Vec<String> {
     if world.options().ingress.is_none() {
         return Vec::new();
     }
-    let traffic = Traffic::of(world, facts);
+    let traffic = Traffic::of(world, facts, TUNNEL);
     let mut broken = unreleased(world, &traffic, limits);
+    broken.extend(of_tunnel(world, facts, &traffic, TUNNEL, limits));
+    if world.options().gateway == GatewayApi::On {
+        broken.extend(of_tunnel(world, facts, &Traffic::of(world, facts, OWN_TUNNEL), OWN_TUNNEL, limits));
+    }
+    broken
+}
+
+fn of_tunnel(
+    world: &World,
+    facts: &History,
+    traffic: &Traffic,
+    name: &str,
+    limits: &mut KnownLimits,
+) -> Vec<String> {
+    let mut broken = Vec::new();
     let tunnels = world.cloudflare.tunnels().into_iter();
-    let mut live = tunnels.filter(|tunnel| tunnel["name"] == TUNNEL && tunnel["deleted_at"].is_null());
-    if world.options().flags == DefaultTunnelFlags::None
-        && !tunnel_of_class(world).is_some_and(|one| is_ready(&one))
-    {
+    let mut live = tunnels.filter(|tunnel| tunnel["name"] == name && tunnel["deleted_at"].is_null());
+    let is_default = name == TUNNEL && world.options().flags != DefaultTunnelFlags::None;
+    let holder = if is_default {
+        world.kubernetes.get("Lease", Some(SECRET_NAMESPACE), names::LEASE)
+    } else {
+        world.kubernetes.list("Tunnel").into_iter().find(|one| one["spec"]["name"] == name)
+    };
+    let context = TrafficContext { world, facts, traffic, name, holder, tunnel: "" };
+    let is_needed = traffic
+        .served()
+        .any(|one| one["spec"].is_object() && (one["kind"] == "Ingress" || !hosts(one).is_empty()));
+    if name == OWN_TUNNEL && context.holder.is_none() {
+        let account = world.kubernetes.get("CloudflareAccount", None, ACCOUNT);
+        let is_open = account.is_some_and(|one| is_ready(&one) && one["spec"]["allowedNamespaces"].is_null());
+        broken.extend((is_needed && is_open).then(|| "the Gateway has no Tunnel".to_owned()));
+        broken.extend(context.leftovers());
+    }
+    if !is_default && !context.holder.as_ref().is_some_and(is_ready) {
         // Why there is no way to serve them the Tunnel says itself, and that is judged there.
         return broken;
     }
     let Some(tunnel) = live.next() else {
-        broken.extend(traffic.served().next().map(|_| "there is no tunnel for the Ingresses".to_owned()));
+        broken.extend(is_needed.then(|| "there is no tunnel for the Ingresses".to_owned()));
         return broken;
     };
-    let context = TrafficContext { world, facts, traffic: &traffic, tunnel: text(&tunnel, "/id") };
+    let context = TrafficContext { tunnel: text(&tunnel, "/id"), ..context };
     if context.is_taken() {
         broken.extend(context.misrouted());
         broken.extend(context.unrecorded());
-    } else if !context.is_others() && traffic.served().next().is_some() {
+    } else if !context.is_others() && is_needed {
         broken.push("the tunnel is nobody's, and not taken".to_owned());
     }
     let leftovers = context.leftovers();
@@ -66,11 +96,13 @@ fn unreleased(world: &World, traffic: &Traffic, limits: &mut KnownLimits) -> Vec
     let is_kept_out = world.options().flags == DefaultTunnelFlags::None
         && tunnel_of_class(world).is_some_and(|tunnel| ready(&tunnel).1 == "NamespaceNotAllowed");
     let mut waits = |one: &Value| match one.pointer("/status/loadBalancer/ingress/0") {
+        // Likewise, a route may have had rules in any Tunnel.
+        _ if one["kind"] != "Ingress" => !world.kubernetes.list("Tunnel").iter().all(is_ready),
         Some(_) => is_kept_out,
         None => limits.keeps_finalizer(world, one),
     };
     let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
-    bound.map(|(one, _)| format!("Ingress {} is not let go", key_of(one).1)).collect()
+    bound.map(|(one, _)| format!("{} {} is not let go", text(one, "/kind"), key_of(one).1)).collect()
 }
 
 /// The Tunnel that the class names, in worlds whose flags name none.
@@ -83,18 +115,18 @@ struct TrafficContext<'s> {
     world: &'s World,
     facts: &'s History,
     traffic: &'s Traffic,
+    /// The tunnel's name.
+    name: &'s str,
+    /// The Tunnel or Lease that records whether kflare has taken it.
+    holder: Option<Value>,
+    /// Its ID.
     tunnel: &'s str,
 }
 
 impl TrafficContext<'_> {
     fn is_taken(&self) -> bool {
-        let record = match self.world.options().flags {
-            DefaultTunnelFlags::None => tunnel_of_class(self.world),
-            DefaultTunnelFlags::Token | DefaultTunnelFlags::Account => {
-                self.world.kubernetes.get("Lease", Some(SECRET_NAMESPACE), names::LEASE)
-            }
-        };
-        record.is_some_and(|one| annotation(&one, names::TUNNEL_TAKEN) == self.tunnel) && !self.is_held()
+        self.holder.as_ref().is_some_and(|one| annotation(one, names::TUNNEL_TAKEN) == self.tunnel)
+            && !self.is_held()
     }
 
     /// A TunnelConfiguration has the tunnel.
@@ -170,7 +202,7 @@ impl TrafficContext<'_> {
         if here.len() != 1 || !here.iter().all(is_right) {
             broken.push(format!("host {host} has {here:?}, not one CNAME to {target}"));
         }
-        if marks.len() != 1 || !marks.iter().all(|mark| is_own_mark(mark)) {
+        if marks.len() != 1 || !marks.iter().all(|mark| is_own_mark(mark, self.name)) {
             broken.push(format!("host {host} has {} marks: {marks:?}", marks.len()));
         }
         broken
@@ -180,7 +212,7 @@ impl TrafficContext<'_> {
     fn is_barred(&self, host: &str, records: &[Value]) -> bool {
         let here: Vec<&Value> = records.iter().filter(|record| record["name"] == host).collect();
         let is_marked = records.iter().any(|record| {
-            record["name"] == format!("{}{host}", key::MARK_PREFIX).as_str() && is_own_mark(record)
+            record["name"] == format!("{}{host}", key::MARK_PREFIX).as_str() && is_own_mark(record, self.name)
         });
         let may_adopt = self.traffic.served().any(|one| adopts(one) && hosts(one).contains(host));
         here.iter().any(|record| match text(record, "/type") {
@@ -238,7 +270,8 @@ impl TrafficContext<'_> {
             _ => (false, name),
         };
         let wants = |one: &Value| manages_records(one) && hosts(one).contains(host);
-        self.traffic.may_be_kept(host)
+        tunnel_of(host) != self.name
+            || self.traffic.may_be_kept(host)
             || self.traffic.served().any(wants) && (!is_mark || !self.is_given_away(host))
             || !is_mark && (self.is_claimed(record) || self.may_stay(host))
     }
@@ -252,7 +285,7 @@ impl TrafficContext<'_> {
 
     /// It was to stay, or somebody took away what proves that it is ours.
     fn may_stay(&self, host: &str) -> bool {
-        let retained = self.facts.others_of("Ingress").any(|life| {
+        let retained = declaring(self.facts).any(|life| {
             let all = life.versions.iter().map(|version| &version.object);
             all.into_iter()
                 .any(|one| annotation(one, names::DELETION_POLICY) == "retain" && hosts(one).contains(host))
@@ -268,8 +301,8 @@ impl TrafficContext<'_> {
 }
 
 /// Whether a record is the mark of this tunnel, as the controller before wrote it, byte for byte.
-fn is_own_mark(record: &Value) -> bool {
-    let wanted = format!("{{\"controller\":\"{}\",\"tunnel\":\"{TUNNEL}\"}}", key::CONTROLLER);
+fn is_own_mark(record: &Value, tunnel: &str) -> bool {
+    let wanted = format!("{{\"controller\":\"{}\",\"tunnel\":\"{tunnel}\"}}", key::CONTROLLER);
     let content = text(record, "/content");
     let content = content.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(content);
     record["type"] == "TXT" && content.replace("\\\"", "\"") == wanted
@@ -310,7 +343,7 @@ pub(super) fn vanished(facts: &History, slack: i64) -> Vec<String> {
         let host = change.before.as_ref().map(|record| text(record, "/name")).unwrap_or_default();
         if facts.claims(&change.id).is_empty() && stood(facts, host, change, slack) {
             broken.push(format!(
-                "the record of host {host} vanished at {} although its Ingress stands",
+                "the record of host {host} vanished at {} although its owner stands",
                 change.at
             ));
         }
@@ -320,15 +353,16 @@ pub(super) fn vanished(facts: &History, slack: i64) -> Vec<String> {
 
 fn stood(facts: &History, host: &str, change: &Change, slack: i64) -> bool {
     let since = before(change.at, slack);
-    let moments = facts.moments(since, change.at);
-    facts.others_of("Ingress").any(|life| {
-        moments.iter().all(|at| {
-            let class = |name: &str| facts.named("IngressClass", "", name, *at).cloned();
-            life.at(*at).is_some_and(|one| {
-                let is_in_order = is_prepared(one) && !is_going(one) && manages_records(one);
-                is_in_order && hosts(one).contains(host) && is_controlled(one, class)
-            })
-        })
+    let serving = |at| -> BTreeSet<_> {
+        let class = |name: &str| facts.named("IngressClass", "", name, at).cloned();
+        let all = owners(|kind| facts.others_of(kind).filter_map(|life| life.at(at).cloned()).collect());
+        let in_order = all.iter().filter(|one| is_prepared(one) && !is_going(one) && manages_records(one));
+        in_order.filter(|one| hosts(one).contains(host) && is_controlled(one, class)).map(key_of).collect()
+    };
+    let mut always = serving(change.at);
+    facts.moments(since, change.at).into_iter().all(|at| {
+        always = &always & &serving(at);
+        !always.is_empty()
     })
 }
 

@@ -4,6 +4,7 @@
 mod dashboard;
 mod edits;
 mod faults;
+mod gateway;
 mod ingress;
 mod objects;
 mod products;
@@ -65,7 +66,7 @@ pub fn draw(seed: u64) -> GeneratedWorld {
     let domains = drawing.zones.iter().map(|zone| zone.domain).collect();
     let drawn = GeneratedWorld { seed, world, is_repaired: drawing.random.chance(60), lines: drawing.lines };
     let drawn = products::add(ingress::add(drawn, domains), &drawing.accounts, &drawing.zones);
-    rules::add(drawn, &drawing.zones)
+    gateway::add(rules::add(drawn, &drawing.zones), &drawing.zones)
 }
 
 /// What can happen in a world, in groups that it has or has not.

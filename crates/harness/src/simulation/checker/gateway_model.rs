@@ -1,0 +1,151 @@
+//! A reference model of Gateway API, written from the manual. It rewrites each HTTPRoute and published Gateway in the form of
+//! an Ingress, so that `ingress_model` and `traffic` judge them all.
+//!
+//! It covers what the generator draws: one listener per Gateway, one match per rule, and routes that name their hosts.
+
+use kinds::names::gateway::{CONTROLLER, PUBLISH_THROUGH};
+use serde_json::{Value, json};
+
+use super::super::object::{annotation, is_going, items, text};
+use super::ingress_model::covers;
+use crate::world::TUNNEL;
+use crate::world::gateway::OTHER_CONTROLLER;
+
+/// The name of the Gateway that has its own Tunnel. It is also a label of all its hosts, and of no others.
+pub(in crate::simulation) const OWN: &str = "own";
+/// The name of that tunnel in Cloudflare.
+pub(super) const OWN_TUNNEL: &str = "default.own";
+
+/// The name of the tunnel that may serve a host.
+pub(super) fn tunnel_of(host: &str) -> &'static str {
+    if host.split('.').any(|label| label == OWN) { OWN_TUNNEL } else { TUNNEL }
+}
+
+/// Returns the Ingresses, and the routes and annotated Gateways in the same form. Those that kflare does not serve have no rules.
+pub(super) fn owners(list: impl Fn(&str) -> Vec<Value>) -> Vec<Value> {
+    let [mut owners, classes, gateways, routes, grants] =
+        ["Ingress", "GatewayClass", "Gateway", "HTTPRoute", "ReferenceGrant"].map(list);
+    let is_of = |name: &str, controller: &str| {
+        classes
+            .iter()
+            .any(|class| class["metadata"]["name"] == name && class["spec"]["controllerName"] == controller)
+    };
+    let (native, others): (Vec<_>, Vec<_>) =
+        gateways.iter().partition(|gateway| is_of(text(gateway, "/spec/gatewayClassName"), CONTROLLER));
+    for route in &routes {
+        let rules = items(route, "/spec/rules").iter().enumerate();
+        let paths: Value = rules.map(|(index, rule)| path(route, index, rule, &grants)).collect();
+        owners.push(owner(route, native.iter().flat_map(|gateway| attached(route, gateway)), &paths));
+    }
+    for gateway in others {
+        let is_published = is_of(annotation(gateway, PUBLISH_THROUGH), CONTROLLER)
+            && is_of(text(gateway, "/spec/gatewayClassName"), OTHER_CONTROLLER);
+        let accepts = |parent: &Value| {
+            parent["controllerName"] == OTHER_CONTROLLER && parent["conditions"][0]["status"] == "True"
+        };
+        let address = text(gateway, "/status/addresses/0/value");
+        let accepted = routes.iter().filter(|route| items(route, "/status/parents").iter().any(accepts));
+        let hosts = accepted
+            .filter(|route| is_published && !address.is_empty() && !is_going(route))
+            .flat_map(|route| attached(route, gateway));
+        let backend = json!({ "url": format!("http://{address}:80") });
+        let mut owner =
+            owner(gateway, hosts, &json!([{ "path": "/", "pathType": "Prefix", "backend": backend }]));
+        owner["isPublished"] = is_published.into();
+        owners.push(owner);
+    }
+    owners
+}
+
+fn owner<'h>(object: &Value, hosts: impl Iterator<Item = &'h str>, paths: &Value) -> Value {
+    let rules: Value = hosts.map(|host| json!({ "host": host, "http": { "paths": paths } })).collect();
+    json!({ "kind": object["kind"], "metadata": object["metadata"], "spec": { "rules": rules } })
+}
+
+/// Whether a route names a Gateway as its parent.
+pub(super) fn refers_to(route: &Value, gateway: &Value) -> bool {
+    items(route, "/spec/parentRefs").iter().any(|parent| {
+        let namespace = parent.get("namespace").unwrap_or(&route["metadata"]["namespace"]);
+        parent["name"] == gateway["metadata"]["name"] && *namespace == gateway["metadata"]["namespace"]
+    })
+}
+
+/// The hosts that a route has on a Gateway.
+fn attached<'r>(route: &'r Value, gateway: &'r Value) -> impl Iterator<Item = &'r str> {
+    let listener = &gateway["spec"]["listeners"][0];
+    let is_allowed = text(listener, "/allowedRoutes/namespaces/from") == "All"
+        || route["metadata"]["namespace"] == gateway["metadata"]["namespace"];
+    let attaches = is_allowed && refers_to(route, gateway) && !is_going(gateway);
+    let hosts = items(route, "/spec/hostnames").iter().filter_map(Value::as_str);
+    hosts.filter(move |host| attaches && listener["hostname"].as_str().is_none_or(|name| covers(name, host)))
+}
+
+/// A rule as a path of an Ingress. A backend without a Service answers 500.
+fn path(route: &Value, index: usize, rule: &Value, grants: &[Value]) -> Value {
+    let (matched, backend, home) =
+        (&rule["matches"][0], &rule["backendRefs"][0], &route["metadata"]["namespace"]);
+    let namespace = backend.get("namespace").unwrap_or(home);
+    let permits = |grant: &Value| {
+        grant["metadata"]["namespace"] == *namespace
+            && grant["spec"]["from"][0]["namespace"] == *home
+            && grant["spec"]["to"][0].get("name").is_none_or(|name| *name == backend["name"])
+    };
+    let is_canary = matched["headers"].is_array();
+    let is_dropped = is_canary || rule["filters"].is_array() || rule["backendRefs"][1]["weight"] == 1;
+    let service = (!is_dropped && (namespace == home || grants.iter().any(permits)))
+        .then(|| json!({ "name": backend["name"], "port": { "number": backend["port"] } }));
+    json!({
+        "path": matched["path"]["value"],
+        "pathType": text(matched, "/path/type").trim_start_matches("Path"),
+        "backend": { "namespace": namespace, "service": service },
+        "index": index,
+        "yields": is_canary,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use super::super::{KnownLimits, unserved};
+    use super::*;
+    use crate::scenario::{Mode, Runner, Script, simulate};
+
+    /// The operator is stopped before each change, so Cloudflare is left as a faulty one would leave it.
+    #[test]
+    fn a_change_that_does_not_reach_cloudflare_is_found() {
+        let setup = r#"world gateway=on
+            cf create zone example.com
+            apply gateway.yaml
+            patch gatewayclass/cloudflare-tunnel {"spec": {"parametersRef": null}}
+            settle
+            crash"#;
+        let filtered = json!([{
+            "matches": [{ "path": { "type": "PathPrefix", "value": "/" } }],
+            "filters": [{ "type": "ExtensionRef" }],
+            "backendRefs": [{ "name": "wiki", "port": 80 }],
+        }]);
+        let mut plain = filtered.clone();
+        plain[0]["filters"].take();
+        let script = Script::parse("test", Path::new("../../deploy/samples/gateway"), setup).unwrap();
+        simulate(async {
+            let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+            runner.run().await.unwrap();
+            let after = |spec: Value| {
+                runner.world.kubernetes.patch("HTTPRoute", None, "wiki", json!({ "spec": spec })).unwrap();
+                unserved(&runner.world, &mut KnownLimits::default()).concat()
+            };
+            assert_eq!(after(json!({ "rules": plain })), "");
+            assert!(after(json!({ "rules": filtered })).contains("not to {\"http_status:500"));
+            let detached = after(json!({ "parentRefs": [] }));
+            for part in [
+                "HTTPRoute wiki is not let go",
+                "CNAME wiki.example.com stands for nobody",
+                "not to {\"http_status:404",
+            ] {
+                assert!(detached.contains(part), "{detached}");
+            }
+        })
+        .unwrap();
+    }
+}
