@@ -116,6 +116,8 @@ func (c *cluster) apiServerFlags() []string {
 	return []string{
 		"--etcd-servers=" + f.etcd,
 		"--bind-address=127.0.0.1",
+		// Unused, but it must not be loopback, and a network namespace without a default route offers no other.
+		"--advertise-address=192.0.2.1",
 		"--secure-port=" + f.port,
 		"--cert-dir=" + f.certificates,
 		// The address of a test's server is loopback, which no Endpoints may hold.
