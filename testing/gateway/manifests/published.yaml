@@ -7,7 +7,10 @@ apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata:
   name: public
-  annotations: {kflare.dev/publish-through: kflare}
+  annotations:
+    kflare.dev/publish-through: kflare
+    # So that a wrong server name fails once there is an HTTPS listener.
+    cloudflare-tunnel-ingress-controller.strrl.dev/proxy-ssl-verify: "on"
 spec:
   gatewayClassName: traefik
   listeners: [{name: web, protocol: HTTP, port: 8000, hostname: "*.example.com"}]
