@@ -204,8 +204,7 @@ struct LiveRecords<'a> {
 
 impl<'a> LiveRecords<'a> {
     fn new(scope: &ZoneScope<'_>, live: &'a [LiveRecord]) -> Self {
-        let mut standing =
-            Self::default();
+        let mut standing = Self::default();
         let mut in_order: Vec<&LiveRecord> = live.iter().collect();
         in_order.sort_by(|one, other| one.id.cmp(&other.id));
         for record in in_order {
@@ -217,7 +216,9 @@ impl<'a> LiveRecords<'a> {
                     }
                     standing.addresses.entry(&record.name).or_default().push(record);
                 }
-                "TXT" if record.content.contains("heritage=external-dns") => standing.of_external_dns.push(&record.name),
+                "TXT" if record.content.contains("heritage=external-dns") => {
+                    standing.of_external_dns.push(&record.name)
+                }
                 "TXT" if !record.is_claimed => {
                     let Some((host, txt)) =
                         owner_record::read(&record.name, &record.content, &scope.zone.name)
@@ -316,7 +317,9 @@ impl<'a> HostPlanner<'a> {
         let is_foreign_tunnel = cname.tunnel().is_some() && aim.is_none();
         let proof = match (self.ownership(cname), &aim) {
             (Some(ownership), _) if !is_foreign_tunnel => Some(Proof::Owned(ownership)),
-            (None, Some(CnameTarget::Ours(_))) if !self.may_be_of_external_dns() => Some(Proof::PointsAtManagedTunnel),
+            (None, Some(CnameTarget::Ours(_))) if !self.may_be_of_external_dns() => {
+                Some(Proof::PointsAtManagedTunnel)
+            }
             _ => None,
         };
         proof.or_else(|| adopter.cloned().map(Proof::Adoption)).ok_or_else(|| {

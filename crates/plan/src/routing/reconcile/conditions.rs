@@ -14,7 +14,9 @@ use serde_json::Value;
 
 use super::status::{Status, back_off, owner_of, source_of};
 use super::{Answers, ClusterQuery, Flow, ReconcileError, Unit, UnitContext, end, send};
-use crate::limits::{CATCH_UP_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, ROUTES_WITHOUT_DELAY_MAX, STATUS_DELAY_MAX};
+use crate::limits::{
+    CATCH_UP_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, ROUTES_WITHOUT_DELAY_MAX, STATUS_DELAY_MAX,
+};
 use crate::routing::dns::record::tunnel_target;
 use crate::routing::exposure::OwnerState;
 use crate::routing::index::Index;
@@ -100,7 +102,7 @@ impl Conditions {
         if let Some((at, since)) = index.reported.get(&key).and_then(|reported| reported.assessed)
             && since == index.since(&key)
             && cx.now < at + CATCH_UP_DELAY
- && index.children(object.key()).count() > ROUTES_WITHOUT_DELAY_MAX
+            && index.children(object.key()).count() > ROUTES_WITHOUT_DELAY_MAX
         {
             return end(NextCheck::After(at + CATCH_UP_DELAY - cx.now, Class::Retry));
         }
