@@ -43,6 +43,19 @@ later_kinds_block_nothing() {
     holds "kinds without a CRD block no command and no deletion"
 }
 
+gateway_api_without_rights_blocks_nothing() {
+    quietly apply -f crates/harness/src/world/gateway-crds.yaml
+    eventually "the CRDs are established" k wait --for=condition=Established --timeout=0 crd --all
+    eventually "the operator names the missing rights" grep -q 'may not list Gateway API' "$scratch/released.log"
+    check || fail "kflare check fails without a GatewayClass"
+    KUBECONFIG=$scratch/account plan --all --operator-namespace released >"$scratch/plan.log" 2>&1 || fail "kflare plan needs new rights"
+    quietly create -f - <<<'{"apiVersion": "gateway.networking.k8s.io/v1", "kind": "GatewayClass",
+        "metadata": {"name": "ours"}, "spec": {"controllerName": "kflare.dev/gateway"}}'
+    if check || ! grep -q 'GatewayClass ours.*gatewayAPI.enabled' "$scratch/check.log"; then fail "kflare check does not name the missing rights"; fi
+    quietly delete -f crates/harness/src/world/gateway-crds.yaml
+    holds "the released roles suffice in a cluster with Gateway API, until kflare has a GatewayClass"
+}
+
 resources_move_with_their_policies() {
     quietly create namespace moved
     k get -n released {configmap,secret}/counter -o yaml | sed 's/namespace: released/namespace: moved/' | quietly create -f -

@@ -41,7 +41,7 @@ pub struct CheckArguments {
 
 const EXAMPLES: &str = "\
 Checks the CRDs, that an operator is leader, and each API token with its account ID and the products that resources
-use. Then it lists the resources that fail for a reason of their own. It only reads, so a missing Edit permission
+use. Then it lists the resources, Ingresses, Gateways and routes that fail. It only reads, so a missing Edit permission
 shows once the operator has tried to write. It exits with 1 if a check fails or cannot be made.
 
 Examples:

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::api::events::v1::Event;
 use kinds::{Kind, Reason, Resource, names};
+use operator::ingress::Watched;
 use plan::model::message::listed;
 use plan::model::policy::is_paused;
 
@@ -60,8 +61,8 @@ fn problem(resource: &Resource) -> Option<String> {
     }
 }
 
-/// Reports the Ingresses of one namespace that have no address, or whose last Event is a Warning.
-pub(super) fn of_ingresses(report: &mut Report, ingresses: &[Resource], events: &[Event]) {
+/// Reports the Ingresses or published Gateways of one namespace that are not served, or whose last Event is a Warning.
+pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], events: &[Event]) {
     let mut events: Vec<&Event> = events
         .iter()
         .filter(|it| it.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER))
@@ -69,20 +70,28 @@ pub(super) fn of_ingresses(report: &mut Report, ingresses: &[Resource], events: 
     events.sort_by_key(|it| it.event_time.as_ref().map(|time| time.0));
     let last: BTreeMap<&str, &Event> =
         events.into_iter().filter_map(|it| Some((it.regarding.as_ref()?.uid.as_deref()?, it))).collect();
-    for ingress in ingresses {
+    for owner in owners {
         let warning =
-            last.get(ingress.metadata.uid.as_str()).filter(|it| it.type_.as_deref() == Some("Warning"));
+            last.get(owner.metadata.uid.as_str()).filter(|it| it.type_.as_deref() == Some("Warning"));
         let warning = warning.and_then(|it| it.reason.as_deref().zip(it.note.as_deref()));
-        let has_address = ingress.status.pointer("/loadBalancer/ingress/0").is_some();
-        let subject = format!("Ingress {}", ingress.key());
+        let (is_served, sign) = match of.is_optional {
+            true => (
+                owner.metadata.finalizers.iter().any(|it| it.starts_with(names::gateway::CONTROLLER_PREFIX)),
+                "finalizer of kflare",
+            ),
+            false => (owner.status.pointer("/loadBalancer/ingress/0").is_some(), "address"),
+        };
+        let subject = format!("{} {}", of.kind, owner.key());
         match warning {
             Some((reason, note)) => {
                 // A recovery across a restart publishes no Event, so the last one may be outdated.
-                let verdict = if has_address { Verdict::Warning } else { Verdict::Failed };
+                let verdict = if is_served { Verdict::Warning } else { Verdict::Failed };
                 report.add(verdict, &subject, format!("its last Event was {reason}: {note}"));
             }
-            None if has_address => {}
-            None => report.add(Verdict::Warning, &subject, "it has no address; see the operator's log"),
+            None if is_served => {}
+            None => {
+                report.add(Verdict::Warning, &subject, format!("it has no {sign}; see the operator's log"))
+            }
         }
     }
 }

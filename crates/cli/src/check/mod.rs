@@ -5,6 +5,7 @@
 
 mod arguments;
 mod causes;
+mod gateways;
 mod report;
 #[cfg(test)]
 mod tests;
@@ -28,11 +29,13 @@ use operator::telemetry::log;
 use operator::watch::scope::Scope;
 use operator::{Config, Transport};
 use plan::model::message::listed;
+use plan::routing::source::gateway::GATEWAY;
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 
 pub use self::arguments::CheckArguments;
 use self::report::{Report, Verdict};
 use self::token::TokenCheck;
+use crate::cluster::gateways::Gateways;
 use crate::cluster::{self, ClusterError, UPGRADE, crds, leader, list, optional};
 use crate::flags::cloudflare_url;
 use crate::output::progress::Progress;
@@ -84,12 +87,19 @@ impl Check {
         let resources = self.crds(&mut report).await?;
         self.leader(&mut report).await;
         let ingresses = report.read("Ingresses", self.ingresses().await).unwrap_or_default();
-        self.tokens(&mut report, &resources, &ingresses).await;
+        let routing = self.config.ingress.as_ref();
+        let found = Gateways::read(&self.client, &self.server, &self.config.scope.namespaces, routing).await;
+        let found = report.read("Gateway API", found).zip(routing);
+        let served =
+            found.map(|(found, routing)| gateways::check(&mut report, found, routing)).unwrap_or_default();
+        self.tokens(&mut report, &resources, &[ingresses.as_slice(), &served.routes].concat()).await;
         causes::of_resources(&mut report, &resources);
-        for ingresses in ingresses.chunk_by(|a, b| a.metadata.namespace == b.metadata.namespace) {
-            let api = Api::<Event>::namespaced(self.client.clone(), &ingresses[0].metadata.namespace);
-            let events = report.read("Events", list::list(&[api], &self.server, "events").await);
-            causes::of_ingresses(&mut report, ingresses, &events.unwrap_or_default());
+        for (of, owners) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
+            for owners in owners.chunk_by(|a, b| a.metadata.namespace == b.metadata.namespace) {
+                let api = Api::<Event>::namespaced(self.client.clone(), &owners[0].metadata.namespace);
+                let events = report.read("Events", list::list(&[api], &self.server, "events").await);
+                causes::of_owners(&mut report, of, owners, &events.unwrap_or_default());
+            }
         }
         Ok(report)
     }

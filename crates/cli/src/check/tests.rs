@@ -5,6 +5,7 @@ use sandbox::cloudflare::{Permission, Token};
 use serde_json::json;
 
 use super::*;
+use crate::plan::tests::gateways::{options, route, serve_both};
 use crate::plan::tests::{apply, in_world, run};
 
 /// Lets the operator settle, and asserts that these are all failures but that of the missing leader.
@@ -71,5 +72,28 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
         assert!(fails_with(world, &[]).await.contains("queues.kflare.dev is missing"));
         world.kubernetes.delete("CustomResourceDefinition", None, "dnsrecords.kflare.dev").unwrap();
         fails_with(world, &["dnsrecords.kflare.dev is missing"]).await;
+    });
+}
+
+#[test]
+fn gateways_are_checked_once_kflare_has_a_class() {
+    in_world(options(), async |world| {
+        assert!(!fails_with(world, &[]).await.contains("Gateway"));
+        serve_both(world, "").await;
+        fails_with(world, &[]).await;
+        apply(
+            world,
+            &(route("typo", "edge, sectionName: htp") + &route("far", "edge").replace(".com", ".net")),
+        );
+        fails_with(
+            world,
+            &["HTTPRoute default/typo: NoMatchingParent", "HTTPRoute default/far: ZoneNotFound"],
+        )
+        .await;
+        world
+            .kubernetes
+            .delete("CustomResourceDefinition", None, "referencegrants.gateway.networking.k8s.io")
+            .unwrap();
+        fails_with(world, &["install its CRDs"]).await;
     });
 }

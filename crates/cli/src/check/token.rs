@@ -151,8 +151,10 @@ impl TokenCheck {
             [ZONE, PARAMETERS_KIND].map(|it| ((it, self.account.clone()), "the account".to_owned())),
         );
         for zone in self.zones().await {
-            let mut rules = ingresses.iter().filter_map(|it| it.spec["rules"].as_array()).flatten();
-            if rules.any(|rule| is_in_zone(text(&rule["host"]), text(&zone["name"]))) {
+            let rules = ingresses.iter().filter_map(|it| it.spec["rules"].as_array()).flatten();
+            let of_routes = ingresses.iter().filter_map(|it| it.spec["hostnames"].as_array()).flatten();
+            let mut hosts = rules.map(|rule| &rule["host"]).chain(of_routes);
+            if hosts.any(|host| is_in_zone(text(host), text(&zone["name"]))) {
                 uses.insert((RECORD_KIND, text(&zone["id"]).to_owned()), text(&zone["name"]).to_owned());
             }
         }

@@ -5,6 +5,7 @@
 
 pub(super) mod crds;
 mod error;
+pub(super) mod gateways;
 pub(super) mod leader;
 pub(super) mod list;
 pub(super) mod optional;

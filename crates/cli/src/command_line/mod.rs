@@ -58,7 +58,7 @@ pub enum Command {
     Check(Box<check::CheckArguments>),
     /// Write manifests that adopt the objects of a Cloudflare account
     Export(Box<export::ExportArguments>),
-    /// Delete what kflare created for Ingresses, or only its finalizers
+    /// Delete what kflare created for Ingresses and routes, or its finalizers
     Uninstall(Box<uninstall::UninstallArguments>),
     /// Print the CustomResourceDefinitions
     Crds(crds::CrdsArguments),

@@ -189,7 +189,8 @@ fn every_name_id_and_token_is_trimmed() {
                 let line = Cli::try_parse_from(["kflare", command.get_name(), &flag].into_iter().chain(all));
                 line.map(|it| format!("{it:?}")).ok()
             };
-            let value = ["edge", "example.com"].into_iter().find(|it| parse(it).is_some()).unwrap();
+            let value =
+                ["edge", "example.com", "kflare.dev/b"].into_iter().find(|it| parse(it).is_some()).unwrap();
             assert!(
                 parse(&format!(" {value}\r\n")) == parse(value),
                 "{} {}",

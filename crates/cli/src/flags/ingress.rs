@@ -197,15 +197,15 @@ impl IngressArguments {
 }
 
 /// Parses `--gateway-controller-name`, which must be a valid finalizer. Those have the syntax of a label's key.
-pub(crate) fn gateway_controller(text: &str) -> Result<String, &'static str> {
-    let name = text.trim();
+fn gateway_controller(text: &str) -> Result<String, String> {
+    let (name, prefix) = (text.trim(), gateway::CONTROLLER_PREFIX);
     if [FINALIZER, TOKEN_PROTECTION_FINALIZER].contains(&name) {
-        return Err("kflare uses this name as another finalizer; choose one such as kflare.dev/team-b");
+        return Err(format!("kflare uses this name as another finalizer; choose one such as {prefix}team-b"));
     }
     let is_qualified = plan::model::access::is_valid(&serde_json::json!({ "matchLabels": { name: "" } }));
-    (is_qualified && name.starts_with(gateway::CONTROLLER_PREFIX)).then(|| name.to_owned()).ok_or(
-        "write kflare.dev/ and a name of at most 63 letters, digits, '-', '_' or '.', such as kflare.dev/team-b",
-    )
+    (is_qualified && name.starts_with(prefix)).then(|| name.to_owned()).ok_or_else(|| {
+        format!("write {prefix} and at most 63 letters, digits, '-', '_' or '.', such as {prefix}team-b")
+    })
 }
 
 /// The start of the error message for an incomplete set of default tunnel flags.

@@ -36,6 +36,11 @@ impl Admission {
         Ok(Self { server })
     }
 
+    /// Installs CRDs, or replaces the installed ones.
+    pub(crate) fn install(&self, crds: &[Value]) -> Result<(), Status> {
+        self.server.install_crds(crds)
+    }
+
     /// Creates a namespace, so that manifests can be applied in it.
     pub(crate) fn namespace(&self, name: &str) {
         let namespace = json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name } });

@@ -32,7 +32,7 @@ pub struct PlanArguments {
     /// Also plan the deletion of objects that match --selector and are not among the manifests
     ///
     /// This shows the effect of removing a file when Argo CD or Flux prunes. It covers kflare's resources, Ingresses,
-    /// IngressClasses, Services and Namespaces, in all namespaces unless you set --namespace.
+    /// IngressClasses, Gateway API objects, Services and Namespaces, in all namespaces unless you set --namespace.
     #[arg(long, env = "KFLARE_PRUNE", value_parser = BoolishValueParser::new(), conflicts_with_all = ["no_cluster", "delete"])]
     pub prune: bool,
 

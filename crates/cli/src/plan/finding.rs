@@ -227,6 +227,15 @@ impl Findings {
         self.served = Some(served);
     }
 
+    /// Names the objects that the tunnel rules come from.
+    pub(super) fn owners_title(&self) -> &'static str {
+        if self.served.as_ref().is_some_and(IngressPlan::has_gateways) {
+            "Ingresses and routes"
+        } else {
+            "Ingresses"
+        }
+    }
+
     /// Whether the plan contains any write, rule change or newly observed object.
     pub(super) fn has_changes(&self) -> bool {
         let observes = |object: &Finding| object.has(|deed| matches!(deed, Action::Observe(_)));

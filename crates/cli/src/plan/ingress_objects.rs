@@ -1,51 +1,64 @@
-//! Reads the cluster's Ingresses, IngressClasses and Services, and merges manifests of those kinds over them. The
+//! Reads the cluster's Ingresses, Services and Gateway API objects, and merges manifests of those kinds over them. The
 //! result is an input to the dry run in `operator::preview`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use kinds::names::DELETION_POLICY;
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
-use kinds::table::Scope;
+use kinds::names::gateway::{GROUP, PUBLISH_THROUGH};
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
-use operator::Config;
 use operator::cache::object::{self, Object};
-use operator::ingress::{DefaultTunnelAccess, RoutingConfig, Watched, names_tunnels, watched_resource};
+use operator::ingress::{RoutingConfig, Watched, watched_resource};
 use operator::preview::{Extent, IngressObjects};
-use operator::watch::scope::{self, EVERYWHERE};
+use operator::watch::scope;
 use plan::predict::placeholder_id;
 use plan::routing::backend::SERVICE;
+use plan::routing::source::gateway::{GATEWAY, HTTP_ROUTE, REFERENCE_GRANT};
 use plan::routing::source::ingress::INGRESS_CLASS;
-use plan::routing::source::{Objects, Role, RouteSource, Selection, SourceSettings, Topology};
+use plan::routing::source::{Objects, Role, RouteSource, Selection, Topology};
 use plan::{MemberId, OwnerKey};
 use serde_json::{Value, json};
 
-use super::PlanRequest;
-use super::inventory::Inventory;
+use super::ingresses::label;
 use crate::cluster::ClusterError;
+use crate::cluster::gateways::Gateways;
 use crate::cluster::list::list;
 use crate::manifest::{Location, Manifest};
 use crate::output::progress::ProgressHandle;
 
 type Named<T> = BTreeMap<(&'static str, Key), T>;
 
-/// The manifest's kind, if it is an Ingress, an IngressClass or a Service.
+/// The manifest's kind, if it is watched for routing. The two versions of Gateway API have the same fields.
 pub(super) fn kind_of(manifest: &Manifest) -> Option<Watched> {
-    Watched::of(manifest.object["kind"].as_str()?)
-        .filter(|of| manifest.object["apiVersion"] == of.api_version)
+    let (of, version) =
+        (Watched::of(manifest.object["kind"].as_str()?)?, manifest.object["apiVersion"].as_str()?);
+    let is_gateway_api = matches!(version.split_once('/'), Some((GROUP, "v1" | "v1beta1")));
+    (version == of.api_version || of.is_optional && is_gateway_api).then_some(of)
 }
 
-/// Whether the manifests contain an Ingress or an IngressClass. A Service alone may have nothing to do with Ingresses.
+/// Whether the manifests are about routing. A Service alone may have nothing to do with it.
 pub(super) fn is_asked_for(manifests: &[Manifest]) -> bool {
     manifests.iter().filter_map(kind_of).any(|of| of.role != Role::Backend)
 }
 
 /// The Ingresses, IngressClasses and Services in the cluster.
 #[derive(Debug, Default)]
-pub(super) struct Live(Named<Object>);
+pub(super) struct Live {
+    objects: Named<Object>,
+    /// Whether the objects of Gateway API are among them.
+    has_gateways: bool,
+    /// Whether Gateways may be served although they could not be read.
+    pub(super) hides_gateways: bool,
+}
 
 impl Live {
+    /// Adds the objects of Gateway API.
+    pub(super) fn with(mut self, gateways: Gateways) -> Self {
+        self.objects.extend(gateways.objects);
+        Self { has_gateways: true, ..self }
+    }
+
     /// Lists them in these namespaces, or in all if there are none.
     ///
     /// # Errors
@@ -65,10 +78,10 @@ impl Live {
             };
             for object in list(&scope::ingress_apis(client, of, namespaces), server, &name).await? {
                 let key = Resource::from(object.clone()).key();
-                live.0.insert((of.kind, key), object);
+                live.objects.insert((of.kind, key), object);
             }
             handle.set_message(|| {
-                format!("reading the cluster: {} Ingresses, IngressClasses and Services", live.0.len())
+                format!("reading the cluster: {} Ingresses, IngressClasses and Services", live.objects.len())
             });
         }
         Ok(live)
@@ -78,8 +91,10 @@ impl Live {
 /// The cluster's Ingresses, IngressClasses and Services after the manifests are applied or deleted.
 #[derive(Debug, Default)]
 pub(super) struct Overlaid {
-    live: Named<Object>,
-    objects: Objects,
+    live: Live,
+    pub(super) objects: Objects,
+    /// The objects whose status is outdated, because they are new, or their spec or their Namespace's labels change.
+    pub(super) changed: BTreeSet<(&'static str, Key)>,
     /// The Ingresses that a manifest affects, directly or through their class or Service, each with the location of
     /// that manifest.
     pub(super) named: BTreeMap<OwnerKey, Location>,
@@ -87,13 +102,23 @@ pub(super) struct Overlaid {
 
 impl Overlaid {
     /// Starts from the cluster's objects.
-    pub(super) fn over(Live(live): Live) -> Self {
-        Self { objects: resources(&live), live, named: BTreeMap::new() }
+    pub(super) fn over(live: Live) -> Self {
+        Self { objects: resources(&live.objects), live, ..Self::default() }
+    }
+
+    /// Whether the manifests of a kind take part in the plan.
+    pub(super) const fn covers(&self, of: Watched) -> bool {
+        !of.is_optional || self.live.has_gateways
+    }
+
+    /// The cluster's current version of an object.
+    pub(super) fn in_cluster(&self, of: Watched, key: &Key) -> Option<Resource> {
+        self.live.objects.get(&(of.kind, key.clone())).cloned().map(Resource::from)
     }
 
     /// The cluster's current version of a manifest's object, as the API server returns it.
     pub(super) fn base(&self, of: Watched, manifest: &Manifest) -> Option<Value> {
-        let object = self.live.get(&(of.kind, key_of(manifest)))?;
+        let object = self.live.objects.get(&(of.kind, key_of(manifest)))?;
         let mut whole = serde_json::to_value(object).unwrap_or_default();
         whole["apiVersion"] = json!(of.api_version);
         whole["kind"] = json!(of.kind);
@@ -122,15 +147,21 @@ impl Overlaid {
                 resource.metadata.creation_timestamp = Some(now);
             }
         }
+        let name = (of.kind, key.clone());
+        if self.objects.get(&name).is_none_or(|before| before.spec != resource.spec) {
+            self.changed.insert(name.clone());
+        }
+        self.objects.insert(name, resource);
         self.name(of, &key, &manifest.location);
-        self.objects.insert((of.kind, key), resource);
     }
 
     /// Deletes an object, or sets its deletion timestamp if it has finalizers. Returns whether it existed.
     pub(super) fn delete(&mut self, of: Watched, key: &Key, location: &Location, now: Timestamp) -> bool {
         let name = (of.kind, key.clone());
         // It may already have been deleted with its namespace.
-        let Some(resource) = self.objects.get_mut(&name) else { return self.live.contains_key(&name) };
+        let Some(resource) = self.objects.get_mut(&name) else {
+            return self.live.objects.contains_key(&name);
+        };
         if resource.metadata.finalizers.is_empty() {
             self.objects.remove(&name);
         } else {
@@ -157,8 +188,11 @@ impl Overlaid {
         is_pruned: &mut impl FnMut(&str, &Key, &BTreeMap<String, String>) -> bool,
         now: Timestamp,
     ) {
-        let live =
-            self.live.iter().filter(|((kind, key), it)| is_pruned(kind, key, &object::labels(&it.metadata)));
+        let live = self
+            .live
+            .objects
+            .iter()
+            .filter(|((kind, key), it)| is_pruned(kind, key, &object::labels(&it.metadata)));
         for (of, key) in
             live.filter_map(|((kind, key), _)| Some((Watched::of(kind)?, key.clone()))).collect::<Vec<_>>()
         {
@@ -166,18 +200,55 @@ impl Overlaid {
         }
     }
 
-    /// Records the Ingresses that a manifest affects: the Ingress itself, or those that use the class or Service.
+    /// Records the owners that a manifest affects: the object itself, those that depend on it, and the Gateways that
+    /// publish it.
     fn name(&mut self, of: Watched, key: &Key, location: &Location) {
         if let Some(source) = RouteSource::of(of.kind) {
             self.named.insert(source.key(key.clone()), location.clone());
-            return;
         }
-        // kustomize can give a namespace to a cluster-scoped object.
-        let key = &Key::new(if of.scope == Scope::Cluster { "" } else { &key.namespace }, &key.name);
-        for (source, owner) in owners(&self.objects) {
-            if (source.references)(owner, of).contains(key) {
-                self.named.entry(source.key(owner.key())).or_insert_with(|| location.clone());
+        let mut affected =
+            if of.role == Role::Owner { self.publishers(of, key) } else { self.users(of, key) };
+        for gateway in affected.clone().iter().filter(|it| of.role == Role::Class && it.kind == GATEWAY.kind)
+        {
+            affected.extend(self.users(GATEWAY, &gateway.key()));
+        }
+        for owner in affected {
+            self.named.entry(owner).or_insert_with(|| location.clone());
+        }
+    }
+
+    /// The owners that reference an object, or that need a ReferenceGrant in its namespace.
+    fn users(&self, of: Watched, key: &Key) -> Vec<OwnerKey> {
+        let uses = |(source, owner): &(&RouteSource, &Resource)| match of.kind == REFERENCE_GRANT.kind {
+            true => {
+                owner.metadata.namespace != key.namespace
+                    && (source.references)(owner, SERVICE).iter().any(|it| it.namespace == key.namespace)
             }
+            false => (source.references)(owner, of).contains(key),
+        };
+        owners(&self.objects).filter(uses).map(|(source, owner)| source.key(owner.key())).collect()
+    }
+
+    /// The published Gateways that a route references, now or in the cluster.
+    fn publishers(&self, of: Watched, key: &Key) -> Vec<OwnerKey> {
+        let (Some(source), name) = (RouteSource::of(of.kind), (of.kind, key.clone())) else {
+            return Vec::new();
+        };
+        let before = self.in_cluster(of, key);
+        let parents =
+            before.iter().chain(self.objects.get(&name)).flat_map(|it| (source.references)(it, GATEWAY));
+        let gateways = parents.filter_map(|key| self.objects.get(&(GATEWAY.kind, key)));
+        let published = gateways.filter(|it| it.annotation(PUBLISH_THROUGH).is_some());
+        published.map(|it| owner_key(GATEWAY, it.key())).collect()
+    }
+
+    /// Records that the labels of a Namespace change, by which listeners may select its routes.
+    pub(super) fn relabel(&mut self, namespace: &str, location: &Location) {
+        let routes =
+            self.objects.keys().filter(|(kind, key)| *kind == HTTP_ROUTE.kind && key.namespace == namespace);
+        for name in routes.cloned().collect::<Vec<_>>() {
+            self.name(HTTP_ROUTE, &name.1, location);
+            self.changed.insert(name);
         }
     }
 
@@ -212,57 +283,26 @@ impl Overlaid {
         objects.iter().filter(is_to_come).map(|(kind, object)| MemberId::new(kind, object.key())).collect()
     }
 
-    /// The tunnel IDs in the status addresses of Ingresses that have kflare's finalizer and are not paused.
-    pub(super) fn addressed(&self) -> BTreeSet<String> {
-        let active = owners(&self.objects).filter(|(source, owner)| {
-            source.is_prepared(owner, &SourceSettings::default())
-                && owner.annotation(kinds::names::PAUSED) != Some("true")
-        });
-        active.filter_map(|(source, owner)| addressed_tunnel(source, owner)).map(str::to_owned).collect()
-    }
-
     /// The merged objects, as input for the dry run.
     pub(super) fn traffic(&self, extent: Extent) -> IngressObjects {
         let named = self.named.keys().map(|owner| (owner.kind, owner.key()));
-        let replaced = resources(named.filter_map(|name| self.live.get_key_value(&name)));
-        IngressObjects { objects: Some(self.objects.clone()), replaced, extent, hides_gateways: false }
+        let replaced = resources(named.filter_map(|name| self.live.objects.get_key_value(&name)));
+        IngressObjects {
+            objects: Some(self.objects.clone()),
+            replaced,
+            extent,
+            hides_gateways: self.live.hides_gateways,
+        }
     }
 
     /// The objects without the manifests applied, as input for a dry run that only needs to know which tunnels
     /// Ingresses use.
     pub(super) fn before(&self) -> IngressObjects {
-        IngressObjects { objects: Some(resources(&self.live)), ..IngressObjects::default() }
-    }
-
-    /// For `kflare uninstall`: treats every Ingress with kflare's finalizer as being deleted, and drops the other
-    /// Ingresses. With `keeps_records`, their CNAME records are retained.
-    pub(super) fn leaving(mut self, now: Timestamp, keeps_records: bool) -> Self {
-        self.objects.retain(|(kind, _), object| {
-            let Some(source) = RouteSource::of(kind) else { return true };
-            object.metadata.deletion_timestamp.get_or_insert(now);
-            if keeps_records {
-                object.metadata.annotations.insert(DELETION_POLICY.to_owned(), "retain".to_owned());
-            }
-            source.is_prepared(object, &SourceSettings::default())
-        });
-        self
-    }
-
-    /// Drops the Ingresses that another operator may serve: those whose class refers to a Tunnel, and those of another
-    /// class that have a tunnel's address.
-    pub(super) fn of_default_tunnel(mut self, config: &RoutingConfig) -> Self {
-        let topology = Topology::of(config, &self.objects);
-        let others = owners(&self.objects).filter(|(source, owner)| {
-            (source.select)(owner, &topology).iter().any(|one| match one.selection {
-                Selection::Tunnel(_) | Selection::NoTunnel(_) | Selection::Pending => true,
-                Selection::Foreign => addressed_tunnel(source, owner).is_some(),
-                // No operator serves an Ingress whose class was deleted.
-                Selection::ClassMissing | Selection::DefaultTunnel | Selection::Unknown(_) => false,
-            })
-        });
-        let others: BTreeSet<_> = others.map(|(source, owner)| (source.owner.kind, owner.key())).collect();
-        self.objects.retain(|name, _| !others.contains(name));
-        self
+        IngressObjects {
+            objects: Some(resources(&self.live.objects)),
+            hides_gateways: self.live.hides_gateways,
+            ..IngressObjects::default()
+        }
     }
 
     /// A note that names the Ingresses of the default tunnel, if the plan was given none and so leaves them out.
@@ -274,12 +314,28 @@ impl Overlaid {
                     .iter()
                     .any(|one| one.selection == Selection::DefaultTunnel)
         });
-        let names: Vec<String> = omitted.map(|(_, owner)| owner.key().to_string()).collect();
+        let names: Vec<String> = omitted.map(|(source, owner)| label(&source.key(owner.key()))).collect();
         (!names.is_empty()).then(|| format!(
             "the plan leaves out the Ingresses of the default tunnel ({}); to include them, pass \
              --cloudflare-tunnel-name, with --cloudflare-account-id and CLOUDFLARE_API_TOKEN or with --cloudflare-account",
             names.join(", ")
         ))
+    }
+
+    /// Whether the manifests affect a Gateway or route that the default tunnel serves now, although the plan was not
+    /// given that tunnel. A deletion would otherwise seem to change nothing in Cloudflare.
+    pub(super) fn affects_unnamed_tunnel(&self, config: &RoutingConfig) -> bool {
+        if !self.live.has_gateways || config.flags.as_ref().is_some_and(|flags| !flags.name.is_empty()) {
+            return false;
+        }
+        let before = resources(&self.live.objects);
+        let gateways = Topology::of(config, &before).gateways_through(|it| *it == Selection::DefaultTunnel);
+        owners(&before).filter(|(source, it)| self.named.contains_key(&source.key(it.key()))).any(
+            |(source, it)| {
+                source.owner.kind == GATEWAY.kind && gateways.contains(&it.key())
+                    || !(source.references)(it, GATEWAY).is_disjoint(&gateways)
+            },
+        )
     }
 
     /// Whether there is any Ingress.
@@ -289,7 +345,7 @@ impl Overlaid {
 }
 
 /// The objects that declare hosts, each with its source.
-fn owners(objects: &Objects) -> impl Iterator<Item = (&'static RouteSource, &Resource)> {
+pub(super) fn owners(objects: &Objects) -> impl Iterator<Item = (&'static RouteSource, &Resource)> {
     objects.iter().filter_map(|((kind, _), object)| Some((RouteSource::of(kind)?, object)))
 }
 
@@ -297,78 +353,8 @@ fn resources<'l>(live: impl IntoIterator<Item = (&'l (&'static str, Key), &'l Ob
     live.into_iter().map(|(name, object)| (name.clone(), object.clone().into())).collect()
 }
 
-/// The ID of the tunnel in an owner's status address.
-fn addressed_tunnel<'o>(source: &RouteSource, owner: &'o Resource) -> Option<&'o str> {
-    (source.address)(owner)?.strip_suffix(kinds::names::routing::TUNNEL_DOMAIN)?.strip_suffix('.')
-}
-
-/// How much of the Ingress state the plan needs, or `None` if it does not depend on Ingresses.
-fn need(
-    question: &PlanRequest<'_>,
-    inventory: Option<&Inventory>,
-    ingress: &RoutingConfig,
-) -> Option<Extent> {
-    let named = question.manifests.iter().filter_map(|manifest| manifest.object["kind"].as_str());
-    let named: BTreeSet<&str> = named.collect();
-    let is_about_tunnels = |kind: &str| [PARAMETERS_KIND, CONFIGURATION_KIND].contains(&kind);
-    let there = inventory.into_iter().flat_map(|inventory| inventory.objects.keys());
-    let has_tunnels = there.map(|member| member.kind).chain(named.iter().copied()).any(is_about_tunnels);
-    let access = ingress.flags.as_ref().map(|flags| &flags.access);
-    let is_served = access.is_some_and(|access| !matches!(access, DefaultTunnelAccess::Unsaid));
-    if is_asked_for(&question.manifests)
-        || !question.urls.is_empty()
-        || question.all && (is_served || has_tunnels)
-    {
-        return Some(if question.all { Extent::Everywhere } else { Extent::Hosts });
-    }
-    // Deleting a namespace deletes its Ingresses, and a Service may be the backend of an Ingress.
-    let is_beneath = |kind: &&str| ["Namespace", SERVICE.kind].contains(kind);
-    let speaks = |kind: &&str| is_about_tunnels(kind) || names_tunnels(kind) || is_beneath(kind);
-    let is_used = has_tunnels
-        || matches!(access, Some(DefaultTunnelAccess::Account(_)))
-        || is_served && named.iter().any(is_beneath);
-    (is_used && named.iter().any(speaks) || question.prune.is_some() || question.all)
-        .then_some(Extent::OwnershipOnly)
-}
-
-/// The Ingress state that was read for a plan.
-#[derive(Debug, Default)]
-pub(super) struct IngressInputs {
-    pub(super) live: Option<Live>,
-    pub(super) extent: Extent,
-    /// A note with the reason, if Ingresses were needed but could not be read.
-    pub(super) unread: Option<String>,
-    /// Ingresses could not be read, and the plan was meant to show them.
-    pub(super) is_lacking: bool,
-}
-
-impl IngressInputs {
-    /// Reads the Ingress state that the plan needs. If it is forbidden or not served, the rest is still planned.
-    ///
-    /// # Errors
-    /// Returns a [`ClusterError`] for any other failure.
-    pub(super) async fn read(
-        question: &PlanRequest<'_>,
-        inventory: Option<&Inventory>,
-        config: &Config,
-    ) -> Result<Self, ClusterError> {
-        let need = config.ingress.as_ref().and_then(|ingress| need(question, inventory, ingress));
-        let Some(extent) = need else { return Ok(Self::default()) };
-        let Some(inventory) = inventory else {
-            return Ok(Self { live: Some(Live::default()), extent, ..Self::default() });
-        };
-        match Live::read(&inventory.client, &inventory.server, &EVERYWHERE, &ProgressHandle::default()).await
-        {
-            Ok(live) => Ok(Self { live: Some(live), extent, ..Self::default() }),
-            Err(error @ (ClusterError::ReadOnlyForbidden { .. } | ClusterError::MissingCrds(_))) => {
-                let unread =
-                    Some(format!("the plan excludes Ingresses and everything that depends on them: {error}"));
-                let is_lacking = extent != Extent::OwnershipOnly || question.prune.is_some();
-                Ok(Self { unread, is_lacking, ..Self::default() })
-            }
-            Err(error) => Err(error),
-        }
-    }
+pub(super) fn owner_key(of: Watched, Key { namespace, name }: Key) -> OwnerKey {
+    OwnerKey { namespace, name, kind: of.kind }
 }
 
 /// The namespace and name of a manifest's object.

@@ -13,6 +13,7 @@ mod counts;
 mod exported;
 mod fields;
 mod finding;
+mod ingress_inputs;
 mod ingress_objects;
 mod ingresses;
 mod inventory;
@@ -45,13 +46,15 @@ use operator::telemetry::log;
 use operator::watch::scope::EVERYWHERE;
 use operator::{Config, Transport};
 use plan::MemberId;
+use plan::routing::source::gateway::GATEWAY;
 use serde_json::Value;
 
 pub use self::arguments::{Output, PlanArguments};
 use self::calls::Calls;
 pub(crate) use self::calls::CloudflareUnreachable;
 use self::finding::Findings;
-use self::ingress_objects::{IngressInputs, Live, Overlaid};
+use self::ingress_inputs::IngressInputs;
+use self::ingress_objects::{Live, Overlaid};
 use self::ingresses::IngressPlan;
 use self::inventory::Inventory;
 use self::overlay::{Intent, Layer, OverlayError};
@@ -157,7 +160,7 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
 }
 
 /// Reads the cluster. The CRDs of the core kinds and of the manifests' kinds must be installed, unless the manifests
-/// have none of kflare's kinds and there are Ingresses to plan.
+/// have none of kflare's kinds and there are Ingresses or Gateways to plan.
 async fn inventory(
     manifests: &[Manifest],
     client: kube::Client,
@@ -171,7 +174,10 @@ async fn inventory(
         match Inventory::read(client.clone(), server.clone(), handle).await {
             Err(error @ cluster::ClusterError::MissingCrds(_)) if kinds.is_empty() => {
                 let live = Live::read(&client, &server, &EVERYWHERE, handle).await;
-                if !live.is_ok_and(|live| Overlaid::over(live).has_ingresses()) {
+                let gateways = cluster::list::watched(&client, &server, GATEWAY, &EVERYWHERE);
+                if !live.is_ok_and(|live| Overlaid::over(live).has_ingresses())
+                    && gateways.await.unwrap_or_default().is_empty()
+                {
                     return Err(error);
                 }
             }
@@ -233,10 +239,12 @@ async fn find(
     config: &Config,
     now: Timestamp,
 ) -> Result<Findings, OverlayError> {
-    let IngressInputs { live, extent, unread, is_lacking } =
+    let IngressInputs { live, extent, unread, is_lacking, unread_gateways } =
         IngressInputs::read(&question, inventory, config).await?;
-    let layer =
-        Layer::new(inventory, now)?.within(question.namespace).pruning(question.prune).with_traffic(live);
+    let layer = Layer::new(inventory, now)?
+        .within(question.namespace)
+        .pruning(question.prune)
+        .with_traffic(live, config.ingress.as_ref());
     let mut overlay = layer.over(question.manifests, question.intent, question.token).await?;
     let mut laid = overlay.traffic.take();
     // Also plan the Ingresses that are deleted with their namespace or whose Service changes, as if the manifests
@@ -255,7 +263,7 @@ async fn find(
     // Ingresses that could not be read are unknown, which differs from there being none.
     let unknown = unread.as_ref().map(|_| IngressObjects::default());
     overlay.world.traffic = laid.as_ref().map(|laid| laid.traffic(extent)).or(unknown);
-    overlay.notes.extend(unread);
+    overlay.notes.extend(unread.into_iter().chain(unread_gateways));
     let concerned = attribution::concerned(&overlay, &wanted);
     let scope = if question.all { Scope::Everything } else { Scope::Around(wanted) };
     let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut overlay.world) };
@@ -263,6 +271,8 @@ async fn find(
     let mut found = preview(client.clone(), cloudflare.clone(), world, &scope, config).await;
     let routes = found.routes.take();
     let mut findings = Findings { lacks_ingresses: is_lacking, ..Findings::of(found, &overlay) };
+    findings.omits_ingresses =
+        laid.as_ref().zip(config.ingress.as_ref()).is_some_and(|(laid, it)| laid.affects_unnamed_tunnel(it));
     if let Some(note) =
         laid.as_ref().filter(|_| question.all).and_then(|laid| laid.omitted(config.ingress.as_ref()?))
     {

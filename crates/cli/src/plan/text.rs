@@ -280,10 +280,14 @@ pub(super) fn summary(findings: &Findings) -> String {
         let _ = write!(text, ", {} paused", counts.paused);
     }
     if findings.lacks_ingresses {
-        text.push_str("; Ingresses could not be read");
+        text.push_str(if findings.served.is_some() { "; Gateways" } else { "; Ingresses" });
+        text.push_str(" could not be read");
     }
     if findings.has_uncompared() {
-        text.push_str("; Ingresses are not compared without --cloudflare-tunnel-name");
+        text.push_str(&format!(
+            "; {} are not compared without --cloudflare-tunnel-name",
+            findings.owners_title()
+        ));
     }
     if !findings.has_cluster {
         text.push_str("; deletions are unknown without a cluster");

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::Args;
 use clap::builder::BoolishValueParser;
 
+use crate::flags::deletion_policy::DeletionPolicy;
 use crate::flags::ingress::IngressArguments;
 use crate::flags::scope::ScopeArguments;
 use crate::flags::text::trimmed;
@@ -20,15 +21,26 @@ pub struct UninstallArguments {
 
     /// Remove only kflare's finalizers, and keep everything in Cloudflare
     ///
-    /// Custom resources, token Secrets and Ingresses can then be deleted without an operator. This needs no API token.
+    /// Custom resources, token Secrets, Ingresses, Gateways and routes can then be deleted without an operator. This needs no API token.
     #[arg(long, env = "KFLARE_KEEP_CLOUDFLARE", value_parser = BoolishValueParser::new())]
     pub keep_cloudflare: bool,
 
-    /// Keep the CNAME records of Ingress hosts
+    /// Keep the CNAME records of Ingresses and routes
     ///
-    /// This has the same effect as the annotation kflare.dev/deletion-policy: retain on every Ingress.
+    /// This has the same effect as the annotation kflare.dev/deletion-policy: retain on each of them. The Tunnels of
+    /// Gateways are kept too.
     #[arg(long, env = "KFLARE_KEEP_RECORDS", value_parser = BoolishValueParser::new())]
     pub keep_records: bool,
+
+    /// Default deletion policy of the operator, for the Tunnels that it created for Gateways
+    #[arg(
+        long,
+        hide_short_help = true,
+        env = "DEFAULT_DELETION_POLICY",
+        value_name = "POLICY",
+        default_value = "delete"
+    )]
+    pub default_deletion_policy: DeletionPolicy,
 
     /// Remove only what belongs to the default tunnel
     ///
@@ -37,7 +49,7 @@ pub struct UninstallArguments {
     #[arg(long, env = "KFLARE_DEFAULT_TUNNEL_ONLY", value_parser = BoolishValueParser::new())]
     pub default_tunnel_only: bool,
 
-    /// Succeed if no Ingress has kflare's finalizer and no cloudflared exists
+    /// Succeed if no Ingress, Gateway or route has kflare's finalizer and no cloudflared exists
     ///
     /// Without this flag, the command fails if it cannot find or read a tunnel, even then.
     #[arg(long, env = "KFLARE_ALLOW_UNUSED", value_parser = BoolishValueParser::new())]
@@ -73,12 +85,13 @@ pub struct UninstallArguments {
 }
 
 const EXAMPLES: &str = "\
-Removes what kflare created for Ingresses on the default tunnel and on every Tunnel that an IngressClass refers to:
-first the tunnel rules and DNS records, then the Ingress finalizers, then cloudflared and its Secrets. It removes only
-objects that kflare provably owns. Tunnels, paused Ingresses and unmanaged DNS records are kept.
+Removes what kflare created for Ingresses and Gateways on the default tunnel and on every Tunnel that a class uses:
+first the tunnel rules and DNS records, then the finalizers, then cloudflared and its Secrets, then the Tunnels that it
+created for Gateways. It removes only objects that kflare provably owns. Other tunnels, the hosts of paused objects and
+unmanaged DNS records are kept.
 
 Stop the operator first: the command fails while an operator holds the Lease. If it is interrupted, run it again.
-It does not delete kflare's custom resources. Delete those with kubectl while the operator is running.
+It does not delete your custom resources. Delete those with kubectl while the operator is running.
 
 Examples:
   # Stop the operator, review what would be removed, and confirm

@@ -12,12 +12,13 @@ use kube::api::{ApiResource, Patch, PatchParams};
 use kube::{Api, Client};
 use operator::Config;
 use operator::cache::object::{self, Object};
-use operator::ingress::watched_resource;
+use operator::ingress::{Watched, watched_resource};
 use operator::watch::scope::{self, Scope};
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 use serde_json::json;
 
 use super::{ROUNDS_MAX, UninstallArguments};
+use crate::cluster::gateways::Gateways;
 use crate::cluster::{leader, list};
 
 const FINALIZERS: [&str; 3] =
@@ -74,6 +75,15 @@ impl Finalizers<'_> {
             ingresses.into_iter().filter(|it| list::class_of(it, &classes).is_none_or(|it| self.covers(it)));
         let mut found: Vec<Held> =
             ingresses.map(|it| Held { of: watched_resource(INGRESS), metadata: it.metadata }).collect();
+        let gateways =
+            Gateways::read(client, server, &scope.namespaces, self.config.ingress.as_ref()).await?;
+        let is_shared = self.arguments.default_tunnel_only || !scope.selector.is_null();
+        for ((kind, _), object) in gateways.for_uninstall(is_shared)?.objects {
+            found.extend(
+                Watched::of(kind)
+                    .map(|of| Held { of: watched_resource(of), metadata: object::meta(object.metadata) }),
+            );
+        }
         if !self.arguments.default_tunnel_only {
             let mut shared_tokens = BTreeSet::new();
             for kind in kinds::KINDS.iter().rev() {
@@ -96,8 +106,18 @@ impl Finalizers<'_> {
             let secrets = secrets.filter(|it| !shared_tokens.contains(&Key::new(&it.namespace, &it.name)));
             found.extend(secrets.map(|metadata| Held { of: ApiResource::erase::<Secret>(&()), metadata }));
         }
-        found.retain(|held| held.metadata.finalizers.iter().any(|it| FINALIZERS.contains(&it.as_str())));
+        found.retain(|held| held.metadata.finalizers.iter().any(|it| self.is_ours(&held.of, it)));
         Ok(found)
+    }
+
+    fn is_ours(&self, of: &ApiResource, finalizer: &str) -> bool {
+        match of.group.as_str() {
+            names::gateway::GROUP if self.covers_cluster() => {
+                finalizer.starts_with(names::gateway::CONTROLLER_PREFIX)
+            }
+            names::gateway::GROUP => finalizer == self.arguments.ingress.gateway_controller_name,
+            _ => FINALIZERS.contains(&finalizer),
+        }
     }
 
     fn covers(&self, class: &Resource) -> bool {
@@ -130,8 +150,7 @@ impl Finalizers<'_> {
             "" => Api::all_with(self.client.clone(), of),
             namespace => Api::namespaced_with(self.client.clone(), namespace, of),
         };
-        let kept: Vec<_> =
-            metadata.finalizers.iter().filter(|it| !FINALIZERS.contains(&it.as_str())).collect();
+        let kept: Vec<_> = metadata.finalizers.iter().filter(|it| !self.is_ours(of, it)).collect();
         let patch =
             json!({ "metadata": { "resourceVersion": metadata.resource_version, "finalizers": kept } });
         let (params, patch) = (PatchParams::default(), Patch::Merge(patch));
@@ -152,7 +171,7 @@ mod tests {
 
     use super::*;
     use crate::command_line::{Cli, Command};
-    use crate::plan::tests::{apply, in_world};
+    use crate::plan::tests::{apply, gateways, in_world};
 
     async fn release(world: &World, flags: &str) -> anyhow::Result<Vec<String>> {
         let line = Cli::try_parse_from(format!("kflare uninstall {flags}").split_whitespace())?;
@@ -164,6 +183,19 @@ mod tests {
         let found = finalizers.find().await?;
         let kinds = found.iter().map(|held| held.of.kind.clone()).collect();
         finalizers.remove(found).await.map(|()| kinds)
+    }
+
+    #[test]
+    fn gateways_and_routes_are_released_only_by_their_installation() {
+        in_world(gateways::options(), async |world| {
+            gateways::serve_both(world, "").await;
+            let other = "--default-tunnel-only --gateway-controller-name=kflare.dev/b";
+            for flags in [other, "--default-tunnel-only --leader-election-id=b"] {
+                assert_eq!(release(world, flags).await.unwrap(), [""; 0]);
+            }
+            assert_eq!(release(world, "").await.unwrap()[..3], ["Gateway", "Gateway", "HTTPRoute"]);
+            assert_eq!(world.cloudflare.records_anywhere().len(), 4);
+        });
     }
 
     #[test]

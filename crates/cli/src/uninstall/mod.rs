@@ -1,11 +1,12 @@
 //! The `kflare uninstall` command: removes the tunnel rules, DNS records, finalizers and cloudflared objects that
-//! kflare created for Ingresses. It does not need a running operator.
+//! kflare created for Ingresses and Gateways. It does not need a running operator.
 //!
 //! It plans the deletion of every Ingress as `kflare plan` would, with the same ownership checks, and asks for
 //! confirmation. It removes finalizers only after a new read confirms that the rules and records are gone.
 
 mod arguments;
 mod finalizers;
+mod gateways;
 mod removals;
 #[cfg(test)]
 mod tests;
@@ -17,7 +18,6 @@ use std::sync::Arc;
 
 use anyhow::{Context, bail};
 use jiff::Timestamp;
-use kinds::Key;
 use kinds::names::connector;
 use operator::ingress::{DefaultTunnelAccess, LiveState, Routes, TunnelRoutes};
 use operator::preview::uninstall::{
@@ -25,6 +25,7 @@ use operator::preview::uninstall::{
 };
 use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Transport};
+use plan::OwnerKey;
 
 pub use self::arguments::UninstallArguments;
 use self::finalizers::Finalizers;
@@ -33,7 +34,7 @@ use super::cluster;
 use crate::flags::cloudflare_url;
 use crate::output::progress::Progress;
 use crate::output::terminal;
-use crate::plan::leftovers::{Cluster, Coverage, Leftovers, has_finalizers, leaving};
+use crate::plan::leftovers::{Cluster, Coverage, has_finalizers, leaving};
 use crate::process::environment;
 
 /// The maximum number of rounds of reading and removing. Each round confirms the removals of the previous one.
@@ -58,6 +59,7 @@ async fn remove_finalizers(arguments: &UninstallArguments) -> anyhow::Result<()>
     let (client, server) =
         cluster::connect(arguments.kubeconfig.as_deref(), arguments.context.as_deref()).await?;
     let mut config = Config::new(Arc::new(operator::clock::now));
+    config.ingress = Some(arguments.ingress.dry_run_config(&arguments.namespace, false)?);
     arguments.scope.apply(&mut config);
     let finalizers = Finalizers { client: &client, server: &server, config: &config, arguments };
     let progress = Progress::begin("checking that no operator runs");
@@ -70,7 +72,7 @@ async fn remove_finalizers(arguments: &UninstallArguments) -> anyhow::Result<()>
     let titles: Vec<String> = found.iter().map(|it| terminal::harmless(&it.title()).into_owned()).collect();
     print(&format!(
         "Finalizers to remove:\n  {}\n\nEverything stays in Cloudflare. Hosts stay public while their cloudflared runs, \
-         even if you delete their Ingresses.\n",
+         even if you delete their Ingresses or routes.\n",
         titles.join("\n  ")
     ))?;
     if !arguments.yes && !confirmed()? {
@@ -86,6 +88,7 @@ async fn uninstall(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
     let (kubeconfig, context) = (arguments.kubeconfig.as_deref(), arguments.context.as_deref());
     let (client, server) = cluster::connect(kubeconfig, context).await?;
     let mut config = Config::new(Arc::new(operator::clock::now));
+    config.default_deletion = arguments.default_deletion_policy.into();
     config.seed = environment::random_number();
     config.ingress = Some(arguments.ingress.config(&arguments.namespace, None)?);
     arguments.scope.apply(&mut config);
@@ -147,15 +150,15 @@ fn unused_text(error: &anyhow::Error) -> String {
     )
 }
 
-fn result_text(stays: &[Key]) -> String {
+fn result_text(stays: &[OwnerKey]) -> String {
     let mut text =
         "Uninstall complete. The rules, DNS records, finalizers and cloudflared objects were removed.\n"
             .to_owned();
     if !stays.is_empty() {
-        let names: Vec<String> = stays.iter().map(ToString::to_string).collect();
+        let names: Vec<String> = stays.iter().map(|key| key.member().to_string()).collect();
         text = format!(
-            "These Ingresses keep their rules and DNS records, because they are paused, have an invalid annotation, \
-             or use a tunnel that neither the flags nor an IngressClass specifies: {}. Fix that and run kflare \
+            "These objects keep their rules and DNS records, because they are paused, have an invalid annotation, \
+             or use a tunnel that neither the flags nor a class specifies: {}. Fix that and run kflare \
              uninstall again.\n",
             terminal::harmless(&names.join(", "))
         );
@@ -173,8 +176,8 @@ fn tunnel_name_mismatch(routes: &Routes, addressed: &BTreeSet<String>) -> Option
     }
     let other = addressed.iter().find(|id| !routes.tunnels.iter().any(|tunnel| is_at(tunnel, id)))?;
     Some(format!(
-        "nothing was removed: Ingresses use the tunnel with ID {other}, and none uses tunnel {}. Check that \
-         --cloudflare-tunnel-name is the same as for kflare run. If it is, remove the finalizer from the Ingresses \
+        "nothing was removed: Ingresses or Gateways use the tunnel with ID {other}, and none uses tunnel {}. Check that \
+         --cloudflare-tunnel-name is the same as for kflare run. If it is, remove the finalizer from those \
          that have this ID in their address",
         of_flags.tunnel.name
     ))
@@ -226,7 +229,7 @@ impl Uninstall {
     /// Whether the cluster has neither a finalizer nor a cloudflared to remove.
     async fn is_unused(&self) -> anyhow::Result<bool> {
         let cluster = Cluster { client: &self.client, server: &self.server };
-        let is_held = has_finalizers(cluster, &self.config, (self.now)(), self.coverage).await?;
+        let is_held = has_finalizers(cluster, &self.config, self.coverage).await?;
         let (of_tunnels, of_default) = self.connectors().await?;
         Ok(!is_held && of_tunnels.is_empty() && of_default.is_empty())
     }
@@ -254,23 +257,24 @@ impl Uninstall {
     async fn scan(&self) -> anyhow::Result<(Removals, BTreeSet<String>)> {
         let cluster = Cluster { client: &self.client, server: &self.server };
         let (cloudflare, now) = (self.cloudflare.clone(), (self.now)());
-        let Leftovers { acts, routes, tunnels, addressed } =
+        let found =
             leaving(cluster, cloudflare, &self.config, now, self.keeps_records, self.coverage).await?;
-        if let Some(why) = self.blocker(&routes) {
+        let (routes, addressed) = (&found.routes, found.addressed.clone());
+        if let Some(why) = self.blocker(routes) {
             bail!("{why}");
         }
         let (mut connectors, mut spared) = self.connectors().await?;
         if routes.tunnels.iter().any(|tunnel| tunnel.object.is_none()) {
             connectors.append(&mut spared);
         }
-        if routes.tunnels.is_empty() && connectors.is_empty() {
+        if routes.tunnels.is_empty() && connectors.is_empty() && !found.needs_no_tunnel {
             bail!(
-                "cannot determine which tunnels the Ingresses use: no IngressClass refers to a Tunnel, so set \
+                "cannot determine which tunnels the Ingresses and Gateways use: no class refers to a Tunnel, so set \
                  --cloudflare-api-token, --cloudflare-account-id and --cloudflare-tunnel-name, or their variables, as for \
                  kflare run. To remove only kflare's finalizers, pass --keep-cloudflare"
             );
         }
-        Ok((Removals::of(acts, routes, &tunnels, connectors, spared), addressed))
+        Ok((Removals::of(found, connectors, spared), addressed))
     }
 
     /// The reason why it is unsafe to remove anything, if there is one.
@@ -307,7 +311,7 @@ impl Uninstall {
     }
 
     /// Acquires the Leases, removes everything, and returns the Ingresses that were left in place.
-    async fn carry_out(&self) -> anyhow::Result<Vec<Key>> {
+    async fn carry_out(&self) -> anyhow::Result<Vec<OwnerKey>> {
         let identity = format!("kflare-uninstall_{:016x}", self.config.seed);
         let leader = LeaderConfig { namespace: self.namespace.clone(), name: self.lease(), identity };
         let (client, cloudflare) = (self.client.clone(), self.cloudflare.clone());
@@ -317,10 +321,11 @@ impl Uninstall {
         done
     }
 
-    async fn rounds(&self, leaving: &Uninstaller) -> anyhow::Result<Vec<Key>> {
+    async fn rounds(&self, leaving: &Uninstaller) -> anyhow::Result<Vec<OwnerKey>> {
         for _ in 0..ROUNDS_MAX {
-            let Removals { routes, cloudflare_writes, finalizers, connectors, notes, .. } =
-                self.scan().await?.0;
+            let Removals {
+                routes, cloudflare_writes, finalizers, connectors, notes, own_tunnels, held, ..
+            } = self.scan().await?.0;
             if !cloudflare_writes.is_empty() {
                 leaving.send(&cloudflare_writes, &routes.tokens).await?;
                 continue;
@@ -333,7 +338,11 @@ impl Uninstall {
                 leaving.remove(object).await?;
             }
             leaving.send(&notes, &routes.tokens).await?;
-            return Ok(removals::stays(&routes));
+            self.delete_tunnels(leaving, &own_tunnels).await?;
+            if held.is_empty() {
+                self.forget_gateways(leaving).await?;
+            }
+            return Ok(removals::stays(&routes, &held));
         }
         bail!("removed objects keep reappearing: check whether kflare or another controller is still running")
     }

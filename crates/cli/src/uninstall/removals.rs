@@ -1,7 +1,7 @@
 //! Lists what `kflare uninstall` removes: tunnel rules and DNS records, Ingress finalizers, the cloudflared objects of
 //! tunnels that no Ingress needs any more, and kflare's ownership annotation on Tunnel resources.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use kinds::names::TUNNEL_TAKEN;
 use kinds::{Key, Resource};
@@ -12,11 +12,12 @@ use plan::model::unit::Projection;
 use plan::routing::Rule;
 use plan::routing::acts::taken;
 use plan::routing::exposure::OwnerState;
+use plan::routing::source::ingress::INGRESS;
 use plan::routing::tunnel::rules::Source;
-use plan::{Act, MemberId, Request, Write};
+use plan::{Act, MemberId, OwnerKey, Request, Write};
 
 use crate::output::terminal;
-use crate::plan::leftovers::shown;
+use crate::plan::leftovers::{Leftovers, shown};
 
 /// Everything to remove, in the order of removal.
 pub(super) struct Removals {
@@ -28,6 +29,10 @@ pub(super) struct Removals {
     pub(super) connectors: Vec<ConnectorObject>,
     /// Patches that remove the `kflare.dev/tunnel-taken` annotation from Tunnels.
     pub(super) notes: Vec<Act>,
+    /// The Tunnels that kflare created for Gateways.
+    pub(super) own_tunnels: Vec<Resource>,
+    /// The Gateways and routes that have kflare's finalizer.
+    pub(super) held: BTreeSet<OwnerKey>,
     /// The default tunnel's cloudflared objects, if the flags do not name that tunnel. They are kept, because they may
     /// still serve rules that were not checked.
     spared: Vec<ConnectorObject>,
@@ -35,9 +40,7 @@ pub(super) struct Removals {
 
 impl Removals {
     pub(super) fn of(
-        acts: Vec<Act>,
-        routes: Routes,
-        tunnels: &BTreeMap<Key, Resource>,
+        Leftovers { acts, routes, tunnels, held, mut own_tunnels, .. }: Leftovers,
         mut connectors: Vec<ConnectorObject>,
         spared: Vec<ConnectorObject>,
     ) -> Self {
@@ -59,12 +62,14 @@ impl Removals {
             routes.tunnels.iter().any(|tunnel| tunnel.object.as_ref() == object && keeps_rules(tunnel))
         };
         connectors.retain(|object| !is_kept(object.tunnel.as_ref()));
+        own_tunnels.retain(|tunnel| !is_kept(Some(&tunnel.key())));
+        let held = held.into_iter().filter(|key| key.kind != INGRESS.kind).collect();
         let noted = tunnels.iter().filter(|(_, tunnel)| tunnel.annotation(TUNNEL_TAKEN).is_some());
         let notes = noted
             .filter(|(key, _)| !is_kept(Some(key)))
             .map(|(key, tunnel)| taken(&Projection::Tunnel.member(key.clone()), tunnel, None));
         let notes = notes.collect();
-        Self { routes, cloudflare_writes, finalizers, connectors, notes, spared }
+        Self { routes, cloudflare_writes, finalizers, connectors, notes, own_tunnels, held, spared }
     }
 
     pub(super) const fn is_empty(&self) -> bool {
@@ -72,6 +77,7 @@ impl Removals {
             && self.finalizers.is_empty()
             && self.connectors.is_empty()
             && self.notes.is_empty()
+            && self.own_tunnels.is_empty()
     }
 
     /// Describes the removals for the confirmation prompt.
@@ -88,11 +94,21 @@ impl Removals {
             return format!("Nothing to remove.\n{spared}");
         }
         let mut text = shown(self.routes.clone(), terminal::size().map(|(columns, _)| columns));
-        text.push_str(&format!("\nIngress finalizers to remove: {}.\n", self.finalizers.len()));
+        let kinds = if self.held.is_empty() { "Ingress" } else { "Ingress, Gateway and HTTPRoute" };
+        text.push_str(&format!("\n{kinds} finalizers to remove: {}.\n", self.finalizers.len()));
         for ConnectorObject { target, key, .. } in &self.connectors {
             text.push_str(&format!("{target} {} will be deleted.\n", terminal::harmless(&key.to_string())));
         }
-        for MemberId { key, .. } in self.notes.iter().flat_map(|act| &act.parts).map(|part| &part.member) {
+        for tunnel in &self.own_tunnels {
+            let name = tunnel.key().to_string();
+            text.push_str(&format!(
+                "Tunnel {} will be deleted, because kflare created it for its Gateway.\n",
+                terminal::harmless(&name)
+            ));
+        }
+        let noted = self.notes.iter().flat_map(|act| &act.parts).map(|part| &part.member);
+        for MemberId { key, .. } in noted.filter(|it| self.own_tunnels.iter().all(|own| own.key() != it.key))
+        {
             let name = key.to_string();
             text.push_str(&format!(
                 "Tunnel {} will be kept, but kflare will stop managing its rules.\n",
@@ -113,10 +129,10 @@ fn keeps_rules(tunnel: &TunnelRoutes) -> bool {
     tunnel.rules.iter().any(is_kept)
 }
 
-/// The Ingresses that the uninstall leaves in place.
-pub(super) fn stays(routes: &Routes) -> Vec<Key> {
+/// The owners that the uninstall leaves in place, given the Gateways and routes that it could not release.
+pub(super) fn stays(routes: &Routes, unreleased: &BTreeSet<OwnerKey>) -> Vec<OwnerKey> {
     let exposed = routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
     let held = exposed.filter(|one| one.standing != OwnerState::Going).map(|one| &one.owner.key);
-    let all: BTreeSet<&plan::OwnerKey> = held.chain(&routes.foreign).collect();
-    all.into_iter().map(plan::OwnerKey::key).collect()
+    let all: BTreeSet<&OwnerKey> = held.chain(&routes.foreign).chain(unreleased).collect();
+    all.into_iter().cloned().collect()
 }

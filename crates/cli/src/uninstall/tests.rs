@@ -44,7 +44,11 @@ async fn served(more: &str) -> World {
     world
 }
 
-fn uninstall(world: &World) -> Uninstall {
+fn owner(name: &str) -> OwnerKey {
+    OwnerKey { namespace: "default".to_owned(), name: name.to_owned(), kind: "Ingress" }
+}
+
+pub(super) fn uninstall(world: &World) -> Uninstall {
     let (client, cloudflare, config) = world.ways();
     Uninstall {
         client,
@@ -133,7 +137,7 @@ fn a_paused_ingress_keeps_its_rules_its_records_and_cloudflared() {
         let pause = json!({ "metadata": { "annotations": { kinds::names::PAUSED: "true" } } });
         world.kubernetes.patch("Ingress", Some("default"), "web", pause).unwrap();
         let stays = uninstall(&world).carry_out().await.unwrap();
-        assert_eq!(stays, [Key::new("default", "web")]);
+        assert_eq!(stays, [owner("web")]);
         assert_eq!(world.cloudflare.records_anywhere().len(), 3);
         assert_eq!(world.kubernetes.list("Deployment").len(), 1);
     })
@@ -344,7 +348,7 @@ fn a_paused_ingress_keeps_its_own_tunnel_and_no_other() {
         let world = served_through_tunnels(DefaultTunnelFlags::None).await;
         let pause = json!({ "metadata": { "annotations": { kinds::names::PAUSED: "true" } } });
         world.kubernetes.patch("Ingress", Some("default"), "a", pause).unwrap();
-        assert_eq!(uninstall(&world).carry_out().await.unwrap(), [Key::new("default", "a")]);
+        assert_eq!(uninstall(&world).carry_out().await.unwrap(), [owner("a")]);
         assert_eq!(connectors(&world), ["one-cloudflared"; 3]);
         assert_eq!(noted(&world).iter().filter(|noted| noted.is_string()).count(), 1);
         assert_eq!(types(&world).len(), 2);

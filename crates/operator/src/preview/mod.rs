@@ -32,7 +32,7 @@ pub use self::read_only::Secrets;
 use crate::cache::{Cache, Source};
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
-use crate::credentials::Credentials;
+use crate::credentials::{Credentials, Tokens};
 use crate::ingress::{Index, Routes};
 use crate::leader::Lease;
 use crate::limits::PREVIEW_RECONCILES_MAX;
@@ -82,6 +82,8 @@ pub struct Preview {
     pub objects: BTreeMap<MemberId, Option<Resource>>,
     /// Every act, in the order in which they would be sent.
     pub acts: Vec<Act>,
+    /// The API tokens that they would be sent with.
+    pub tokens: Tokens,
     /// The number of read requests sent to Cloudflare.
     pub reads: usize,
     /// Resources that reached the limit on reconciles without converging.
@@ -147,9 +149,10 @@ pub async fn preview(
     let seen = |member: &MemberId| state.cache.get(member.kind, &member.key).found().cloned();
     let looked_at = reconciles.counts.into_keys().filter(|member| kinds::kind(member.kind).is_some());
     let objects = looked_at.map(|member| (member.clone(), seen(&member))).collect();
+    let tokens = overlay.predicted(|predicted| predicted.tokens.clone());
     let routes = state.ingress.as_mut().filter(|_| extent != Extent::OwnershipOnly).map(|index| {
         let mut routes = Routes::of(index, &reconciles.restless);
-        routes.tokens = overlay.predicted(|predicted| predicted.tokens.clone());
+        routes.tokens.clone_from(&tokens);
         routes.assumed = overlay
             .predicted(|predicted| predicted.unread.iter().filter(|_| !index.is_partial).cloned().collect());
         routes
@@ -159,7 +162,7 @@ pub async fn preview(
     let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
     let (reads, restless, lost, clashes) =
         (count.get(), reconciles.restless, overlay.lost(), overlay.clashes());
-    Preview { objects, acts, reads, restless, routes, phases, unvalidated, lost, clashes }
+    Preview { objects, acts, tokens, reads, restless, routes, phases, unvalidated, lost, clashes }
 }
 
 /// Counts how often each member was reconciled.

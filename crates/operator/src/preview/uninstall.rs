@@ -12,17 +12,17 @@ use std::time::Duration;
 use cf_api::budget::Class;
 use k8s_openapi::api::coordination::v1::Lease as LeaseObject;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use kinds::Key;
 use kinds::names::ingress::OLD_LEASE;
 use kinds::names::{self, connector};
-use kube::api::{DeleteParams, ListParams, PostParams, Preconditions};
+use kinds::{Key, Resource};
+use kube::api::{ApiResource, DeleteParams, ListParams, PostParams, Preconditions};
 use kube::{Api, Client};
 use plan::connector::Target;
 use plan::{Act, Outcome};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 
-use crate::cache::object::Object;
+use crate::cache::object::{self, Object};
 use crate::cloudflare::transport::Transport;
 use crate::credentials::Tokens;
 use crate::ingress::api_resource;
@@ -150,15 +150,26 @@ impl Uninstaller {
     /// # Errors
     /// [`UninstallError::Failed`].
     pub async fn remove(&self, object: &ConnectorObject) -> Result<(), UninstallError> {
-        let ConnectorObject { target, key, uid, .. } = object;
-        let failed = |why: String| UninstallError::Failed { doing: format!("delete {target} {key}"), why };
+        self.delete(&api_resource(object.target), &object.key, &object.uid).await
+    }
+
+    /// Like [`Self::remove`], for the Tunnel resource of a Gateway.
+    ///
+    /// # Errors
+    /// [`UninstallError::Failed`].
+    pub async fn remove_tunnel(&self, tunnel: &Resource) -> Result<(), UninstallError> {
+        let Some(kind) = kinds::kind(names::routing::PARAMETERS_KIND) else { return Ok(()) };
+        self.delete(&object::api_resource(kind), &tunnel.key(), &tunnel.metadata.uid).await
+    }
+
+    async fn delete(&self, of: &ApiResource, key: &Key, uid: &str) -> Result<(), UninstallError> {
+        let failed = |why: String| UninstallError::Failed { doing: format!("delete {} {key}", of.kind), why };
         if !self.sender.lease.may_send() || !self.old.may_send() {
             return Err(failed("lost a leader election Lease".to_owned()));
         }
-        let preconditions = Preconditions { uid: Some(uid.clone()), resource_version: None };
+        let preconditions = Preconditions { uid: Some(uid.to_owned()), resource_version: None };
         let params = DeleteParams { preconditions: Some(preconditions), ..DeleteParams::background() };
-        let api: Api<Object> =
-            Api::namespaced_with(self.kube.clone(), &key.namespace, &api_resource(*target));
+        let api: Api<Object> = Api::namespaced_with(self.kube.clone(), &key.namespace, of);
         match api.delete(&key.name, &params).await {
             Err(kube::Error::Api(status)) if status.code != 404 => Err(failed(status.message.clone())),
             Ok(_) | Err(kube::Error::Api(_)) => Ok(()),

@@ -124,6 +124,7 @@ impl Context {
                         failed => return failed,
                     }
                 }
+                overlay.predicted(|predicted| predicted.tokens.extend(tokens.clone()));
                 overlay.act(snapshot, act, &self.shared)
             }
         }

@@ -11,7 +11,9 @@ use super::dns::{HostOutcome, HostPlan};
 use super::index::last_sync::TunnelOwnership;
 use super::index::tunnels::{ManagedTunnel, TunnelSource};
 use super::index::view::RoutingView;
-use super::source::{OWNER, OWNERS, member_of};
+use super::source::gateway::GATEWAYS;
+use super::source::{OWNER, OWNERS, Selection, member_of};
+use super::tunnel::attribution::unwatched;
 use super::tunnel::handover::RetainedRules;
 use super::tunnel::rules::{NOT_FOUND, live_rules};
 use super::{Change, DefaultTunnelAccess, Exposed, Index, Notice, Rule, assemble, change, host_ownership};
@@ -158,11 +160,20 @@ impl Routes {
             let default_tunnel = view.exposed.iter().filter(|one| one.source == Some(TunnelSource::Default));
             routes.unsaid = default_tunnel.filter_map(|one| member_of(&one.exposed.owner.key)).collect();
         }
+        if index.config.flags.is_none() {
+            for gateway in index.topology.gateways_through(|one| *one == Selection::DefaultTunnel) {
+                routes.unsaid.insert(GATEWAYS.member(&gateway));
+                routes.unsaid.extend(index.children(gateway).map(|(from, key, _)| from.member(key)));
+            }
+        }
         let is_there = |key: &OwnerKey| index.row(key.kind, &key.key()).is_some();
         routes.notices = predicted.notices.into_iter().filter(|(key, _)| is_there(key)).collect();
         let served = view.exposed.iter().map(|one| &one.exposed.owner.key);
         let ours: BTreeSet<&OwnerKey> = served.chain(view.apart.iter().map(|(key, _)| key)).collect();
-        let all = index.owners().map(|(from, key, _)| from.key(key.clone()));
+        let all = index
+            .owners()
+            .filter(|(from, ..)| !from.owner.is_optional)
+            .map(|(from, key, _)| from.key(key.clone()));
         routes.foreign = all.filter(|key| !ours.contains(key)).collect();
         routes.rival = index.rival.clone();
         let restless = restless.iter().filter(|member| kinds::kind(member.kind).is_none());
@@ -197,7 +208,10 @@ impl Routes {
             return Err(why.to_owned());
         }
         let configuration = Configuration::read(&tunnel.config).map_err(|refusal| refusal.to_string())?;
-        let index = configuration.rule_for_url(url).map_err(|error| error.to_string())?;
+        // A client requests `/` for an empty path, which no rule with a path would match.
+        let url = url.split(['?', '#']).next().unwrap_or(url);
+        let root = if url.matches('/').count() == "//".len() { "/" } else { "" };
+        let index = configuration.rule_for_url(&format!("{url}{root}")).map_err(|error| error.to_string())?;
         let rule = tunnel.rules.get(index).ok_or("the URL matches a rule that kflare did not plan")?;
         Ok(UrlMatch { tunnel, rule, number: index + 1 })
     }
@@ -243,13 +257,15 @@ impl Index {
         self.config.flags.as_ref().is_some_and(|flags| matches!(flags.access, DefaultTunnelAccess::Unsaid))
     }
 
-    /// Whether any Ingress is served, is being released, or is waiting for a tunnel.
+    /// Whether any Ingress is served, is being released, or is waiting for a tunnel. Any Gateway counts, because its
+    /// refused routes get Warnings too.
     #[must_use]
     pub fn is_used(&self) -> bool {
         let view = self.view();
-        view.is_some_and(|view| {
-            !(view.exposed.is_empty() && view.released.is_empty() && view.apart.is_empty())
-        })
+        self.topology.has_gateways()
+            || view.is_some_and(|view| {
+                !(view.exposed.is_empty() && view.released.is_empty() && view.apart.is_empty())
+            })
     }
 
     /// Whether a preview must read a zone's records. It must if an Ingress or a live rule has a host there, or if the
@@ -314,7 +330,10 @@ impl TunnelRoutes {
         let found = predicted.configurations.remove(&tunnel.id);
         let mut exposed = view.through(source);
         let standing = found.as_ref().and_then(Lookup::found).map(live_rules).unwrap_or_default();
+        let known = exposed.len();
+        exposed.extend(unwatched(standing, &BTreeMap::new(), view, index));
         let assembled = assemble(&exposed, standing, &RetainedRules::new(), &index.config.cluster_domain);
+        exposed.truncate(known);
         exposed.retain(|one| !one.is_elsewhere);
         let config = match (change(found.as_ref().unwrap_or(&Lookup::Missing), &assembled.rules), &found) {
             (Change::Put { config, .. }, _) => config,

@@ -63,7 +63,7 @@
 - alert: KflareConnectorUnavailable
   expr: max by (connector) (kflare_connector_unavailable{RELEASE}) > 0
   summary: A tunnel has no cloudflared Pod
-  description: "Deployment {{ $labels.connector }} has no available Pod, so its Ingresses get no traffic."
+  description: "Deployment {{ $labels.connector }} has no available Pod, so its Ingresses and routes get no traffic."
 
 - alert: KflareDriftCorrected
   expr: sum by (kind) (increase(kflare_drift_corrections_total{RELEASE}[1h])) > 0

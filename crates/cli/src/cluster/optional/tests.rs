@@ -21,11 +21,16 @@ pub(crate) fn uninstall_optional_kinds(world: &World) {
 
 /// Returns a client that gets 403 for every optional kind, whether or not it is installed.
 pub(crate) fn denying_optional_kinds(world: &World) -> Client {
+    denying(world, |path| optional().any(|kind| path.ends_with(kind.plural)))
+}
+
+/// Returns a client that gets 403 for these paths.
+pub(crate) fn denying(world: &World, is_denied: fn(&str) -> bool) -> Client {
     let inner = world.ways().0;
     let service = tower::service_fn(move |request: http::Request<Body>| {
         let inner = inner.clone();
         async move {
-            if !optional().any(|kind| request.uri().path().ends_with(kind.plural)) {
+            if !is_denied(request.uri().path()) {
                 return inner.send(request).await.map_err(BoxError::from);
             }
             let status =

@@ -50,8 +50,9 @@ fn rule(rule: &Rule, tunnel: &TunnelRoutes) -> Value {
         Difference::New => Some(false),
         Difference::Unknown => None,
     };
+    let kind = ingress.filter(|key| !key.namespace.is_empty()).map(|key| key.kind);
     let ingress = ingress.map(|key| json!({ "namespace": key.namespace, "name": key.name }));
-    json!({ "rule": rule.to_json(), "why": why, "ingress": ingress, "stands": stands })
+    json!({ "rule": rule.to_json(), "why": why, "kind": kind, "ingress": ingress, "stands": stands })
 }
 
 fn hosts(served: &IngressPlan) -> Vec<Value> {
@@ -97,7 +98,7 @@ fn told(served: &IngressPlan) -> Vec<Value> {
     let one = |notice: &plan::routing::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
     let ingress = |(key, notices): (&plan::OwnerKey, &Vec<plan::routing::Notice>)| {
         let told: Vec<Value> = notices.iter().map(one).collect();
-        json!({ "namespace": key.namespace, "name": key.name, "notices": told })
+        json!({ "kind": key.kind, "namespace": key.namespace, "name": key.name, "notices": told })
     };
     served.told().map(ingress).collect()
 }

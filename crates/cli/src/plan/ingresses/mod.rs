@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use operator::ingress::{LiveState, Routes, TunnelRoutes};
 use plan::model::request::is_placeholder_id;
 use plan::routing::exposure::PathOutcome;
+use plan::routing::source::ingress::INGRESS;
 use plan::routing::source::ingress::migration::{RoutingChange, routing_changes};
 use plan::routing::{Exposed, Notice, Rule};
 use plan::{Act, OwnerKey, Write};
@@ -74,6 +75,12 @@ impl IngressPlan {
             && self.told().next().is_none()
             && self.unread().is_empty()
             && self.urls.is_empty()
+    }
+
+    /// Whether an object of Gateway API is selected or served.
+    pub(super) fn has_gateways(&self) -> bool {
+        let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed).map(|one| &one.owner.key);
+        exposed.chain(self.named.keys()).any(|key| key.kind != INGRESS.kind)
     }
 
     pub(super) fn is_shown(&self, key: &OwnerKey) -> bool {
@@ -186,6 +193,11 @@ impl IngressPlan {
         let tunnel = (found.tunnel.tunnel.id.clone(), called(found.tunnel));
         Ok(MatchedRule { tunnel, number: found.number, service: found.rule.service.clone() })
     }
+}
+
+/// An owner's name, after its kind unless it is an Ingress.
+pub(super) fn label(key: &OwnerKey) -> String {
+    if key.kind == INGRESS.kind { key.to_string() } else { key.member().to_string() }
 }
 
 /// A tunnel's display name: that of its Tunnel resource, or else its name in Cloudflare.

@@ -11,7 +11,9 @@ use plan::routing::dns::{HostOutcome, HostPlan};
 use plan::routing::tunnel::rules::Source;
 use serde_json::Value;
 
-use super::{Difference, IngressPlan, MatchedRule, difference, is_reordered, refusal, rerouted, service_in};
+use super::{
+    Difference, IngressPlan, MatchedRule, difference, is_reordered, label, refusal, rerouted, service_in,
+};
 use crate::output::table::{Cell, TableStyle, lines};
 use crate::output::terminal::{Tone, harmless};
 use crate::plan::style::{Style, is_in_context};
@@ -83,11 +85,12 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
             Difference::Unchanged | Difference::Unknown => sign("", Tone::Plain),
         };
         let from = match &rule.source {
-            Source::Declared(key) => key.to_string(),
-            Source::Kept(key) => format!("kept for {key}"),
+            Source::Declared(key) => label(key),
+            Source::Kept(key) if key.namespace.is_empty() => "(kept)".to_owned(),
+            Source::Kept(key) => format!("kept for {}", label(key)),
             Source::Guard if rule.path.is_some() => "(path guard)".to_owned(),
             Source::Guard => "(host catch-all)".to_owned(),
-            Source::Last(Some(key)) => format!("default backend of {key}"),
+            Source::Last(Some(key)) => format!("default backend of {}", label(key)),
             Source::Last(None) => "(catch-all)".to_owned(),
         };
         let service = match &rule.origin {
@@ -111,12 +114,13 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
         let (host, path, service) = (text("hostname", "*"), text("path", ""), text("service", ""));
         rows.push([sign("-", Tone::Bad), "".into(), host.into(), path.into(), "".into(), service.into()]);
     }
-    table(out, ["", "#", "HOST", "PATH", "INGRESS", "SERVICE"], &rows, style);
+    let owner = if served.has_gateways() { "OWNER" } else { "INGRESS" };
+    table(out, ["", "#", "HOST", "PATH", owner, "SERVICE"], &rows, style);
     if hidden > 0 {
         let _ = writeln!(out, "{INDENT}({hidden} more without changes; --verbose shows all)");
     }
     for (key, change) in rerouted(tunnel) {
-        let text = harmless(&format!("Routing changes for Ingress {key}: {change}")).to_string();
+        let text = harmless(&format!("Routing changes for {}: {change}", key.member())).to_string();
         let _ = writeln!(out, "{INDENT}{}", Tone::Unsure.paint(&text, style.colour));
     }
     if let Some(why) = refusal(tunnel) {
@@ -222,7 +226,7 @@ fn urls(out: &mut String, served: &IngressPlan, has_examples: bool, style: Style
 fn told(out: &mut String, served: &IngressPlan, style: Style) {
     for (key, told) in served.told() {
         let location = served.named.get(key).map(|location| format!("  {}", location.short()));
-        title(out, &format!("Ingress {key}{}", location.unwrap_or_default()), style);
+        title(out, &format!("{}{}", key.member(), location.unwrap_or_default()), style);
         for notice in told {
             let (sign, tone) = if notice.blocks_sync() { ('!', Tone::Unsure) } else { (' ', Tone::Plain) };
             let text = format!("{sign} {}: {}", notice.reason().name(), harmless(&notice.to_string()));

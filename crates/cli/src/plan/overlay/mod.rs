@@ -2,6 +2,7 @@
 //! `kubectl apply` or `kubectl delete`. The result is the input for the dry run.
 
 mod error;
+mod gateways;
 mod inputs;
 mod prune;
 
@@ -11,6 +12,7 @@ use jiff::Timestamp;
 use kinds::table::Scope;
 use kinds::{Key, Kind, Resource, names};
 use operator::cache::object::Object;
+use operator::ingress::RoutingConfig;
 use operator::preview::World;
 use plan::MemberId;
 use plan::model::policy;
@@ -69,6 +71,7 @@ pub(super) struct Layer<'c> {
     namespace: Option<String>,
     /// The label selector of `--prune`.
     prune: Option<&'c Value>,
+    routing: Option<&'c RoutingConfig>,
     now: Timestamp,
     overlay: Overlay,
     objects: BTreeMap<MemberId, (&'static Kind, Resource)>,
@@ -88,6 +91,7 @@ impl<'c> Layer<'c> {
             cluster,
             namespace: None,
             prune: None,
+            routing: None,
             // Kubernetes stores timestamps in whole seconds, and ties in age are broken by name.
             now: Timestamp::from_second(now.as_second()).unwrap_or(now),
             overlay: Overlay::default(),
@@ -120,9 +124,9 @@ impl<'c> Layer<'c> {
     }
 
     /// Adds the cluster's Ingresses, IngressClasses and Services, if the plan needs them.
-    pub(super) fn with_traffic(mut self, live: Option<Live>) -> Self {
+    pub(super) fn with_traffic(mut self, live: Option<Live>, routing: Option<&'c RoutingConfig>) -> Self {
         self.overlay.traffic = live.map(Overlaid::over);
-        self
+        Self { routing, ..self }
     }
 
     /// Applies or deletes all manifests. Without a cluster, `token` replaces the token Secrets that are not among them.
@@ -135,6 +139,7 @@ impl<'c> Layer<'c> {
         intent: Intent,
         token: Option<&str>,
     ) -> Result<Overlay, OverlayError> {
+        self.install_gateway_crds(&manifests).await?;
         let (first, rest): (Vec<_>, Vec<_>) = manifests.into_iter().partition(|m| is(m, "v1", "Namespace"));
         let mut defined: prune::Defined = first.iter().map(prune::name_of).collect();
         for manifest in first {
@@ -166,8 +171,10 @@ impl<'c> Layer<'c> {
                 self.refused.push(ValidationError::of_kind(&manifest));
             } else if let Some(source) = inputs::source_of(&manifest) {
                 inputs.push((source, manifest, other));
-            } else if let Some(mut laid) =
-                self.overlay.traffic.take_if(|_| ingress_objects::kind_of(&manifest).is_some())
+            } else if let Some(mut laid) = self
+                .overlay
+                .traffic
+                .take_if(|laid| ingress_objects::kind_of(&manifest).is_some_and(|of| laid.covers(of)))
             {
                 self.overlay.notes.extend(manifest.notes());
                 self.traffic(&mut laid, &manifest, intent)?;
@@ -177,6 +184,7 @@ impl<'c> Layer<'c> {
             }
         }
         self.prune(&defined);
+        self.complete_gateways();
         self.inputs(inputs, intent).await?;
         if !self.refused.is_empty() {
             return Err(OverlayError::Invalid(self.refused));
@@ -194,6 +202,15 @@ impl<'c> Layer<'c> {
 
     /// Fills in a manifest's namespace as kubectl does, and rejects one that conflicts with `--namespace`.
     fn location(&mut self, manifest: &mut Manifest) {
+        if let Some(of) = ingress_objects::kind_of(manifest) {
+            manifest.object["apiVersion"] = json!(of.api_version);
+            // kustomize gives a namespace to every kind that it does not know to be cluster-scoped.
+            if let Some(metadata) =
+                manifest.object["metadata"].as_object_mut().filter(|_| of.scope == Scope::Cluster)
+            {
+                metadata.remove("namespace");
+            }
+        }
         let is_cluster_wide = manifest.object["kind"]
             .as_str()
             .and_then(kinds::kind)
@@ -251,7 +268,13 @@ impl<'c> Layer<'c> {
             Intent::Apply => match self.admission.apply(manifest, base) {
                 Ok(stored) => {
                     let metadata = serde_json::from_value(stored["metadata"].clone()).unwrap_or_default();
-                    self.overlay.world.namespaces.insert(name, plan::protective::namespace_labels(metadata));
+                    let labels = plan::protective::namespace_labels(metadata);
+                    if let Some(laid) = &mut self.overlay.traffic
+                        && self.overlay.world.namespaces.get(&name) != Some(&labels)
+                    {
+                        laid.relabel(&name, &manifest.location);
+                    }
+                    self.overlay.world.namespaces.insert(name, labels);
                 }
                 Err(refusal) => self.refused.push(refusal),
             },
@@ -374,7 +397,7 @@ impl<'c> Layer<'c> {
         self.overlay.named.insert(member.clone(), location);
     }
 
-    /// Applies or deletes an Ingress, IngressClass or Service.
+    /// Applies or deletes an object that is watched for routing.
     fn traffic(
         &mut self,
         laid: &mut Overlaid,

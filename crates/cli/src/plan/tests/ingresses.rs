@@ -51,8 +51,9 @@ pub(super) fn furnish(world: &World) -> String {
 pub(super) fn shows(findings: &Findings, expected: &Expect) {
     let style = Style { colour: false, verbose: false, columns: Some(140) };
     let text = text::render(findings, style);
-    let mut rows =
-        text.lines().take_while(|line| !line.starts_with("Ingress ") && !line.starts_with("Plan: "));
+    let mut rows = text
+        .lines()
+        .take_while(|line| !["Ingress ", "HTTPRoute ", "Plan: "].iter().any(|it| line.starts_with(it)));
     assert!(rows.all(|line| line.chars().count() <= 140), "{text}");
     expected.assert_eq(&text);
 }

@@ -2,6 +2,7 @@
 
 mod attribution;
 mod exported;
+pub(crate) mod gateways;
 mod hostile;
 mod ingresses;
 mod limits;
@@ -58,13 +59,17 @@ impl<'a> Ask<'a> {
 
 /// Runs a plan against the test world, which it must leave unchanged.
 async fn ask(world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
+    ask_as(world.ways().0, world, ask).await
+}
+
+async fn ask_as(client: kube::Client, world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
     let manifests = manifest::parse("a.yaml", ask.manifests)?;
     // A validation counts as a write request, so only Cloudflare's state shows that it changed nothing.
     let requests = || (!ask.validates_rules).then(|| world.cloudflare.log().writes());
     let state = || ask.validates_rules.then(|| world.cloudflare.objects());
     let writes = || (requests(), state(), world.kubernetes.log().writes());
     let before = writes();
-    let (client, cloudflare, config) = world.ways();
+    let (_, cloudflare, config) = world.ways();
     let inventory = match ask.no_cluster {
         true => None,
         false => Some(

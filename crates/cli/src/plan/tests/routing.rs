@@ -39,7 +39,7 @@ fn a_host_without_an_ingress_has_no_backend() {
         let findings =
             ask(world, Ask { urls: &["https://www.example.com/"], ..Ask::apply("") }).await.unwrap();
         let text = text::render(&findings, Style::default());
-        assert!(text.contains("no Ingress serves this host") && !text.contains("404"), "{text}");
+        assert!(text.contains("no Ingress or HTTPRoute serves this host") && !text.contains("404"), "{text}");
     });
 }
 

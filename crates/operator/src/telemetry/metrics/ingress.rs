@@ -92,7 +92,7 @@ impl IngressMetrics {
         );
         registry.register(
             "cloudflare_tunnel_ingress_controller_managed_exposures",
-            "Number of Ingress paths being served",
+            "Number of Ingress and HTTPRoute paths being served",
             self.exposures.clone(),
         );
         registry.register(

@@ -19,6 +19,7 @@ mod conditions;
 mod effect;
 mod grant;
 mod native;
+pub mod preview;
 mod publish;
 mod rules;
 mod status;
