@@ -44,6 +44,9 @@ pub const DETACHED_MAX: usize = 200;
 /// The time between checks for Gateway API while it cannot be read. Its CRDs are often installed just after kflare.
 pub const GATEWAY_API_POLL_INTERVAL: Duration = Duration::from_secs(15);
 
+/// The same after a denied list, each of which is an entry in the cluster's audit log.
+pub const GATEWAY_API_DENIED_INTERVAL: Duration = Duration::from_secs(45);
+
 /// The longest time between two comparisons of observed Ingresses with Cloudflare, unless drift checks are more frequent.
 /// Each lists the records of their zones.
 pub const OBSERVATION_INTERVAL: Duration = Duration::from_secs(600);

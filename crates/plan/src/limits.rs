@@ -119,6 +119,10 @@ pub const MASS_REMOVAL_CONFIRM_DELAY: Duration = Duration::from_secs(60);
 /// The retry delay of an Ingress reconcile that waits for a watch, a list or another reconcile to catch up.
 pub const CATCH_UP_DELAY: Duration = Duration::from_secs(1);
 
+/// How long the hosts of a route stay while its new Gateway is not there yet, or has not accepted it yet. That usually
+/// takes a second or two, but resolvers would remember a missing record for much longer.
+pub const NEW_GATEWAY_DELAY: Duration = Duration::from_secs(10);
+
 /// The number of routes above which a Gateway's status is computed at most once a second. Applying many routes would
 /// otherwise take quadratic time.
 pub const ROUTES_WITHOUT_DELAY_MAX: usize = 20;

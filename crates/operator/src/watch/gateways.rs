@@ -14,7 +14,7 @@ use super::informer::{watch_ingress_side, watch_namespaces};
 use super::scope::ingress_apis;
 use crate::Config;
 use crate::ingress::{RoutingConfig, Watched};
-use crate::limits::GATEWAY_API_POLL_INTERVAL;
+use crate::limits::{GATEWAY_API_DENIED_INTERVAL, GATEWAY_API_POLL_INTERVAL};
 use crate::state::Shared;
 
 /// The reason why Gateway API cannot be watched.
@@ -51,7 +51,12 @@ pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
                 .update_ingress_index(|index, wakes| index.gateways_are_unreadable(may_be_served, wakes));
             shared.notify();
         }
-        tokio::time::sleep(timings.pause(GATEWAY_API_POLL_INTERVAL)).await;
+        let pause = if obstacle == Obstacle::Forbidden {
+            GATEWAY_API_DENIED_INTERVAL
+        } else {
+            GATEWAY_API_POLL_INTERVAL
+        };
+        tokio::time::sleep(timings.pause(pause)).await;
     }
     tracing::info!("watching Gateway API");
     let kinds = Watched::all().filter(|of| of.is_optional);

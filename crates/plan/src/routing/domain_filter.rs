@@ -51,7 +51,7 @@ impl DomainFilter {
     /// Removes the hosts that may not be served from an Ingress, with a warning for each.
     pub(super) fn restrict(&self, exposed: &mut Exposed) {
         if !self.0.is_empty() {
-            exposed.deny_hosts(|host| {
+            exposed.deny_hosts(|host, _| {
                 (!self.includes(host)).then(|| Notice::HostFiltered { host: host.to_owned() })
             });
             // Its DNS record may remain, so it must not fall through to another namespace's rule without a host.

@@ -12,6 +12,7 @@ use kinds::{Key, Reason, names};
 
 use super::backend::{Origin, Services, Unavailable};
 use super::dns::record::tunnel_target;
+use super::host::covers;
 use super::notice::{Notice, Severity};
 use super::options::{Options, OriginSettings};
 use super::path::{Compiles, Path};
@@ -207,6 +208,12 @@ pub struct Exposed {
     pub(super) denied_hosts: BTreeSet<String>,
     /// The hosts that it may have had until it was detached. They are removed without delay or handover.
     pub(super) withdrawn_hosts: BTreeSet<String>,
+    /// The hosts of routes whose new Gateway has not appeared, or not accepted them, yet. Their removal waits briefly.
+    pub(super) awaited_hosts: BTreeSet<String>,
+    /// While it is held, it keeps only the rules that these hosts cover. `None` keeps all.
+    pub(super) allowed_hosts: Option<Vec<Option<String>>>,
+    /// For a published Gateway, the oldest route of each host.
+    pub(super) claimants: BTreeMap<String, Owner>,
     /// The hosts of other listeners, whose requests must not reach its wildcards.
     pub(super) isolated_hosts: BTreeSet<String>,
     /// The hosts whose existing DNS records it may replace, even without an adoption policy.
@@ -240,6 +247,9 @@ impl Exposed {
             skipped_hosts: BTreeSet::new(),
             denied_hosts: BTreeSet::new(),
             withdrawn_hosts: BTreeSet::new(),
+            awaited_hosts: BTreeSet::new(),
+            allowed_hosts: None,
+            claimants: BTreeMap::new(),
             isolated_hosts: BTreeSet::new(),
             adopted_hosts: BTreeSet::new(),
             reach: Reach::Namespace,
@@ -315,6 +325,17 @@ impl Exposed {
         self.hosts.iter().flatten().chain(&self.skipped_hosts).map(String::as_str)
     }
 
+    /// The object whose namespace and age decide whether it may use a host.
+    pub(super) fn claimant(&self, host: &str) -> &Owner {
+        self.claimants.get(host).unwrap_or(&self.owner)
+    }
+
+    /// Whether it may keep the rules of a host while it is held. `None` stands for the rules without a host.
+    pub(super) fn may_keep(&self, host: Option<&str>) -> bool {
+        let allows = |one: &Option<String>| covers(one.as_deref(), host.unwrap_or_default());
+        self.allowed_hosts.as_ref().is_none_or(|all| all.iter().any(allows))
+    }
+
     /// Whether it is served but nothing of it is left to serve.
     pub(super) fn is_empty(&self) -> bool {
         self.standing == OwnerState::Served
@@ -357,10 +378,12 @@ impl Exposed {
         self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
     }
 
-    /// Removes the hosts for which `deny` returns a warning, and adds those warnings while the Ingress is served.
-    pub(super) fn deny_hosts(&mut self, deny: impl Fn(&str) -> Option<Notice>) {
-        let denied: BTreeMap<String, Notice> =
-            self.named_hosts().filter_map(|host| Some((host.to_owned(), deny(host)?))).collect();
+    /// Removes the hosts for which `deny`, given their claimant, returns a warning, and adds those warnings while the Ingress is served.
+    pub(super) fn deny_hosts(&mut self, deny: impl Fn(&str, &OwnerKey) -> Option<Notice>) {
+        let denied: BTreeMap<String, Notice> = self
+            .named_hosts()
+            .filter_map(|host| Some((host.to_owned(), deny(host, &self.claimant(host).key)?)))
+            .collect();
         self.without_hosts(|host| denied.contains_key(host));
         self.paths.retain(|path| !denied.contains_key(&path.host));
         self.denied_hosts.extend(denied.keys().cloned());

@@ -32,6 +32,13 @@ pub(super) fn is_wildcard(host: &str) -> bool {
     host.starts_with("*.")
 }
 
+/// Whether every request for `inner` also matches `outer`, where `None` stands for every host.
+pub(super) fn covers(outer: Option<&str>, inner: &str) -> bool {
+    outer.is_none_or(|outer| {
+        outer == inner || outer.strip_prefix('*').is_some_and(|suffix| inner.ends_with(suffix))
+    })
+}
+
 /// The domains whose wildcards match a different `host`. As in cloudflared and DNS, a wildcard matches at any depth.
 pub(super) fn parents(host: &str) -> impl Iterator<Item = &str> {
     let name = host.strip_prefix("*.").unwrap_or(host);

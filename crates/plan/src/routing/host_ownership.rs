@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::exposure::OwnerState;
+use super::backend::FAILED;
+use super::exposure::{Owner, OwnerState, Reach};
 use super::tunnel::dot_segments;
 use super::tunnel::retained::{LiveRule, namespace_of};
 use super::tunnel::rules::NOT_FOUND;
@@ -32,8 +33,9 @@ pub enum HostOwnership {
 pub(super) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, String>, tunnels: &[&Served]) {
     let mut claims = Vec::new();
     for exposed in all.iter().filter(|exposed| exposed.standing != OwnerState::Going) {
-        let (created, key) = (exposed.owner.created, &exposed.owner.key);
-        for claim in exposed.named_hosts().map(|host| (host.to_owned(), key.clone())) {
+        for host in exposed.named_hosts() {
+            let Owner { created, key, .. } = exposed.claimant(host).clone();
+            let claim = (host.to_owned(), key);
             claims.push((!tunnels.iter().any(|served| served.contains(&claim)), created, claim.1, claim.0));
         }
     }
@@ -62,9 +64,8 @@ pub(super) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, Str
         granted.entry((host.clone(), &key.namespace)).or_default().extend(listed);
     }
     for exposed in all {
-        let key = exposed.owner.key.clone();
-        exposed.deny_hosts(|host| {
-            if let Some(other) = too_late.get(&(&key, host)) {
+        exposed.deny_hosts(|host, key| {
+            if let Some(other) = too_late.get(&(key, host)) {
                 let (host, other) = (host.to_owned(), (*other).clone());
                 return Some(Notice::HostAddedTooLate { kind: key.kind, host, other });
             }
@@ -99,7 +100,20 @@ pub(super) fn served_by_rules<'e>(
     {
         let Some((host, naming)) = rule.host.and_then(|host| naming.get_key_value(host)) else { continue };
         let oldest = || naming.iter().map(|one| &one.owner).min().map(|owner| &*owner.key.namespace);
-        let namespace = namespace_of(rule.service, cluster_domain).or_else(oldest);
+        // The origin of a route or Gateway need not be in its own namespace.
+        let is_origin_of = |one: &&&Exposed| {
+            one.reach != Reach::Namespace
+                && one
+                    .named()
+                    .iter()
+                    .any(|path| rule.is_by(path) && path.service == rule.service && rule.service != FAILED)
+        };
+        let declaring = naming.iter().filter(is_origin_of).min_by_key(|one| one.claimant(host));
+        let namespace = namespace_of(rule.service, cluster_domain);
+        let named =
+            namespace.filter(|namespace| naming.iter().any(|one| one.owner.key.namespace == *namespace));
+        let namespace =
+            named.or(declaring.map(|one| &*one.owner.key.namespace)).or(namespace).or_else(oldest);
         let mut its: Vec<_> =
             naming.iter().filter(|one| Some(&*one.owner.key.namespace) == namespace).collect();
         if host.starts_with("*.") {
@@ -111,7 +125,7 @@ pub(super) fn served_by_rules<'e>(
                 .into_iter()
                 .collect();
         }
-        served.extend(its.into_iter().map(|one| ((*host).to_owned(), one.owner.key.clone())));
+        served.extend(its.into_iter().map(|one| ((*host).to_owned(), one.claimant(host).key.clone())));
     }
     served
 }
@@ -119,7 +133,8 @@ pub(super) fn served_by_rules<'e>(
 /// The hosts that a tunnel serves once its rules are in sync with these Ingresses.
 pub(super) fn served_by(all: &[Exposed]) -> Served {
     let all = all.iter().filter(|one| one.standing != OwnerState::Going || one.is_elsewhere);
-    all.flat_map(|one| one.named_hosts().map(|host| (host.to_owned(), one.owner.key.clone()))).collect()
+    all.flat_map(|one| one.named_hosts().map(|host| (host.to_owned(), one.claimant(host).key.clone())))
+        .collect()
 }
 
 /// The host itself, then the wildcards that cover it, most specific first.

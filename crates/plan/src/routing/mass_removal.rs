@@ -7,9 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::index::Moment;
+use super::index::view::RoutingView;
 use super::source::OWNERS;
 use crate::MemberId;
-use crate::limits::{DERIVED_DELETES_MIN, DERIVED_DELETES_SHARE, MASS_REMOVAL_CONFIRM_DELAY};
+use crate::limits::{
+    DERIVED_DELETES_MIN, DERIVED_DELETES_SHARE, MASS_REMOVAL_CONFIRM_DELAY, NEW_GATEWAY_DELAY,
+};
 
 /// Whether deleting `derived` of the `standing` existing items must first be confirmed by a second full list.
 const fn needs_relist(standing: usize, derived: usize) -> bool {
@@ -20,14 +23,21 @@ const fn needs_relist(standing: usize, derived: usize) -> bool {
 #[derive(Clone, Debug)]
 pub(crate) struct Removal {
     hosts: BTreeSet<String>,
-    is_large: bool,
+    /// How long it waits, if at all.
+    delay: Option<Duration>,
 }
 
 impl Removal {
     /// Returns `None` if there are no hosts. A removal after a class was deleted is large, since it may be recreated.
-    pub(crate) fn of(hosts: BTreeSet<String>, standing: usize, is_class_gone: bool) -> Option<Self> {
-        let is_large = is_class_gone || needs_relist(standing, hosts.len());
-        (!hosts.is_empty()).then_some(Self { hosts, is_large })
+    /// The hosts of detached routes need no confirmation.
+    pub(crate) fn of(mut hosts: BTreeSet<String>, standing: usize, view: &RoutingView) -> Option<Self> {
+        let inferred = hosts.difference(&view.withdrawn).count();
+        let is_large = inferred > 0 && view.is_class_gone || needs_relist(standing, inferred);
+        hosts.retain(|host| !view.withdrawn.contains(host) || view.awaited.contains(host));
+        let delay = is_large
+            .then_some(MASS_REMOVAL_CONFIRM_DELAY)
+            .or((!hosts.is_disjoint(&view.awaited)).then_some(NEW_GATEWAY_DELAY));
+        (!hosts.is_empty()).then_some(Self { hosts, delay })
     }
 }
 
@@ -47,14 +57,12 @@ impl PendingRemovals {
     /// Notes the removal that a unit plans now. Returns `None` if it may proceed. A different removal waits anew.
     pub(crate) fn delay(&mut self, unit: &MemberId, removal: Option<&Removal>, now: Moment) -> Option<Delay> {
         let before = self.0.remove(unit);
-        let Removal { hosts, .. } = removal.filter(|removal| removal.is_large)?;
+        let (hosts, delay) = (&removal?.hosts, removal?.delay?);
         let since = before.filter(|(_, known)| known == hosts).map(|(since, _)| since);
-        let left = (since.unwrap_or(now) + MASS_REMOVAL_CONFIRM_DELAY)
-            .checked_sub(now)
-            .filter(|left| !left.is_zero())?;
+        let left = (since.unwrap_or(now) + delay).checked_sub(now).filter(|left| !left.is_zero())?;
         self.0.insert(unit.clone(), (since.unwrap_or(now), hosts.clone()));
         let warning = || format!("delaying a large removal of {} hosts to list {OWNERS} again", hosts.len());
-        Some(Delay { left, warning: since.is_none().then(warning) })
+        Some(Delay { left, warning: (since.is_none() && delay == MASS_REMOVAL_CONFIRM_DELAY).then(warning) })
     }
 }
 
@@ -75,7 +83,11 @@ mod tests {
         let (mut pending, unit) =
             (PendingRemovals::default(), MemberId { kind: "unit", key: kinds::Key::default() });
         let mut delay = |hosts: usize, at: u64| {
-            let removal = Removal::of((0..hosts).map(|host| host.to_string()).collect(), hosts, false);
+            let removal = Removal::of(
+                (0..hosts).map(|host| host.to_string()).collect(),
+                hosts,
+                &RoutingView::default(),
+            );
             let delay = pending.delay(&unit, removal.as_ref(), Duration::from_secs(at))?;
             Some((delay.left.as_secs(), delay.warning.is_some()))
         };

@@ -103,6 +103,11 @@ impl Path {
         }
     }
 
+    /// Whether it is the regular expression of an HTTPRoute.
+    pub(super) fn is_whole_expression(&self) -> bool {
+        self.matching == Matching::Whole
+    }
+
     /// The text that the path is sorted by. Charts for ingress-nginx write `/` as `/?(.*)`, which would otherwise hide
     /// every shorter path.
     pub(super) fn sort_text(&self) -> &str {

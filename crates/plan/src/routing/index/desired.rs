@@ -26,13 +26,16 @@ impl Index {
             return;
         };
         let before = std::mem::replace(&mut served.taken, now.clone());
+        let account = served.account.clone();
         if is_owned {
             self.changes += 1;
             served.since = self.changes;
+            // Routes get their finalizers now. Queued before the zones, they share one batch of records.
+            self.wake_gateways(wakes);
         }
         let reads_records = |one| matches!(one, &TunnelOwnership::Yes(_) | &TunnelOwnership::Asked { .. });
         let was_owned = matches!(before, TunnelOwnership::Yes(_));
-        if let Some(account) = served.account.clone().filter(|_| was_owned || reads_records(&now)) {
+        if let Some(account) = account.filter(|_| was_owned || reads_records(&now)) {
             self.wake_records(&account, wakes);
         }
         match now {
@@ -40,7 +43,6 @@ impl Index {
                 self.wake_rules_of(source, wakes);
                 self.wake_retaining_tunnels(wakes);
                 self.wake_connector(source, wakes);
-                self.wake_gateways(wakes);
             }
             TunnelOwnership::Proven => self.wake_rules_of(source, wakes),
             _ => self.wake_owners([], wakes),
@@ -172,7 +174,7 @@ impl Index {
         let kept: BTreeSet<String> =
             ours().flat_map(|(_, served)| served.rules.kept_hosts.iter().cloned()).collect();
         let mut desired_hosts = desired_hosts(&all, &kept);
-        for host in &view.retained {
+        for host in view.retained.iter().chain(self.retained.keys()) {
             if !desired_hosts.named_by.contains_key(host)
                 || desired_hosts.hosts.get(host) == Some(&DesiredHost::LetGo)
             {
@@ -217,6 +219,10 @@ impl Index {
     /// Queues the zones whose desired hosts changed since their last reconcile. Counts the others as in sync with
     /// `view`.
     pub(crate) fn compare_desired(&mut self, view: &RoutingView, wakes: &mut Wakes) {
+        let is_named = |host: &String| {
+            view.exposed.iter().any(|one| one.exposed.named_hosts().any(|named| named == host))
+        };
+        self.retained.retain(|host, since| view.at < *since || !is_named(host));
         let accounts: Vec<String> = self.zones.keys().cloned().collect();
         accounts.iter().for_each(|account| self.compare_within(account, view, wakes));
     }

@@ -102,8 +102,9 @@ impl Index {
             return;
         }
         let after = self.object(of.kind, key);
-        let Effect { mut is_global, is_grant, hosts, statuses } =
+        let Effect { mut is_global, is_grant, hosts, retained, statuses } =
             gateway::effect(of, [before, after.as_ref()], is_content, &self.topology);
+        self.retained.extend(retained.into_iter().map(|host| (host, self.changes)));
         wakes.extend(statuses.iter().map(|key| GATEWAYS.member(key)));
         for (route, row) in self.rows(HTTP_ROUTE).take_while(|_| is_grant) {
             if route.namespace != key.namespace
@@ -178,9 +179,9 @@ impl Index {
         wakes.extend(using.map(|one| GATEWAYS.member(&one.key())));
     }
 
-    /// Queues the GatewayClasses and Gateways, whose status shows the state of their tunnels.
+    /// Queues the GatewayClasses, Gateways and HTTPRoutes, whose status shows the state of their tunnels.
     pub(super) fn wake_gateways(&self, wakes: &mut Wakes) {
-        let shared = self.owners().filter(|(from, ..)| from.owner.is_shared());
-        wakes.extend(shared.map(|(from, key, _)| from.member(key)));
+        let all = self.owners().filter(|(from, ..)| from.owner.is_optional);
+        wakes.extend(all.map(|(from, key, _)| from.member(key)));
     }
 }

@@ -92,6 +92,9 @@ pub struct Index {
     pub(crate) unlisted: BTreeMap<String, Notice>,
     pub(crate) records: BTreeMap<String, LastRecordsSync>,
     pub(crate) reported: BTreeMap<OwnerKey, Reported>,
+    /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
+    /// finalizer, so nothing else remembers them.
+    pub(crate) retained: BTreeMap<String, u64>,
     pub(crate) pending_removals: PendingRemovals,
     /// When each member last sent a write whose outcome is unknown.
     pub(crate) unanswered: BTreeMap<MemberId, Moment>,
@@ -130,6 +133,7 @@ impl Index {
             unlisted: BTreeMap::new(),
             records: BTreeMap::new(),
             reported: BTreeMap::new(),
+            retained: BTreeMap::new(),
             pending_removals: PendingRemovals::default(),
             unanswered: BTreeMap::new(),
             first_reconcile: None,

@@ -212,11 +212,7 @@ impl Index {
             && self.is_ready_to_reconcile(cache)
             && self.topology.set_parameters(all)
         {
-            wakes.extend(
-                self.owners()
-                    .filter(|(from, ..)| from.owner.is_optional)
-                    .map(|(from, key, _)| from.member(key)),
-            );
+            self.wake_gateways(wakes);
         }
     }
 

@@ -13,9 +13,10 @@ use crate::model::snapshot::Lookup;
 use crate::protective::on_class;
 use crate::routing::backend::{SERVICE, Services};
 use crate::routing::exposure::{HoldReason, OwnerState};
+use crate::routing::host::covers;
 use crate::routing::host_ownership::{self, HostOwnership};
 use crate::routing::observation::{is_frozen, is_observed};
-use crate::routing::source::gateway::{GATEWAY, GATEWAYS};
+use crate::routing::source::gateway::{GATEWAY, GATEWAYS, HTTP_ROUTE};
 use crate::routing::source::{Assignment, Inputs, RouteSource, Selection};
 use crate::routing::{Exposed, ExposureContext, Notice, parse, protection};
 use kinds::cloudflared::PathExpression;
@@ -56,6 +57,8 @@ pub(crate) struct RoutingView {
     pub(crate) retained: BTreeSet<String>,
     /// The hosts that routes have lost by being detached. They are removed without delay or handover.
     pub(crate) withdrawn: BTreeSet<String>,
+    /// The hosts whose removal waits briefly for the new Gateway of their route.
+    pub(crate) awaited: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the Ingresses that set it.
     grants: BTreeMap<OwnerKey, String>,
     /// Whether a released Ingress references an IngressClass that does not exist.
@@ -180,6 +183,7 @@ impl RoutingView {
             return;
         }
         let exposed = (from.expose)(object, assignment, inputs);
+        self.awaited.extend(exposed.awaited_hosts.iter().cloned());
         self.withdrawn.extend(exposed.withdrawn_hosts.iter().cloned());
         let before = index.previous_tunnel(&exposed, None).cloned();
         let is_others = match destination {
@@ -291,19 +295,26 @@ impl RoutingView {
     /// The Ingresses assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, Ingresses of
     /// other tunnels are included too, so that their rules are not mistaken for the held one's.
     pub(crate) fn through(&self, source: &TunnelSource) -> Vec<Exposed> {
-        // A route's other Gateways have no say in a tunnel that serves it.
-        let is_served = |one: &Routed| one.source.as_ref() == Some(source) && !one.exposed.is_held();
-        let served: BTreeSet<_> =
-            self.exposed.iter().filter(|one| is_served(one)).map(|one| &one.exposed.owner.key).collect();
-        let all = self
-            .exposed
-            .iter()
-            .filter(|one| one.source.as_ref() == Some(source) || !served.contains(&one.exposed.owner.key));
         let (its, others): (Vec<&Routed>, Vec<&Routed>) =
-            all.partition(|one| one.source.as_ref().is_none_or(|one| one == source));
+            self.exposed.iter().partition(|one| one.source.as_ref().is_none_or(|one| one == source));
         let is_any_held = its.iter().any(|one| one.exposed.is_held() && one.is_prepared());
         let others = others.into_iter().filter(|one| is_any_held && !one.exposed.is_held());
-        let its = its.into_iter().map(|one| &one.exposed).chain(&self.deleted).cloned();
+        // A route that is held for one Gateway and served for another keeps only the hosts that the other lacks.
+        let narrowed = |Routed { exposed, .. }: &&Routed| {
+            let siblings =
+                its.iter().take_while(|_| exposed.is_held() && exposed.owner.key.kind == HTTP_ROUTE.kind);
+            let served: Vec<_> = siblings
+                .filter(|one| one.exposed.owner == exposed.owner)
+                .flat_map(|one| one.exposed.served())
+                .collect();
+            let is_free = |host: &Option<String>| {
+                !served.iter().any(|path| covers(host.as_deref(), path.host.as_deref().unwrap_or_default()))
+            };
+            let own = (!served.is_empty())
+                .then(|| exposed.named().iter().map(|path| path.host.clone()).filter(is_free).collect());
+            Exposed { allowed_hosts: own.or_else(|| exposed.allowed_hosts.clone()), ..exposed.clone() }
+        };
+        let its = its.iter().map(narrowed).chain(self.deleted.iter().cloned());
         its.chain(others.map(|one| one.exposed.clone().elsewhere())).collect()
     }
 }

@@ -358,8 +358,8 @@ impl Rules {
         }
         let host = |rule: &Value| rule["hostname"].as_str().unwrap_or_default().to_owned();
         let standing = self.live_rules().iter().map(host).collect::<BTreeSet<_>>().len();
-        let hosts: BTreeSet<String> = derived(&removed, &self.exposed).into_iter().map(host).collect();
-        let removal = Removal::of(&hosts - &self.view.withdrawn, standing, self.view.is_class_gone);
+        let hosts = derived(&removed, &self.exposed).into_iter().map(host).collect();
+        let removal = Removal::of(hosts, standing, &self.view);
         self.write = Some(PendingWrite { assembled, config, removal });
         Ok(())
     }

@@ -15,7 +15,9 @@ use crate::routing::exposure::{Exposed, HoldReason, OwnerState, Precedence};
 /// not fall through to a shorter path.
 pub(super) fn close(kept: &mut Vec<Candidate>, owner: &Exposed, live: &[Value]) {
     let is_paused = owner.standing == OwnerState::Held(HoldReason::Paused);
-    for path in owner.named().iter().filter(|path| path.service == FAILED) {
+    for path in
+        owner.named().iter().filter(|path| path.service == FAILED && owner.may_keep(path.host.as_deref()))
+    {
         let is_at_host = |rule: &Candidate| rule.owner.key == owner.owner.key && rule.host == path.host;
         let is_at_path = |rule: &Candidate| is_at_host(rule) && rule.expression == path.expression;
         let is_live = || live.iter().any(|rule| LiveRule::read(rule).is_by(path));

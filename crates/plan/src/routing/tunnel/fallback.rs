@@ -13,6 +13,7 @@ use super::rules::NOT_FOUND;
 use crate::OwnerKey;
 use crate::routing::exposure::{Exposed, OwnerState};
 use crate::routing::host::parents;
+use crate::routing::host_ownership::covering;
 use crate::routing::path::matches_all;
 
 /// The destination of a guard rule.
@@ -61,9 +62,14 @@ pub(crate) fn guards<'a>(
         rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, &rule.owner.key))).collect();
     for one in all.iter().filter(|one| one.standing != OwnerState::Going) {
         let is_applied = !one.is_held() && !rejected.contains(&one.owner.key);
+        // A listener takes a host from this owner's broader rules, but not from those of another.
+        let is_caught_by_it = |host: &&str| {
+            let nearest = covering(host).find(|name| name != host && wanted.hosts.contains(&**name));
+            rules.iter().any(|rule| rule.host == nearest && rule.owner.key == one.owner.key)
+        };
         let hosts = one
             .named_hosts()
-            .chain(one.isolated_hosts.iter().map(String::as_str))
+            .chain(one.isolated_hosts.iter().map(String::as_str).filter(is_caught_by_it))
             .filter(|host| is_applied || live.hosts.contains(host) || !live.catches(host));
         named.extend(hosts.map(|host| (host, &one.owner.key)));
     }

@@ -130,6 +130,14 @@ pub(crate) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
         }
     }
     let mut winners: Vec<_> = best.into_values().collect();
+    // In Gateway API an exact path always wins, but a regular expression that matches it can be longer.
+    let hosts: BTreeSet<_> =
+        winners.iter().filter(|one| one.path.is_whole_expression()).map(|one| one.host.clone()).collect();
+    for exact in
+        winners.iter_mut().filter(|one| one.path.kind == PathKind::Exact && hosts.contains(&one.host))
+    {
+        exact.place.length = Reverse(usize::MAX - 1);
+    }
     winners.sort_by(|one, other| {
         (&one.place, &one.expression, &one.service).cmp(&(&other.place, &other.expression, &other.service))
     });

@@ -90,11 +90,13 @@ fn target<'a>(service: &'a str, cluster_domain: &str) -> Target<'a> {
 /// Whether the rule may belong to this Ingress. If the origins of a held Ingress are unknown, a rule to any hostname
 /// outside the cluster may belong to it, provided that the Ingress may list the rule's host.
 fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: &str) -> bool {
+    if exposed.is_held() && !exposed.may_keep(rule.host) {
+        return false;
+    }
     if let Some(is_its) = attribution::is_of(rule, exposed) {
         return is_its;
     }
-    let is_at_host =
-        || may_name(exposed, rule.host) || rule.host.is_some_and(|host| exposed.denied_hosts.contains(host));
+    let is_at_host = || may_name(exposed, rule.host);
     let leads_to =
         |name: &str| rule.service.split_once("://").is_some_and(|(_, rest)| rest.starts_with(name));
     match &exposed.reach {

@@ -19,6 +19,7 @@ use crate::routing::exposure::{Exposed, Owner, Precedence};
 use crate::routing::notice::Notice;
 use crate::routing::options::OriginSettings;
 use crate::routing::path::{Path, matches_all};
+use crate::routing::source::gateway::HTTP_ROUTE;
 
 /// The service of the catch-all rule if no Ingress has a default backend.
 pub const NOT_FOUND: &str = "http_status:404";
@@ -248,7 +249,13 @@ fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -
     let notice = if candidate.is_default {
         (differs && !whole.contains(host.as_str())).then_some(Notice::HostDefaultConflict { host, winner })?
     } else if winner == candidate.owner.key {
-        Notice::DuplicatePath { kind: winner.kind, host, path, differs }
+        // A route repeats its paths for Gateways with different annotations.
+        (winner.kind != HTTP_ROUTE.kind).then_some(Notice::DuplicatePath {
+            kind: winner.kind,
+            host,
+            path,
+            differs,
+        })?
     } else if is_older {
         Notice::PathOverruled { host, path, winner }
     } else {

@@ -373,13 +373,8 @@ impl Records {
         if plans.iter().any(|plan| !plan.writes.is_empty()) {
             cx.wait_for_predecessor(seen)?;
         }
-        let derived: BTreeSet<String> =
-            plans.iter().filter(|plan| plan.is_derived()).map(|plan| plan.host.clone()).collect();
-        let removal = Removal::of(
-            &derived - &self.view.withdrawn,
-            plans.iter().filter(|plan| plan.is_owned).count(),
-            self.view.is_class_gone,
-        );
+        let derived = plans.iter().filter(|plan| plan.is_derived()).map(|plan| plan.host.clone()).collect();
+        let removal = Removal::of(derived, plans.iter().filter(|plan| plan.is_owned).count(), &self.view);
         match cx.confirm(removal.as_ref(), self.view.at, seen) {
             Err(NextStep::Done(Ok(next))) => self.removal_waits = Some(next),
             confirmed => confirmed?,

@@ -9,11 +9,8 @@ use serde_json::Value;
 use super::conditions::Problem;
 use super::{GATEWAY, HTTP_ROUTE, items, text};
 use crate::model::access::selects;
-use crate::routing::host;
+use crate::routing::host::{self, covers};
 use crate::routing::source::Topology;
-
-/// The reason for a route that the Gateway's owner has not allowed.
-pub(super) const NOT_ALLOWED: &str = "NotAllowedByListeners";
 
 /// One entry of a Gateway's `spec.listeners`.
 #[derive(Clone, Copy)]
@@ -60,7 +57,7 @@ impl<'g> Listener<'g> {
         &self.0["allowedRoutes"]["namespaces"]
     }
 
-    fn allows(self, namespace: &str, gateway: &Resource, topology: &Topology) -> bool {
+    pub(super) fn allows(self, namespace: &str, gateway: &Resource, topology: &Topology) -> bool {
         let selector = &self.namespaces()["selector"];
         match text(self.namespaces(), "from", "Same") {
             "All" => true,
@@ -92,13 +89,6 @@ impl Attachment<'_> {
         let is_taken = |host| self.listener.more_specific(gateway).any(|other| covers(Some(other), host));
         self.host.as_deref().is_some_and(is_taken)
     }
-}
-
-/// Whether every request for `inner` also matches `outer`.
-pub(super) fn covers(outer: Option<&str>, inner: &str) -> bool {
-    outer.is_none_or(|outer| {
-        outer == inner || outer.strip_prefix('*').is_some_and(|suffix| inner.ends_with(suffix))
-    })
 }
 
 /// The Gateway that a parent reference of a route names, if it names one.
@@ -168,7 +158,7 @@ pub(super) fn attach<'g>(
         let why = format!(
             "allows this HTTPRoute; add namespace {namespace} to the allowedRoutes of an HTTP or HTTPS listener"
         );
-        return refusal(NOT_ALLOWED, &why);
+        return refusal("NotAllowedByListeners", &why);
     }
     let on =
         |listener| intersection(route, listener).into_iter().map(move |host| Attachment { listener, host });

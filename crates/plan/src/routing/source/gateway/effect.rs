@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::names::DELETION_POLICY;
 use kinds::{Key, Resource};
 
 use super::attach::Listener;
@@ -19,6 +20,8 @@ pub(crate) struct Effect {
     pub(crate) is_grant: bool,
     /// The published Gateways whose hosts change.
     pub(crate) hosts: BTreeSet<Key>,
+    /// The hosts of a deleted route whose published Gateway retains their CNAMEs.
+    pub(crate) retained: Vec<String>,
     /// The Gateways whose status or Warnings may change.
     pub(crate) statuses: BTreeSet<Key>,
 }
@@ -45,6 +48,14 @@ pub(crate) fn effect(
             before != after
         };
         effect.hosts = with_mode(Mode::Published).filter(has_other_hosts).map(Resource::key).collect();
+        if let Some(route) = versions[0].filter(|_| versions[1].is_none_or(Resource::is_deleting)) {
+            let retaining =
+                with_mode(Mode::Published).filter(|one| one.annotation(DELETION_POLICY) == Some("retain"));
+            effect.retained = retaining
+                .flat_map(|one| publish::hosts(route, one, topology))
+                .map(|(host, _)| host)
+                .collect();
+        }
         effect.statuses.extend(parents.into_iter().filter(|_| is_content));
     } else if of.kind == GATEWAY.kind {
         let [before, after] = versions.map(|gateway| gateway.and_then(class::address));

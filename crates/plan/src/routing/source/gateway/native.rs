@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use kinds::names::gateway::ADOPT_HOSTS;
+use kinds::names::{MANAGEMENT_POLICY, PAUSED};
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
 
-use super::attach::{self, NOT_ALLOWED, attachments, covers, parents, possible_hosts};
+use super::attach::{Listener, attachments, parents, possible_hosts};
 use super::class::{self, Mode};
 use super::conditions::Problem;
 use super::rules::{self, Rule, RulePath};
@@ -16,9 +17,10 @@ use crate::routing::backend::{FAILED, SERVICE};
 use crate::routing::exposure::{
     Exposed, Exposure, HoldReason, OwnerState, PathOutcome, PathReport, Precedence, Reach,
 };
+use crate::routing::host::covers;
 use crate::routing::notice::Notice;
 use crate::routing::notice::Severity::{Advisory, Blocking};
-use crate::routing::observation::is_frozen;
+use crate::routing::observation::{is_frozen, is_observed};
 use crate::routing::options::{Options, OriginSettings};
 use crate::routing::source::{Assignment, Inputs, Role, Selection, Topology, Watched, annotations};
 
@@ -45,13 +47,23 @@ fn gateways<'t>(route: &Resource, topology: &'t Topology) -> Vec<&'t Resource> {
     all
 }
 
-/// Groups a route's Gateways by tunnel. The oldest comes first, and so gets the DNS records.
+/// Groups a route's Gateways by tunnel and annotations. The oldest comes first, and so gets the DNS records.
 pub(super) fn select(route: &Resource, topology: &Topology) -> Vec<Assignment> {
     let (gateways, mut all) = (gateways(route, topology), Vec::<Assignment>::new());
-    for gateway in gateways.iter().filter(|gateway| !attachments(route, gateway, topology).is_empty()) {
+    // A Gateway that has only ever been observed has no rules to keep.
+    let may_serve =
+        |gateway: &Resource| !is_observed(gateway) || GATEWAYS.is_prepared(gateway, &topology.settings);
+    for gateway in
+        gateways.iter().filter(|one| may_serve(one) && !attachments(route, one, topology).is_empty())
+    {
+        let is_alike = |key: &Key| {
+            topology
+                .get(GATEWAY, key.clone())
+                .is_some_and(|other| other.metadata.annotations == gateway.metadata.annotations)
+        };
         let selection =
             if gateway.is_deleting() { Selection::Foreign } else { class::select(gateway, topology) };
-        match all.iter_mut().find(|one| one.selection == selection) {
+        match all.iter_mut().find(|one| one.selection == selection && one.parents.iter().all(is_alike)) {
             Some(same) => same.parents.push(gateway.key()),
             None => all.push(Assignment { selection, parents: vec![gateway.key()] }),
         }
@@ -69,8 +81,11 @@ pub(super) fn select(route: &Resource, topology: &Topology) -> Vec<Assignment> {
     all
 }
 
-/// Makes a Gateway's annotations the defaults of its routes. Its deletion deletes their rules and records.
+/// Makes a Gateway's annotations the defaults of its routes. They cannot override its pause or its deletion.
 pub(super) fn inherit(route: &mut Meta, gateway: &Meta) {
+    if is_frozen(|key| gateway.raw_annotation(key)) {
+        route.annotations.retain(|key, _| key != PAUSED && key != MANAGEMENT_POLICY);
+    }
     for (key, value) in
         gateway.annotations.iter().filter(|(key, _)| annotations::known().any(|one| one == *key))
     {
@@ -113,11 +128,15 @@ pub(super) fn expose(route: &Resource, assignment: &Assignment, inputs: &Inputs<
         Selection::Foreign => {}
         _ => possible.retain(|host| !hosts.contains_key(&Some(host.clone()))),
     }
+    if !route.is_deleting() && parents(route).any(|(key, _)| topology.get(GATEWAY, key).is_none()) {
+        exposed.awaited_hosts.clone_from(&possible);
+    }
     exposed.withdrawn_hosts = possible;
+    exposed.allowed_hosts = allowed_hosts(route, topology);
     if exposed.is_held() {
-        let refused = refused_hosts(route, topology);
+        let refused: BTreeSet<String> =
+            exposed.named_hosts().filter(|host| !exposed.may_keep(Some(host))).map(str::to_owned).collect();
         exposed.without_hosts(|host| refused.contains(host));
-        exposed.denied_hosts.extend(refused);
     }
     exposed
 }
@@ -154,24 +173,28 @@ fn hosts(
     hosts
 }
 
-/// The hosts that a route has lost because a Gateway no longer allows it. Pausing the route does not keep them.
-fn refused_hosts(route: &Resource, topology: &Topology) -> BTreeSet<String> {
-    let gateways = gateways(route, topology);
-    let refuses = |gateway: &&Resource| {
-        let mut its = parents(route).filter(|(key, _)| *key == gateway.key());
-        !is_frozen(|key| gateway.annotation(key))
-            && its.any(|(_, one)| {
-                matches!(attach::attach(route, one, gateway, topology), Err(Problem(NOT_ALLOWED, _)))
-            })
+/// The hostnames of the listeners that allow a route's namespace, so that pausing a route does not outlast that
+/// permission. If it names no Gateway of kflare any more, all of them count. `None` if that cannot be told.
+fn allowed_hosts(route: &Resource, topology: &Topology) -> Option<Vec<Option<String>>> {
+    let is_unknown = |key: Key| {
+        topology.scope.excludes(&key.namespace)
+            || topology.get(GATEWAY, key).is_some_and(|one| class::own_class(one, topology).is_none())
     };
-    let refused =
-        gateways.iter().copied().filter(refuses).flat_map(|gateway| possible_hosts(route, [gateway]));
-    let attached: BTreeSet<String> = gateways
-        .iter()
-        .flat_map(|one| attachments(route, one, topology))
-        .filter_map(|one| one.host)
-        .collect();
-    refused.filter(|host| !attached.contains(host)).collect()
+    let mut all = gateways(route, topology);
+    if all.is_empty() {
+        all.extend(topology.all(GATEWAY).filter(|one| class::mode(one, topology) == Mode::Native));
+    }
+    if all.is_empty()
+        || parents(route).any(|(key, _)| is_unknown(key))
+        || all.iter().any(|one| is_frozen(|key| one.annotation(key)))
+    {
+        return None;
+    }
+    let allowing = all.into_iter().flat_map(|gateway| {
+        Listener::all(gateway)
+            .filter(move |one| one.takes_routes() && one.allows(&route.metadata.namespace, gateway, topology))
+    });
+    Some(allowing.map(|one| one.host().map(str::to_owned)).collect())
 }
 
 /// Drops every rule if a Gateway requires client certificates, which cloudflared never sees.

@@ -7,13 +7,16 @@ use kinds::names::gateway::{ANNOTATIONS, CONTROLLER_PREFIX, ORIGIN_SERVICE, PUBL
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
-use super::attach::{Attachment, Listener, attachments, covers, gateway_of, has_hostnames, possible_hosts};
+use super::attach::{
+    Attachment, Listener, attach, attachments, gateway_of, has_hostnames, parents, possible_hosts,
+};
 use super::class::{self, Mode};
-use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, items, native, rules, text};
+use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, ROUTES, items, native, rules, text};
 use crate::routing::backend::{BackendPort, Origin, Resolved, SERVICE, UNAVAILABLE, Unavailable, resolve};
 use crate::routing::exposure::{
     Exposed, Exposure, ExternalTargets, HoldReason, OwnerState, PathOutcome, PathReport, Reach,
 };
+use crate::routing::host::covers;
 use crate::routing::notice::Severity::{Advisory, Blocking};
 use crate::routing::options::OriginSettings;
 use crate::routing::path::{Path, PathKind};
@@ -44,21 +47,37 @@ pub(super) fn select(gateway: &Resource, topology: &Topology) -> Vec<Assignment>
     }
 }
 
-/// The attachments of a route, if the Gateway's controller has accepted it. Any generation counts, so that an edit
-/// causes no gap.
-fn accepted<'g>(route: &Resource, gateway: &'g Resource, topology: &Topology) -> Vec<Attachment<'g>> {
+/// The parent references in a route's status for which the Gateway's controller has set `Accepted` to this value. Any
+/// generation counts, so that an edit causes no gap.
+fn verdicts<'r>(
+    route: &'r Resource,
+    gateway: &Resource,
+    status: &str,
+    topology: &Topology,
+) -> Vec<&'r Value> {
     let controller = class::own_class(gateway, topology).map(class::controller);
-    let accepts = |entry: &Value| {
+    let is_it = |entry: &&Value| {
         let by = text(entry, "controllerName", "");
         // The class is missing while its controller is being reinstalled.
         controller.map_or(!by.starts_with(CONTROLLER_PREFIX), |controller| controller == by)
             && gateway_of(route, &entry["parentRef"]) == Some(gateway.key())
             && items(&entry["conditions"])
                 .iter()
-                .any(|one| one["type"] == "Accepted" && one["status"] == "True")
+                .any(|one| one["type"] == "Accepted" && one["status"] == status)
     };
-    let is_accepted = !route.is_deleting() && items(&route.status["parents"]).iter().any(accepts);
-    if is_accepted { attachments(route, gateway, topology) } else { Vec::new() }
+    items(&route.status["parents"]).iter().filter(is_it).map(|entry| &entry["parentRef"]).collect()
+}
+
+/// The attachments of a route that the Gateway's controller has accepted.
+fn accepted<'g>(route: &Resource, gateway: &'g Resource, topology: &Topology) -> Vec<Attachment<'g>> {
+    let [yes, no] = ["True", "False"].map(|status| verdicts(route, gateway, status, topology));
+    let has = |all: &[&Value], own: &Value| {
+        all.iter().any(|one| ["sectionName", "port"].iter().all(|field| one[field] == own[field]))
+    };
+    let its =
+        parents(route).filter(|(key, _)| *key == gateway.key() && !route.is_deleting() && !yes.is_empty());
+    let its = its.filter(|(_, one)| has(&yes, one) || !has(&no, one));
+    its.flat_map(|(_, one)| attach(route, one, gateway, topology).unwrap_or_default()).collect()
 }
 
 /// The hosts that a route publishes. It does not inherit a listener's wildcard, because some controllers serve all
@@ -73,22 +92,42 @@ pub(super) fn hosts<'g>(
     all.filter(|(host, _)| has_hostnames(route) || !host::is_wildcard(host)).collect()
 }
 
+/// Returns the listener of each published host, and notes its route and the hosts that are not published.
+fn listeners<'g>(
+    exposed: &mut Exposed,
+    gateway: &'g Resource,
+    Inputs { topology, children, .. }: &Inputs<'_>,
+) -> BTreeMap<String, Listener<'g>> {
+    let mut listeners = BTreeMap::new();
+    for route in children.of(gateway.key()) {
+        let (its, owner) = (hosts(&route, gateway, topology), ROUTES.owner_of(&route));
+        if its.is_empty() && attachments(&route, gateway, topology).is_empty() {
+            exposed.withdrawn_hosts.extend(possible_hosts(&route, [gateway]));
+        } else if its.is_empty()
+            && !route.is_deleting()
+            && verdicts(&route, gateway, "False", topology).is_empty()
+        {
+            exposed.awaited_hosts.extend(possible_hosts(&route, [gateway]));
+        }
+        for (host, listener) in its {
+            if exposed.claimants.get(&host).is_none_or(|other| owner < *other) {
+                exposed.claimants.insert(host.clone(), owner.clone());
+            }
+            let best = listeners.entry(host).or_insert(listener);
+            *best = std::cmp::min_by_key(*best, listener, |one| !one.is_https());
+        }
+    }
+    listeners
+}
+
 /// Resolves a published Gateway. It is held if no host has an origin.
 pub(super) fn expose(gateway: &Resource, assignment: &Assignment, inputs: &Inputs<'_>) -> Exposed {
     let (mut exposed, options) = annotations::begin(&GATEWAYS, gateway, inputs.around);
     (exposed.reach, exposed.adopted_hosts) = (Reach::Address, native::adopted_hosts(gateway).collect());
-    let mut listeners: BTreeMap<String, Listener<'_>> = BTreeMap::new();
-    for route in inputs.children.of(gateway.key()) {
-        let its = hosts(&route, gateway, inputs.topology);
-        if assignment.selection == Selection::Foreign
-            || its.is_empty() && attachments(&route, gateway, inputs.topology).is_empty()
-        {
-            exposed.withdrawn_hosts.extend(possible_hosts(&route, [gateway]));
-        }
-        for (host, listener) in its {
-            let best = listeners.entry(host).or_insert(listener);
-            *best = std::cmp::min_by_key(*best, listener, |one| !one.is_https());
-        }
+    let listeners = listeners(&mut exposed, gateway, inputs);
+    if assignment.selection == Selection::Foreign {
+        (exposed.withdrawn_hosts, exposed.awaited_hosts) =
+            (listeners.keys().cloned().collect(), BTreeSet::new());
     }
     annotations::warn_of_unknown(&mut exposed, &gateway.metadata, ANNOTATIONS);
     for host in exposed.adopted_hosts.clone().into_iter().filter(|host| !listeners.contains_key(host)) {

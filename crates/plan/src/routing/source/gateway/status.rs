@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::attach::{self, Listener, attachments, parents};
 use super::class::{self, Mode};
 use super::conditions::{Conditions, Problem};
-use super::{GATEWAY, GATEWAYS, HTTP_ROUTE, grant, items, native, publish, rules};
+use super::{GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES, grant, items, native, publish, rules};
 use crate::routing::Notice;
 use crate::routing::notice::Severity::{Advisory, Blocking};
 use crate::routing::observation::is_frozen;
@@ -81,7 +81,15 @@ pub(super) fn of_gateway(gateway: &Resource, results: &Results<'_>) -> Report {
         );
         own.notice(Advisory, Reason::AnnotationNotEnforced, text);
     }
-    let needs_finalizer = !gateway.is_deleting() || own.is_held();
+    let paused = inputs.children.of(gateway.key()).take_while(|_| gateway.is_deleting()).find(|route| {
+        is_frozen(|key| route.annotation(key))
+            && ROUTES.is_prepared(route, &topology.settings)
+            && !attachments(route, gateway, topology).is_empty()
+    });
+    own.notices.extend(paused.iter().map(|route| {
+        Notice::DeletionFrozen(format!("the annotation that pauses or observes HTTPRoute {}", route.key()))
+    }));
+    let needs_finalizer = !gateway.is_deleting() || own.is_held() || paused.is_some();
     let status = native_status(gateway, results, &mut own.notices);
     let has_changed =
         ["addresses", "conditions", "listeners"].iter().any(|one| status[one] != gateway.status[one]);
