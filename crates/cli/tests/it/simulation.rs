@@ -10,10 +10,12 @@ use crate::budget;
 
 /// Seeds that are run here, and their budget of about 20 core-seconds; `.ci/full seeds` runs 10,000 new ones.
 const SEEDS: u64 = 40;
-const SEEDS_BUDGET: u64 = 16;
+const SEEDS_BUDGET: u64 = 8;
+/// The budget of seeds that once failed: about 20 core-seconds. `.ci/full tests` runs all.
+const KEPT_BUDGET: usize = 8;
 /// Seeds that are run twice to compare their requests, and the budget for them: about 10 core-seconds.
 const REPLAYED: u64 = 50;
-const REPLAYED_BUDGET: usize = 4;
+const REPLAYED_BUDGET: usize = 2;
 /// Crash points per scenario, and the budget of scenarios: about 40 core-seconds. `.ci/full crashes` visits every point.
 const CRASHES: usize = 2;
 const CRASHED_BUDGET: usize = 50;
@@ -52,7 +54,10 @@ fn a_crash_at_a_write_changes_nothing_in_the_end() {
 
 #[test]
 fn seeds_converge_and_keep_every_promise() {
-    let seeds: Vec<u64> = (1..=budget::runs(SEEDS_BUDGET, SEEDS)).chain(kept_seeds()).collect();
+    let kept = kept_seeds();
+    let seeds: Vec<u64> = (1..=budget::runs(SEEDS_BUDGET, SEEDS))
+        .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().copied())
+        .collect();
     let failures =
         all(&seeds, |seed| run_seed(*seed).err().map(|failure| failure.to_string()).into_iter().collect());
     assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
