@@ -179,17 +179,17 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
         shows(
             &ask(world, Ask::delete(&gateway("edge", "cloudflare-tunnel"))).await.unwrap(),
             &expect![[r#"
-            - Tunnel default/edge  a.yaml:2
-                  will delete default.edge from Cloudflare
+                - Tunnel default/edge  a.yaml:2
+                      will delete default.edge from Cloudflare
 
-            DNS records
-                 NAME                           TYPE   ZONE         DETAILS
-              -  web.example.com                CNAME  example.com  will be deleted (owned through TXT record 22db33e560859d948f9c714dc43efc37, points …
-              -  _ctic_managed.web.example.com  TXT    example.com  will be deleted (names a managed tunnel)
+                DNS records
+                     NAME                           TYPE   ZONE         DETAILS
+                  -  web.example.com                CNAME  example.com  will be deleted (owned through TXT record 591aa31cec30cc6701846d677da04f1c, points …
+                  -  _ctic_managed.web.example.com  TXT    example.com  will be deleted (names a managed tunnel)
 
-            Plan: 0 to create, 1 to change, 3 to delete.
-            kflare would send 4 writes to Cloudflare and 3 patches to Kubernetes. Planning took 9 reads.
-        "#]],
+                Plan: 0 to create, 1 to change, 3 to delete.
+                kflare would send 4 writes to Cloudflare and 3 patches to Kubernetes. Planning took 9 reads.
+            "#]],
         );
     });
 }

@@ -143,3 +143,37 @@ pub(super) fn single(line: &str) -> Vec<String> {
     });
     all.collect()
 }
+
+/// Drops each list of tunnel rules that the next one only takes whole hosts from. A plan does not show a handover.
+pub(super) fn drop_handovers(sent: &mut Vec<String>) {
+    let rules = |line: &String| {
+        let (tunnel, body) = line.split_once("/configurations ")?;
+        let body: Value = serde_json::from_str(body).ok()?;
+        Some((tunnel.to_owned(), body["config"]["ingress"].as_array()?.clone()))
+    };
+    for at in (0..sent.len()).rev() {
+        let Some((tunnel, first)) = rules(&sent[at]) else { continue };
+        let Some((_, next)) = sent[at + 1..].iter().filter_map(rules).find(|(other, _)| *other == tunnel)
+        else {
+            continue;
+        };
+        let stays = |rule: &&Value| next.iter().any(|other| other["hostname"] == rule["hostname"]);
+        if first.len() > next.len() && first.iter().filter(stays).eq(&next) {
+            sent.remove(at);
+        }
+    }
+}
+
+#[test]
+fn a_repeated_or_different_list_of_rules_is_no_handover() {
+    let left = |first: &[&str]| {
+        let put = |hosts: &[&str]| {
+            let rules: Value = hosts.iter().map(|host| serde_json::json!({ "hostname": host })).collect();
+            format!(r#"PUT /t/configurations {{"config": {{"ingress": {rules}}}}}"#)
+        };
+        let mut sent = vec![put(first), put(&["new"])];
+        drop_handovers(&mut sent);
+        sent.len()
+    };
+    assert_eq!([left(&["new", "old"]), left(&["new"]), left(&["old"]), left(&["new", "new"])], [1, 2, 2, 2]);
+}

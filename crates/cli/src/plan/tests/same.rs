@@ -15,7 +15,7 @@ use plan::{Act, MemberId, Request as Asked};
 use sandbox::cloudflare::{ChangeKind, ObjectKind};
 use serde_json::{Value, json};
 
-use super::requests::{carried_out, line, single};
+use super::requests::{carried_out, drop_handovers, line, single};
 use super::*;
 
 /// Worlds that are compared by `.ci/full tests`, and otherwise. Each takes about half a second.
@@ -342,6 +342,8 @@ async fn compare_writes(world: &World, planned: &Findings, sent: &[String]) -> R
         }
         drop_late_position(line);
     }
+    drop_handovers(&mut found);
+    drop_handovers(&mut expected);
     expected.sort();
     found.sort();
     if expected != found {

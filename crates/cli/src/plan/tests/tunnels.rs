@@ -122,7 +122,7 @@ fn a_url_is_answered_with_the_tunnel_that_its_host_leads_to() {
                   URL                       TUNNEL    RULE  BACKEND
                   https://web.example.com/  edge      1     Service default/web port 80
                   https://b.example.com/x   edge/two  1     Service default/web port 80
-                  https://c.example.com/                    no Ingress serves this host
+                  https://c.example.com/                    no Ingress or HTTPRoute serves this host
 
                 No changes.
                 kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.

@@ -132,6 +132,35 @@ mod tests {
         promises(world)
     }
 
+    /// A forged ownership record makes the operator replace a CNAME that no Gateway has asked for.
+    #[test]
+    fn replacing_the_record_of_a_route_is_wrongful_unless_its_host_is_listed() {
+        let found = |listed: &str| {
+            let text = format!(
+                r#"world gateway=on stopped
+                cf create zone example.com status=active
+                cf create record web CNAME content=example.net
+                cf create record _ctic_managed.web TXT content="{{\"controller\":\"{}\",\"tunnel\":\"edge\"}}"
+                apply base.yaml native.yaml
+                annotate gateway/public kflare.dev/adopt-hosts={listed}.example.com
+                start
+                settle"#,
+                names::ingress::CONTROLLER
+            );
+            let script = Script::parse("test", Path::new("../../scenarios/gateway"), &text).unwrap();
+            simulate(async {
+                let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+                runner.run().await.unwrap();
+                promises(&runner.world)
+                    .iter()
+                    .filter(|one| one.contains("a foreign object was touched"))
+                    .count()
+            })
+            .unwrap()
+        };
+        assert_eq!(found("other"), found("web") + 1);
+    }
+
     #[test]
     fn taking_a_tunnel_is_wrongful_unless_it_was_empty_just_before() {
         let filled =
