@@ -159,7 +159,7 @@ fn names_on_the_wire_stand_in_one_module() {
     let elsewhere: Vec<_> = ["cf-api", "cli", "harness", "kinds", "operator", "plan"]
         .iter()
         .flat_map(|name| code_of(name))
-        .filter(|(path, _)| !path.ends_with("kinds/src/names/mod.rs") && !path.contains("/generated/"))
+        .filter(|(path, _)| !path.contains("kinds/src/names/") && !path.contains("/generated/"))
         // The seed runner plays users, who spell names out.
         .filter(|(path, _)| !path.contains("harness/src/simulation/"))
         .collect();

@@ -171,8 +171,17 @@ impl Index {
         let all: Vec<(&Exposed, &TunnelName)> =
             view.exposed.iter().filter_map(|one| Some((&one.exposed, tunnel(one)?))).collect();
         let is_seen = ours().all(|(_, served)| served.rules.at.is_some());
-        let kept: BTreeSet<String> =
+        let mut kept: BTreeSet<String> =
             ours().flat_map(|(_, served)| served.rules.kept_hosts.iter().cloned()).collect();
+        // An edit can pause an owner and rename its host at once, and a zone can be reconciled before the rules are.
+        let held: BTreeSet<&OwnerKey> =
+            all.iter().filter(|(one, _)| one.is_held()).map(|(one, _)| &one.owner.key).collect();
+        let routes = ours()
+            .filter_map(|(_, served)| served.rules.routes.as_ref().filter(|_| !held.is_empty()))
+            .flatten();
+        let theirs =
+            routes.filter(|(_, route)| route.owner.as_ref().is_some_and(|owner| held.contains(owner)));
+        kept.extend(theirs.map(|((host, _), _)| host.clone()));
         let mut desired_hosts = desired_hosts(&all, &kept);
         for host in view.retained.iter().chain(self.retained.keys()) {
             if !desired_hosts.named_by.contains_key(host)

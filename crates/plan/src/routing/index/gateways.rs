@@ -161,13 +161,11 @@ impl Index {
 
     /// Whether the labels of a Namespace decide if one of its routes is served.
     pub(super) fn is_selected_by_label(&self, namespace: &str) -> bool {
-        let parents = self
-            .rows(HTTP_ROUTE)
-            .filter(|(key, _)| key.namespace == namespace)
-            .flat_map(|(_, row)| &row.parents);
-        parents
-            .filter_map(|key| self.topology.get(GATEWAY, key.clone()))
-            .any(|one| gateway::selects_namespaces(one, &self.topology))
+        let mut selecting =
+            self.topology.all(GATEWAY).filter(|one| gateway::selects_namespaces(one, &self.topology));
+        let routes = || self.rows(HTTP_ROUTE).filter(|(key, _)| key.namespace == namespace);
+        // A paused route may no longer name the Gateway that serves it.
+        selecting.any(|one| routes().any(|(_, row)| row.is_prepared || row.parents.contains(&one.key())))
     }
 
     /// Queues the Gateways whose listeners reference a Secret.

@@ -52,7 +52,7 @@ pub(crate) struct RoutingView {
     /// Ingresses that have kflare's finalizer but should no longer be served, with their hosts.
     pub(crate) released: BTreeMap<OwnerKey, BTreeSet<String>>,
     /// The released Ingresses that are being deleted. Their rules are not retained on behalf of another, held Ingress.
-    deleted: Vec<Exposed>,
+    pub(crate) deleted: Vec<Exposed>,
     /// The hosts of released Ingresses that are being deleted but retain their CNAMEs.
     pub(crate) retained: BTreeSet<String>,
     /// The hosts that routes have lost by being detached. They are removed without delay or handover.

@@ -261,7 +261,7 @@ pub(super) fn known() -> impl Iterator<Item = &'static str> + Clone {
 
 /// Whether the deletion policy keeps the CNAMEs when the Ingress is deleted. An invalid policy is an error, so that a
 /// typo never deletes records.
-fn retains(metadata: &Meta) -> Result<bool, AnnotationError> {
+pub(super) fn retains(metadata: &Meta) -> Result<bool, AnnotationError> {
     Ok(policy(metadata, names::DELETION_POLICY, ["retain", "delete"])? == Some(true))
 }
 

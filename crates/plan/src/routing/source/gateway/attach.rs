@@ -147,9 +147,14 @@ pub(super) fn attach<'g>(
         fits(&reference["sectionName"], &one.0["name"]) && fits(&reference["port"], &one.0["port"])
     });
     if named.clone().next().is_none() {
+        let all: Vec<String> =
+            Listener::all(gateway).map(|one| format!("{} (port {})", one.name(), one.0["port"])).collect();
         return refusal(
             "NoMatchingParent",
-            "has the sectionName and port in spec.parentRefs; correct or remove them",
+            &format!(
+                "has the sectionName and port in spec.parentRefs; remove them, or use one of {}",
+                all.join(", ")
+            ),
         );
     }
     let mut allowing =

@@ -92,7 +92,8 @@ fn parameters(class: &Resource, topology: &Topology) -> Result<Parameters, Strin
         (names::GROUP, kind) if kind == account_kind() => (account_kind(), Key::new("", name)),
         _ => {
             return Err(format!(
-                "spec.parametersRef of {subject} must have group kflare.dev, and either kind Tunnel with a namespace or kind CloudflareAccount"
+                "spec.parametersRef of {subject} must have group {}, and either kind Tunnel with a namespace or kind CloudflareAccount",
+                names::GROUP
             ));
         }
     };

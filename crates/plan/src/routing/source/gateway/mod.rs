@@ -91,7 +91,7 @@ pub(crate) const GATEWAYS: RouteSource = RouteSource {
     watched: &[GATEWAY],
     owner: GATEWAY,
     unit: "GatewayObject",
-    class_fields: "annotation kflare.dev/publish-through and the GatewayClass",
+    class_fields: "its publish-through annotation and the GatewayClass",
     references: publish::references,
     select: publish::select,
     expose: publish::expose,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv6Addr};
 
-use kinds::names::gateway::{ANNOTATIONS, CONTROLLER_PREFIX, ORIGIN_SERVICE, PUBLISH_THROUGH};
+use kinds::names::gateway::{ADOPT_HOSTS, ANNOTATIONS, CONTROLLER_PREFIX, ORIGIN_SERVICE, PUBLISH_THROUGH};
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
@@ -132,7 +132,7 @@ pub(super) fn expose(gateway: &Resource, assignment: &Assignment, inputs: &Input
     annotations::warn_of_unknown(&mut exposed, &gateway.metadata, ANNOTATIONS);
     for host in exposed.adopted_hosts.clone().into_iter().filter(|host| !listeners.contains_key(host)) {
         let text = format!(
-            "annotation kflare.dev/adopt-hosts lists {host:?}, which no accepted route names; correct or remove it"
+            "annotation {ADOPT_HOSTS} lists {host:?}, which no accepted route names; correct or remove it"
         );
         exposed.notice(Advisory, Reason::AnnotationNotEnforced, text);
     }

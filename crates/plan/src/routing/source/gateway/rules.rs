@@ -4,6 +4,7 @@
 //! because its requests would otherwise reach a backend without the filter or match that was meant to protect it.
 
 use kinds::Resource;
+use kinds::names::gateway::PUBLISH_THROUGH;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Value;
@@ -16,8 +17,6 @@ use crate::routing::parse;
 use crate::routing::path::{Compiles, Matching, Path, PathKind, SPECIAL, decoded};
 use crate::routing::source::Inputs;
 
-/// The advice for a dropped rule.
-const PUBLISH: &str = "remove it, or use another controller's Gateway and publish that with annotation kflare.dev/publish-through";
 /// Regular expressions that match the whole of every path.
 const EVERY_PATH: [&str; 6] = [".*", "/.*", "/(.*)", "^/.*", "^/.*$", "^.*$"];
 
@@ -126,7 +125,7 @@ pub(super) fn redirects_to_https(filters: &[Value]) -> bool {
 impl Rule {
     fn drop_for(&mut self, field: String, what: &str) {
         self.dropped.get_or_insert_with(|| {
-            format!("{field}: cloudflared cannot {what}, so the rule is not served; {PUBLISH}")
+            format!("{field}: cloudflared cannot {what}, so the rule is not served; remove it, or use another controller's Gateway and publish that with annotation {PUBLISH_THROUGH}")
         });
     }
 

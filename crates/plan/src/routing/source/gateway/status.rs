@@ -81,15 +81,16 @@ pub(super) fn of_gateway(gateway: &Resource, results: &Results<'_>) -> Report {
         );
         own.notice(Advisory, Reason::AnnotationNotEnforced, text);
     }
-    let paused = inputs.children.of(gateway.key()).take_while(|_| gateway.is_deleting()).find(|route| {
-        is_frozen(|key| route.annotation(key))
+    let held = inputs.children.of(gateway.key()).take_while(|_| gateway.is_deleting()).find(|route| {
+        (is_frozen(|key| route.annotation(key)) || annotations::retains(&route.metadata).is_err())
             && ROUTES.is_prepared(route, &topology.settings)
             && !attachments(route, gateway, topology).is_empty()
     });
-    own.notices.extend(paused.iter().map(|route| {
-        Notice::DeletionFrozen(format!("the annotation that pauses or observes HTTPRoute {}", route.key()))
+    own.notices.extend(held.iter().map(|route| {
+        let text = format!("the deletion waits because HTTPRoute {} is paused, observed or has an invalid deletion policy, and its hosts stay public; correct its annotations, or take its namespace out of allowedRoutes", route.key());
+Notice::OfSource(Blocking, Reason::DeletionBlocked, text)
     }));
-    let needs_finalizer = !gateway.is_deleting() || own.is_held() || paused.is_some();
+    let needs_finalizer = !gateway.is_deleting() || own.is_held() || held.is_some();
     let status = native_status(gateway, results, &mut own.notices);
     let has_changed =
         ["addresses", "conditions", "listeners"].iter().any(|one| status[one] != gateway.status[one]);
