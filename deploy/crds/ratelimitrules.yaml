@@ -1,10 +1,10 @@
-# Generated from kinds/rate_limit_rule.toml (sha256 2df0d37d1dbab5a9dab6d998ab6eda7fdf785ae8d4d20e0fd22dba688f60c47e) by kindgen, do not edit.
+# Generated from kinds/rate_limit_rule.toml (sha256 7ceb02d4486e1e81b103bae9f793d6a0d203ef3854c3e860892f4a8797ad6c59) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 2df0d37d1dbab5a9dab6d998ab6eda7fdf785ae8d4d20e0fd22dba688f60c47e) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 7ceb02d4486e1e81b103bae9f793d6a0d203ef3854c3e860892f4a8797ad6c59) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: ratelimitrules.kflare.dev
 spec:
@@ -142,7 +142,8 @@ spec:
                     type: integer
                   requestsPerPeriod:
                     description: The number of requests that a client may send in one period.
-                    format: int64
+                    format: int32
+                    maximum: 2147483647
                     minimum: 1
                     type: integer
                   requestsToOrigin:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 8adac406b4af7d47129777288fc6883852688ddc6941ccb794b5b611237a131b) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 9cc15a17e4b1dc3af4829cd5a21549758196a58328256bdb800ef9d22c142b37) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

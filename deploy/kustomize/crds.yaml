@@ -5480,7 +5480,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 2df0d37d1dbab5a9dab6d998ab6eda7fdf785ae8d4d20e0fd22dba688f60c47e)
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 7ceb02d4486e1e81b103bae9f793d6a0d203ef3854c3e860892f4a8797ad6c59)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5644,7 +5644,8 @@ spec:
                   requestsPerPeriod:
                     description: The number of requests that a client may send in
                       one period.
-                    format: int64
+                    format: int32
+                    maximum: 2147483647
                     minimum: 1
                     type: integer
                   requestsToOrigin:

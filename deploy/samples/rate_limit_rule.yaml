@@ -1,4 +1,4 @@
-# Generated from kinds/rate_limit_rule.toml (sha256 2df0d37d1dbab5a9dab6d998ab6eda7fdf785ae8d4d20e0fd22dba688f60c47e) by kindgen, do not edit.
+# Generated from kinds/rate_limit_rule.toml (sha256 7ceb02d4486e1e81b103bae9f793d6a0d203ef3854c3e860892f4a8797ad6c59) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: RateLimitRule
 metadata:

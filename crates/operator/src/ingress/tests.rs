@@ -138,7 +138,7 @@ async fn each_tunnel_that_a_class_names_belongs_to_ingresses_and_no_other() {
     assert_eq!(sources(&shared), [of("one")]);
     assert_eq!(
         owner(&shared, "1"),
-        Lookup::Found("Ingresses use Tunnel edge/one, which an IngressClass references".to_owned())
+        Lookup::Found("HTTPRoutes or Ingresses use Tunnel edge/one, which an IngressClass or GatewayClass references".to_owned())
     );
     assert_eq!(owner(&shared, "2"), Lookup::Missing);
 }
@@ -182,7 +182,7 @@ async fn whose_a_tunnel_is_nobody_knows_before_all_was_listed() {
     let member = MemberId { kind: PARAMETERS_KIND, key: Key::new("edge", "one") };
     assert_eq!(
         index.dependents(&member, &Cache::new(&[])),
-        ["the Ingresses, which have not been listed yet"]
+        ["the HTTPRoutes or Ingresses, which have not been listed yet"]
     );
 }
 
@@ -192,7 +192,7 @@ async fn a_tunnel_of_the_flags_name_is_that_of_the_flags() {
     assert!(sources(&shared).is_empty(), "the Tunnel is not managed a second time");
     assert_eq!(
         owner(&shared, "1"),
-        Lookup::Found("Ingresses use tunnel edge, which is the default tunnel".to_owned())
+        Lookup::Found("HTTPRoutes or Ingresses use tunnel edge, which is the default tunnel".to_owned())
     );
 }
 

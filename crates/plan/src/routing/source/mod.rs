@@ -18,7 +18,7 @@ pub const SOURCES: &[&RouteSource] =
     &[&ingress::SOURCE, &gateway::CLASSES, &gateway::GATEWAYS, &gateway::ROUTES];
 
 pub(crate) const OWNER: &str = "Ingress or HTTPRoute";
-pub(crate) const OWNERS: &str = "Ingresses or HTTPRoutes";
+pub(crate) const OWNERS: &str = "HTTPRoutes or Ingresses";
 /// Names a class in a message that is about no particular object.
 pub const CLASS: &str = "IngressClass or GatewayClass";
 pub(crate) const CLASSES: &str = "IngressClasses or GatewayClasses";

@@ -183,9 +183,9 @@ fn the_comment_of_the_first_versions_counts_as_a_mark() {
         &expect![[r#"
             app.example.com served
               create {"content":"{\"controller\":\"strrl.dev/cloudflare-tunnel-ingress-controller\",\"tunnel\":\"edge\"}","name":"_ctic_managed.app.example.com","proxied":false,"ttl":1,"type":"TXT"}
-            gone.example.com released, no Ingress lists it
+            gone.example.com released, no Ingress or HTTPRoute lists it
               delete r1 CNAME gone.example.com (has the comment of STRRL's ingress controller, points at <edge>)
-            moved.example.com released, no Ingress lists it
+            moved.example.com released, no Ingress or HTTPRoute lists it
         "#]],
     );
 }

@@ -22,7 +22,7 @@ fn what_is_ours_goes_when_its_ingress_goes_whatever_became_of_its_service() {
         &WEB.replace("app.example.com", "app.example.org"),
         &format!("zones: [example.com, example.org]\n{OWNED}"),
         &expect![[r#"
-            app.example.com released, no Ingress lists it
+            app.example.com released, no Ingress or HTTPRoute lists it
               delete r0 CNAME app.example.com (owned through TXT record r1, points at <edge>)
               delete r1 TXT _ctic_managed.app.example.com (names a managed tunnel)
             app.example.org served
@@ -42,7 +42,7 @@ fn a_host_that_was_edited_away_goes_and_the_new_one_comes() {
             app.example.com served
               create {"content":"<edge>.cfargotunnel.com","name":"app.example.com","proxied":true,"ttl":1,"type":"CNAME"}
               create {"content":"{\"controller\":\"strrl.dev/cloudflare-tunnel-ingress-controller\",\"tunnel\":\"edge\"}","name":"_ctic_managed.app.example.com","proxied":false,"ttl":1,"type":"TXT"}
-            old.example.com released, no Ingress lists it
+            old.example.com released, no Ingress or HTTPRoute lists it
               delete r0 CNAME old.example.com (owned through TXT record r1, points at <edge>)
               delete r1 TXT _ctic_managed.old.example.com (names a managed tunnel)
         "#]],
@@ -104,7 +104,7 @@ fn a_mark_without_a_cname_goes_when_nobody_names_its_host() {
         "records: [{type: TXT, name: _ctic_managed.app.example.com, content: '@edge'},
       {type: TXT, name: _ctic_managed.their.example.com, content: '@foreign'}]",
         &expect![[r#"
-            app.example.com released, no Ingress lists it
+            app.example.com released, no Ingress or HTTPRoute lists it
               delete r0 TXT _ctic_managed.app.example.com (names a managed tunnel)
         "#]],
     );
