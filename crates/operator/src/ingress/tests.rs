@@ -138,7 +138,10 @@ async fn each_tunnel_that_a_class_names_belongs_to_ingresses_and_no_other() {
     assert_eq!(sources(&shared), [of("one")]);
     assert_eq!(
         owner(&shared, "1"),
-        Lookup::Found("HTTPRoutes or Ingresses use Tunnel edge/one, which an IngressClass or GatewayClass references".to_owned())
+        Lookup::Found(
+            "HTTPRoutes or Ingresses use Tunnel edge/one, which an IngressClass or GatewayClass references"
+                .to_owned()
+        )
     );
     assert_eq!(owner(&shared, "2"), Lookup::Missing);
 }

@@ -5,8 +5,10 @@ use std::collections::BTreeSet;
 use kinds::{Key, Resource};
 
 use super::store::Row;
-use super::view::Destination;
+use super::view::{Destination, RoutingView};
 use super::{Index, TunnelSource, Wakes};
+use crate::MemberId;
+use crate::limits::ROUTES_WITHOUT_DELAY_MAX;
 use crate::model::unit::Projection;
 use crate::routing::host_ownership::HostOwnership;
 use crate::routing::source::gateway::{self, Effect, GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES};
@@ -157,6 +159,23 @@ impl Index {
                 self.wake_rules_of(source, wakes);
             }
         }
+    }
+
+    /// Whether a unit should wait because the many routes of a new tunnel are still getting their finalizers, and would
+    /// otherwise need a second write. It waits only while fewer are left each time.
+    pub(crate) fn awaits_finalizers(&mut self, unit: MemberId, view: &RoutingView) -> bool {
+        let is_new = |source| {
+            self.of(source).is_some_and(|served| served.ours().is_some() && served.rules.at.is_none())
+        };
+        let routes = view.exposed.iter().filter(|one| {
+            one.exposed.owner.key.kind == HTTP_ROUTE.kind && one.source.as_ref().is_some_and(is_new)
+        });
+        let left = routes.clone().filter(|one| !one.is_prepared()).count();
+        if self.is_preview() || left == 0 || routes.count() <= ROUTES_WITHOUT_DELAY_MAX {
+            self.waiting_units.remove(&unit);
+            return false;
+        }
+        self.waiting_units.insert(unit, left).is_none_or(|before| left < before)
     }
 
     /// Whether the labels of a Namespace decide if one of its routes is served.

@@ -95,6 +95,8 @@ pub struct Index {
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so nothing else remembers them.
     pub(crate) retained: BTreeMap<String, u64>,
+    /// The units that wait for finalizers, each with the number that were missing.
+    waiting_units: BTreeMap<MemberId, usize>,
     pub(crate) pending_removals: PendingRemovals,
     /// When each member last sent a write whose outcome is unknown.
     pub(crate) unanswered: BTreeMap<MemberId, Moment>,
@@ -134,6 +136,7 @@ impl Index {
             records: BTreeMap::new(),
             reported: BTreeMap::new(),
             retained: BTreeMap::new(),
+            waiting_units: BTreeMap::new(),
             pending_removals: PendingRemovals::default(),
             unanswered: BTreeMap::new(),
             first_reconcile: None,

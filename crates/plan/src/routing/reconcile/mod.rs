@@ -41,6 +41,7 @@ use kinds::{Key, Resource};
 pub use self::error::ReconcileError;
 pub use self::observed::{Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query};
 use super::index::tunnels::ManagedTunnel;
+use super::index::view::RoutingView;
 use super::index::{Index, Moment, Resources, TunnelSource, Wakes};
 use super::mass_removal::Removal;
 use super::source::{RouteSource, StatusForm};
@@ -279,6 +280,12 @@ impl UnitContext<'_> {
             self.index.wake_tunnels(self.wakes);
         }
         rival.map_or(Ok(()), |_| end(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)))
+    }
+
+    /// See [`Index::awaits_finalizers`].
+    fn wait_for_finalizers(&mut self, of: Projection, id: &str, view: &RoutingView) -> Flow<()> {
+        let waits = self.index.awaits_finalizers(of.member(Key::new("", id)), view);
+        if waits { end(NextCheck::After(CATCH_UP_DELAY, Class::User)) } else { Ok(()) }
     }
 
     /// Ends the reconcile unless a removal that no Ingress asked for may proceed. `at` is the change counter of the

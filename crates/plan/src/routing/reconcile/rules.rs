@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 
 use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end, may_land, send, takeover};
 use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
+use crate::model::unit::Projection;
 use crate::routing::acts::OwnedTunnel;
 use crate::routing::backend::UNAVAILABLE;
 use crate::routing::dns::desired::TunnelName;
@@ -149,6 +150,7 @@ impl Rules {
         let Some(tunnel) = served.tunnel.clone() else { return end(NextCheck::Forget) };
         served.may_hold = !served.rules.awaited.is_empty()
             || view.exposed.iter().any(|one| one.exposed.is_held() && one.is_prepared());
+        cx.wait_for_finalizers(Projection::TunnelRules, id, &view)?;
         // Queue changed zones right away, so that an unreadable tunnel does not block DNS records.
         cx.index.compare_desired(&view, cx.wakes);
         let is_served =

@@ -19,6 +19,7 @@ use super::batches::{Batches, deletes};
 use super::takeover::is_connected;
 use super::{Answers, Endpoint, Flow, NextStep, ReconcileError, Unit, UnitContext, end, send};
 use crate::limits::{CATCH_UP_DELAY, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
+use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::dns::record::{LiveRecord, reflected_in};
@@ -150,7 +151,9 @@ impl Unit for Records {
 
 impl Records {
     pub(super) fn begin(zone: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let begun = Self::snapshot(zone, class, cx);
+        let begun = Self::snapshot(zone, class, cx).and_then(|records| {
+            cx.wait_for_finalizers(Projection::HostRecords, zone, &records.view).map(|()| records)
+        });
         if let (Err(_), Some(last)) = (&begun, cx.index.records.get_mut(zone)) {
             last.due_for = None;
         }
