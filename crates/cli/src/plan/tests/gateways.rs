@@ -87,40 +87,40 @@ fn new_routes_show_their_hosts_and_warnings() {
         shows(
             &ask(world, Ask::apply(&routes.concat())).await.unwrap(),
             &expect![[r#"
-            Rules of tunnel edge, in match order
-                 #  HOST                   PATH  OWNER                     SERVICE
-              +  1  native.example.com     /     HTTPRoute default/native  http://origin.default.svc.cluster.local:80
-              +  2  published.example.com  /     Gateway default/proxy     http://origin.default.svc.cluster.local:80
-                 3  shop.example.com       /     Gateway default/proxy     http://origin.default.svc.cluster.local:80
-              +  4  web.example.com        /     HTTPRoute default/web     http_status:500
-                 5  *                            (catch-all)               http_status:404
-              -     web.example.com        /                               http://origin.default.svc.cluster.local:80
+                Rules of tunnel edge, in match order
+                     #  HOST                   PATH  OWNER                     SERVICE
+                  +  1  native.example.com     /     HTTPRoute default/native  http://origin.default.svc.cluster.local:80
+                  +  2  published.example.com  /     Gateway default/proxy     http://origin.default.svc.cluster.local:80
+                     3  shop.example.com       /     Gateway default/proxy     http://origin.default.svc.cluster.local:80
+                  +  4  web.example.com        /     HTTPRoute default/web     http_status:500
+                     5  *                            (catch-all)               http_status:404
+                  -     web.example.com        /                               http://origin.default.svc.cluster.local:80
 
-            DNS records
-                 NAME                                 TYPE   ZONE         DETAILS
-              +  native.example.com                   CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
-              +  _ctic_managed.native.example.com     TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"e…
-              +  published.example.com                CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
-              +  _ctic_managed.published.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"e…
+                DNS records
+                     NAME                                 TYPE   ZONE         DETAILS
+                  +  native.example.com                   CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
+                  +  _ctic_managed.native.example.com     TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"e…
+                  +  published.example.com                CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
+                  +  _ctic_managed.published.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"e…
 
-            Request routing
-              URL                             TUNNEL  RULE  BACKEND
-              https://published.example.com/  edge    2     Service default/origin port 80
-              https://shop.example.com/       edge    3     Service default/origin port 80
-              https://native.example.com/     edge    1     Service default/origin port 80
-              https://web.example.com/        edge    4     http_status:500
+                Request routing
+                  URL                             TUNNEL  RULE  BACKEND
+                  https://published.example.com/  edge    2     Service default/origin port 80
+                  https://shop.example.com/       edge    3     Service default/origin port 80
+                  https://native.example.com/     edge    1     Service default/origin port 80
+                  https://web.example.com/        edge    4     http_status:500
 
-            HTTPRoute default/refused  a.yaml:12
-              ! NotAccepted: no listener of Gateway default/edge has the sectionName and port in spec.parentRefs; correct or remove them
+                HTTPRoute default/refused  a.yaml:12
+                  ! NotAccepted: no listener of Gateway default/edge has the sectionName and port in spec.parentRefs; remove them, or use one of http (port 80)
 
-            HTTPRoute default/web  a.yaml:22
-              ! RuleSkipped: spec.rules[0].matches[0].method: cloudflared cannot match more than the host and path, so the rule is not served; remove it, or use another controller's Gateway and publish that with annotation kflare.dev/publish-through
+                HTTPRoute default/web  a.yaml:22
+                  ! RuleSkipped: spec.rules[0].matches[0].method: cloudflared cannot match more than the host and path, so the rule is not served; remove it, or use another controller's Gateway and publish that with annotation kflare.dev/publish-through
 
-            Note: HTTPRoute default/orphan references Gateway default/egde, which was not found.
-            Note: assuming that the controller of Gateway default/proxy accepts HTTPRoute default/published.
-            Plan: 4 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 2 blocked.
-            kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 4 reads.
-        "#]],
+                Note: HTTPRoute default/orphan references Gateway default/egde, which was not found.
+                Note: assuming that the controller of Gateway default/proxy accepts HTTPRoute default/published.
+                Plan: 4 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 2 blocked.
+                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 4 reads.
+            "#]],
         );
     });
 }

@@ -116,7 +116,9 @@ pub(super) fn line(act: &Act) -> String {
                 plan::model::act::Target::Kind(name) => kinds::kind(name).map_or("", |kind| kind.plural),
                 plan::model::act::Target::Secret => "secrets",
                 plan::model::act::Target::Lease => "leases",
-                plan::model::act::Target::Owner(_) | plan::model::act::Target::OwnerStatus(_) => "ingresses",
+                plan::model::act::Target::Owner(kind) | plan::model::act::Target::OwnerStatus(kind) => {
+                    &operator::ingress::Watched::of(kind).unwrap().plural.to_lowercase()
+                }
             };
             let name = Some(&asked.key.name).filter(|_| asked.verb != Verb::Create);
             let path = name.map_or_else(|| format!("/{plural}"), |name| format!("/{plural}/{name}"));

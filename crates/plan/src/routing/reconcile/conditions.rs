@@ -19,9 +19,9 @@ use crate::limits::{
 };
 use crate::routing::dns::record::tunnel_target;
 use crate::routing::exposure::OwnerState;
-use crate::routing::index::Index;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Destination, Routed, RoutingView};
+use crate::routing::index::{Index, TunnelSource};
 use crate::routing::notice::Severity;
 use crate::routing::observation::{is_frozen, is_observed};
 use crate::routing::source::gateway::{self, GATEWAYS};
@@ -218,8 +218,14 @@ fn finalizer(
     report: &Report,
     index: &Index,
 ) -> Option<bool> {
-    let is_usable = |one: &Routed| {
-        index.is_preview() || one.source.as_ref().and_then(|source| index.of(source)?.ours()).is_some()
+    let is_usable = |one: &Routed| match one.source.as_ref().and_then(|source| index.of(source)) {
+        // A preview also shows the rules for a tunnel that it cannot read.
+        Some(served) if index.is_preview() => {
+            index.is_partial
+                || index.is_unsaid() && one.source == Some(TunnelSource::Default)
+                || !served.was_never_ours()
+        }
+        served => served.and_then(ManagedTunnel::ours).is_some(),
     };
     let mut staying = view.exposed.iter().filter(|one| one.exposed.standing != OwnerState::Going).peekable();
     if index.rival.is_some() {
