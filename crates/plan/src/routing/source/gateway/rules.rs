@@ -255,7 +255,17 @@ fn backend(
         return Ok(Err(problem));
     }
     let port = BackendPort { name: String::new(), number: reference["port"].as_i64().unwrap_or_default() };
-    Ok(match resolve(key, &port, around.services, around.cluster_domain) {
+    Ok(match resolve(key.clone(), &port, around.services, around.cluster_domain) {
+        Resolved::Reached(origin)
+            if namespace_of(&origin.host, around.cluster_domain)
+                .is_some_and(|other| other != key.namespace) =>
+        {
+            let fix = "reference that Service directly, with a ReferenceGrant";
+            Err(Problem(
+                "RefNotPermitted",
+                format!("the externalName of Service {key} is in another namespace; {fix}"),
+            ))
+        }
         Resolved::Reached(origin) => Ok(origin),
         Resolved::Unavailable(why @ Unavailable::NotTcp { .. }) => {
             Err(Problem("UnsupportedProtocol", why.to_string()))
@@ -263,4 +273,10 @@ fn backend(
         Resolved::Unavailable(why) => Err(Problem("BackendNotFound", why.to_string())),
         Resolved::Unknown(why) => return Err(why),
     })
+}
+
+/// The namespace in the cluster DNS name of a Service.
+fn namespace_of<'h>(host: &'h str, cluster_domain: &str) -> Option<&'h str> {
+    let short = host.strip_suffix(cluster_domain).unwrap_or(host).trim_end_matches('.');
+    Some(short.strip_suffix(".svc")?.rsplit_once('.')?.1)
 }
