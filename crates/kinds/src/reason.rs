@@ -342,6 +342,12 @@ reasons! {
     /// Event on an Ingress: a host is outside `--domain-filter`, so it gets no rule and no DNS record. Use another
     /// host, or add its domain to the flag.
     HostFiltered => None,
+    /// Event on an Ingress, HTTPRoute or Gateway: it must be behind Access but cannot be, so it returns 503. The message
+    /// names the annotation, AccessApplication or other route to correct.
+    AccessNotReady => Wait,
+    /// Event on an Ingress, HTTPRoute or Gateway: it serves requests without a login that needed one before. If that is
+    /// a mistake, restore the annotation `kflare.dev/access`.
+    BecamePublic => None,
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::names::gateway::CONTROLLER_PREFIX;
-use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, PARAMETERS_KIND};
 use operator::Config;
 use operator::ingress::{DefaultTunnelAccess, RoutingConfig, names_tunnels};
 use operator::preview::Extent;
@@ -48,7 +48,7 @@ fn need(
     let mut kinds = question.manifests.iter().filter_map(kind_of);
     if kinds.any(|of| of.role != Role::Backend && (has_gateways || !of.is_optional))
         || !question.urls.is_empty()
-        || question.all && (is_served || has_tunnels || has_gateways)
+        || (question.all || named.contains(APPLICATION_KIND)) && (is_served || has_tunnels || has_gateways)
     {
         return Some(if question.all { Extent::Everywhere } else { Extent::Hosts });
     }

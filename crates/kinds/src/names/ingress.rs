@@ -2,7 +2,7 @@
 //! replaces. Existing manifests and DNS records contain them, so they must never change.
 
 pub use super::routing::{CONTROLLER, DISABLE_DNS_MANAGEMENT, MARK_PREFIX, TUNNEL_DOMAIN, old_comment};
-pub use super::{ALLOW_DOT_SEGMENTS, ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH};
+pub use super::{ACCESS, ALLOW_DOT_SEGMENTS, ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH};
 
 /// Finalizer that stays on an Ingress until its tunnel rules and DNS records are deleted.
 pub const FINALIZER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller-controlled";
@@ -62,6 +62,7 @@ pub const ANNOTATIONS: &[&str] = &[
     CA_POOL,
     DNS_COMMENT,
     DNS_TAGS,
+    ACCESS,
 ];
 
 /// The default template for DNS record comments, in Go template syntax.

@@ -86,6 +86,10 @@ pub const ALLOWED_NAMESPACES: &str = "kflare.dev/allowed-namespaces";
 pub const PATH_MATCH: &str = "kflare.dev/path-match";
 /// Ingress annotation. If `true`, requests with a `..` segment in their path are routed instead of rejected.
 pub const ALLOW_DOT_SEGMENTS: &str = "kflare.dev/allow-dot-segments";
+/// Ingress annotation with the name of the AccessApplication that protects it.
+pub const ACCESS: &str = "kflare.dev/access";
+/// Class annotation. If `true`, a route that no AccessApplication protects returns 503.
+pub const REQUIRE_ACCESS: &str = "kflare.dev/require-access";
 /// Ingress annotation with the path, in the cloudflared container, of the CA certificates for an https origin.
 pub const CA_POOL: &str = "kflare.dev/ca-pool";
 /// Ingress annotation with the comment on the DNS records of its hosts.

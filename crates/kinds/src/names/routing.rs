@@ -6,6 +6,8 @@ pub const RECORD_KIND: &str = "DNSRecord";
 pub const CONFIGURATION_KIND: &str = "TunnelConfiguration";
 /// The kind that an IngressClass may reference in `spec.parameters`.
 pub const PARAMETERS_KIND: &str = "Tunnel";
+/// The kind that protects a route.
+pub const APPLICATION_KIND: &str = "AccessApplication";
 
 /// The value of `controller` in an IngressClass and in an ownership TXT record.
 pub const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";

@@ -272,6 +272,9 @@ impl Resources for Cache {
     fn has_kinds(&self) -> bool {
         self.kinds().next().is_some()
     }
+    fn watches(&self, kind: &str) -> bool {
+        self.kinds().any(|one| one.name == kind)
+    }
     fn is_ready_for(&self, kind: &'static str) -> bool {
         self.is_ready_for(kind)
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
 use kinds::Key;
-use kinds::names::routing::{CONFIGURATION_KIND, RECORD_KIND};
+use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, RECORD_KIND};
 use plan::routing::index::{Index, Wakes, zone_kind};
 use plan::routing::reconcile::{Effects, UnitContext};
 use plan::routing::source::unit_of;
@@ -72,6 +72,11 @@ impl State {
 
     /// Enqueues the tunnels and zones that are affected by a resource's claim on a Cloudflare object.
     pub(super) fn route_to_ingresses(&mut self, change: &Change) {
+        if change.member.kind == APPLICATION_KIND {
+            self.ingress_step(false, &mut Effects::default(), |cx| {
+                cx.index.application_changed(&change.member, cx.resources, cx.wakes)
+            });
+        }
         let state = |seen: &ObjectSummary| Some((seen.claim.clone()?, seen.ready_generation));
         let (before, after) = (change.before.as_ref().and_then(state), change.after.as_ref().and_then(state));
         if before == after || self.ingress.is_none() {

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kinds::{Key, Reason, names};
 
+use super::access::Access;
 use super::backend::{Origin, Services, Unavailable};
 use super::dns::record::tunnel_target;
 use super::host::covers;
@@ -65,7 +66,7 @@ pub enum HoldReason {
     BadAnnotation,
     /// It cannot be parsed, so even its hosts are unknown.
     Unreadable,
-    /// Its IngressClass or one of its Services could not be read, or its class currently resolves to no tunnel.
+    /// Its IngressClass or one of its Services could not be read, or its tunnel or application is not usable yet.
     LookupFailed,
     /// It does not have kflare's finalizer yet, so its deletion could be missed.
     MissingFinalizer,
@@ -93,6 +94,8 @@ pub struct Exposure {
     pub(super) precedence: Precedence,
     /// Whether it stands for a rule that cloudflared cannot serve, and whose requests must reach no other.
     pub(super) is_dropped: bool,
+    /// Whether its requests must not be served without an Access token.
+    pub(super) is_protected: bool,
 }
 
 impl Exposure {
@@ -108,6 +111,7 @@ impl Exposure {
             former,
             precedence,
             is_dropped: false,
+            is_protected: false,
         }
     }
 }
@@ -219,6 +223,7 @@ pub struct Exposed {
     /// The hosts whose existing DNS records it may replace, even without an adoption policy.
     pub(super) adopted_hosts: BTreeSet<String>,
     pub(super) reach: Reach,
+    pub(super) access: Option<Box<Access>>,
     /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
     /// no host.
     pub(super) catch_all: Option<DefaultBackend>,
@@ -253,6 +258,7 @@ impl Exposed {
             isolated_hosts: BTreeSet::new(),
             adopted_hosts: BTreeSet::new(),
             reach: Reach::Namespace,
+            access: None,
             catch_all: None,
             host_default: None,
             address: None,
@@ -364,6 +370,11 @@ impl Exposed {
         matches!(self.standing, OwnerState::Held(_))
     }
 
+    /// Whether it must cause no write at all.
+    pub(super) fn is_paused(&self) -> bool {
+        self.standing == OwnerState::Held(HoldReason::Paused)
+    }
+
     /// Returns a copy that asks for no rules.
     pub(super) fn without_rules(&self) -> Self {
         Self { exposures: Vec::new(), catch_all: None, host_default: None, ..self.clone() }
@@ -394,7 +405,8 @@ impl Exposed {
     /// are not attributed to a held Ingress in the same namespace.
     #[must_use]
     pub fn elsewhere(self) -> Self {
-        Self { standing: OwnerState::Going, is_elsewhere: true, ..self }
+        let access = self.access.filter(|_| self.standing != OwnerState::Going);
+        Self { standing: OwnerState::Going, is_elsewhere: true, access, ..self }
     }
 
     /// Holds the Ingress until it has kflare's finalizer.
@@ -409,7 +421,7 @@ impl Exposed {
     /// Holds the Ingress because its IngressClass could not be read.
     #[must_use]
     pub fn without_class(self, why: String) -> Self {
-        let is_news = self.standing != OwnerState::Held(HoldReason::Paused);
+        let is_news = !self.is_paused();
         let mut held = self.without_tunnel();
         held.notices.extend(is_news.then_some(Notice::LookupFailed(why)));
         held
@@ -418,7 +430,7 @@ impl Exposed {
     /// Holds the Ingress because its IngressClass currently resolves to no tunnel.
     #[must_use]
     pub fn without_tunnel(mut self) -> Self {
-        if self.standing != OwnerState::Held(HoldReason::Paused) {
+        if !self.is_paused() {
             self.standing = OwnerState::Held(HoldReason::LookupFailed);
         }
         self

@@ -16,6 +16,7 @@
 //! plan_zone      live records + desired hosts   -> the DNS writes, each with its proof of ownership
 //! ```
 
+pub mod access;
 pub mod acts;
 pub mod backend;
 mod config;
@@ -39,6 +40,6 @@ pub mod tunnel;
 
 pub use self::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 pub use self::exposure::{Exposed, ExposureContext};
-pub use self::index::Index;
+pub use self::index::{ForeignHosts, Index};
 pub use self::notice::Notice;
 pub use self::tunnel::rules::{Change, Rule, assemble, change};

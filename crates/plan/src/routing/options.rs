@@ -3,6 +3,7 @@
 use serde::Serialize;
 use serde_json::Value;
 
+use super::access::TokenCheck;
 use super::dns::record::RecordAttributes;
 
 /// The `originRequest` settings of a tunnel rule. Unset fields are not sent to Cloudflare.
@@ -35,6 +36,8 @@ pub struct OriginSettings {
     /// Uses HTTP/2 to connect to the origin.
     #[serde(rename = "http2Origin")]
     pub http2_origin: Option<bool>,
+    /// Rejects requests without a token of an Access application.
+    pub access: Option<Box<TokenCheck>>,
 }
 
 impl OriginSettings {

@@ -15,6 +15,7 @@ use super::source::gateway::GATEWAYS;
 use super::source::{OWNER, OWNERS, Selection, member_of};
 use super::tunnel::attribution::unwatched;
 use super::tunnel::handover::RetainedRules;
+use super::tunnel::opened::{Opened, Protected, checked, opened, protected};
 use super::tunnel::rules::{NOT_FOUND, live_rules};
 use super::{Change, DefaultTunnelAccess, Exposed, Index, Notice, Rule, assemble, change, host_ownership};
 use crate::model::snapshot::Lookup;
@@ -40,6 +41,8 @@ pub(crate) struct Predicted {
     hosts: BTreeMap<String, BTreeMap<String, HostPlan>>,
     /// The notices for each Ingress.
     pub(crate) notices: BTreeMap<OwnerKey, Vec<Notice>>,
+    /// The protected rules of the Ingresses as they are without the manifests.
+    pub(crate) protected: BTreeSet<Protected>,
     /// The errors that stopped a reconcile.
     pub(crate) errors: BTreeMap<MemberId, String>,
 }
@@ -106,6 +109,8 @@ pub struct Routes {
     pub zones: BTreeMap<String, Vec<HostPlan>>,
     /// The Events that each Ingress would get.
     pub notices: BTreeMap<OwnerKey, Vec<Notice>>,
+    /// The paths that need an Access token now, but would not afterwards.
+    pub opened: BTreeSet<Opened>,
     /// The Ingresses whose class kflare does not serve.
     pub foreign: BTreeSet<OwnerKey>,
     /// Errors from the dry-run reconciles, such as failed Cloudflare reads. Nothing would be written where they occur.
@@ -153,6 +158,7 @@ impl Routes {
             }
             routes.tunnels.push(tunnel);
         }
+        routes.opened = opened_in(&routes.tunnels, predicted.protected, index.is_partial);
         routes.leads = leads(&routes.tunnels);
         routes.zones =
             predicted.hosts.into_iter().map(|(zone, hosts)| (zone, hosts.into_values().collect())).collect();
@@ -289,6 +295,20 @@ impl Index {
         }
         speaks
     }
+}
+
+/// The paths that become public in any tunnel. Without all Ingresses, only the rules that replace a live one count.
+fn opened_in(
+    tunnels: &[TunnelRoutes],
+    mut lifted: BTreeSet<Protected>,
+    is_partial: bool,
+) -> BTreeSet<Opened> {
+    let ours = tunnels.iter().filter(|one| !one.is_others);
+    let all =
+        ours.map(|one| (if let LiveState::Known(live) = &one.live { &live[..] } else { &[] }, &one.rules));
+    lifted.extend(all.clone().filter(|_| !is_partial).flat_map(|(live, _)| checked(live)));
+    all.clone().flat_map(|(_, rules)| protected(rules)).for_each(|rule| _ = lifted.remove(&rule));
+    all.flat_map(|(live, rules)| opened(live, rules, &lifted)).collect()
 }
 
 /// The ID of the tunnel that each host's record points to once it is written.

@@ -5,6 +5,7 @@ use plan::predict::{shown, shown_value};
 use plan::routing::Rule;
 use plan::routing::dns::record::RecordWrite;
 use plan::routing::dns::{HostOutcome, HostPlan};
+use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::Source;
 use serde_json::{Value, json};
 
@@ -12,7 +13,11 @@ use super::{Difference, IngressPlan, MatchedRule, UrlMatch, difference, refusal,
 
 /// Renders the value of the plan's `ingresses` key.
 pub(in crate::plan) fn render(served: &IngressPlan) -> Value {
+    let opened = served.routes.opened.iter().map(|Opened { url, owner }| {
+        json!({ "url": url, "kind": owner.kind, "namespace": owner.namespace, "name": owner.name })
+    });
     json!({
+        "becomesPublic": opened.collect::<Vec<_>>(),
         "tunnels": served.tunnels().map(|one| tunnel(one, served)).collect::<Vec<_>>(),
         "unread": served.unread(),
         "hosts": hosts(served),
@@ -52,7 +57,7 @@ fn rule(rule: &Rule, tunnel: &TunnelRoutes) -> Value {
     };
     let kind = ingress.filter(|key| !key.namespace.is_empty()).map(|key| key.kind);
     let ingress = ingress.map(|key| json!({ "namespace": key.namespace, "name": key.name }));
-    json!({ "rule": rule.to_json(), "why": why, "kind": kind, "ingress": ingress, "stands": stands })
+    json!({ "rule": shown_value(&rule.to_json()), "why": why, "kind": kind, "ingress": ingress, "stands": stands })
 }
 
 fn hosts(served: &IngressPlan) -> Vec<Value> {
@@ -87,8 +92,8 @@ fn host(zone: &str, plan: &HostPlan) -> Value {
 
 fn reached(reached: &UrlMatch) -> Value {
     match &reached.rule {
-        Ok(MatchedRule { tunnel: (id, _), number, service }) => {
-            json!({ "url": reached.url, "tunnel": shown(id), "rule": number, "service": service })
+        Ok(MatchedRule { tunnel: (id, _), number, service, is_protected }) => {
+            json!({ "url": reached.url, "tunnel": shown(id), "rule": number, "service": service, "protected": is_protected })
         }
         Err(why) => json!({ "url": reached.url, "unknown": why }),
     }

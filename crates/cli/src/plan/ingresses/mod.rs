@@ -65,6 +65,7 @@ pub(super) struct MatchedRule {
     /// The rule's position, starting at 1.
     pub(super) number: usize,
     pub(super) service: String,
+    pub(super) is_protected: bool,
 }
 
 impl IngressPlan {
@@ -191,7 +192,12 @@ impl IngressPlan {
     fn reach(&self, url: &str) -> Result<MatchedRule, String> {
         let found = self.routes.reached(url)?;
         let tunnel = (found.tunnel.tunnel.id.clone(), called(found.tunnel));
-        Ok(MatchedRule { tunnel, number: found.number, service: found.rule.service.clone() })
+        Ok(MatchedRule {
+            tunnel,
+            number: found.number,
+            service: found.rule.service.clone(),
+            is_protected: found.rule.is_protected,
+        })
     }
 }
 

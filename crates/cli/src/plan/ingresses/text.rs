@@ -5,9 +5,10 @@ use std::fmt::Write as _;
 
 use operator::ingress::{LiveState, TunnelRoutes};
 use plan::model::request::is_placeholder_id;
-use plan::predict::shown;
+use plan::predict::{shown, shown_value};
 use plan::routing::dns::record::RecordWrite;
 use plan::routing::dns::{HostOutcome, HostPlan};
+use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::Source;
 use serde_json::Value;
 
@@ -26,6 +27,10 @@ pub(in crate::plan) fn render(served: &IngressPlan, style: Style) -> String {
     let mut out = String::new();
     if served.is_empty() {
         return out;
+    }
+    for Opened { url, owner } in &served.routes.opened {
+        let text = format!("! {url} becomes public: {} serves it without Access", owner.member());
+        let _ = writeln!(out, "{}", Tone::Bad.paint(&harmless(&text), style.colour));
     }
     for tunnel in served.tunnels().filter(|tunnel| style.verbose || !is_unchanged(served, tunnel)) {
         rules(&mut out, served, tunnel, style);
@@ -94,7 +99,7 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
             Source::Last(None) => "(catch-all)".to_owned(),
         };
         let service = match &rule.origin {
-            Some(origin) => format!("{} {origin}", rule.service),
+            Some(origin) => format!("{} {}", rule.service, shown_value(origin)),
             None => rule.service.clone(),
         };
         let (host, path) = (rule.host.as_deref().unwrap_or("*"), rule.path.as_deref().unwrap_or(""));
@@ -213,8 +218,9 @@ fn urls(out: &mut String, served: &IngressPlan, has_examples: bool, style: Style
         return;
     }
     let row = |reached: &super::UrlMatch| match &reached.rule {
-        Ok(MatchedRule { tunnel: (_, tunnel), number, service }) => {
+        Ok(MatchedRule { tunnel: (_, tunnel), number, service, is_protected }) => {
             let to = service_in(service).unwrap_or_else(|| service.clone());
+            let to = if *is_protected { format!("{to}, behind Access") } else { to };
             [reached.url.clone().into(), tunnel.clone().into(), number.to_string().into(), to.into()]
         }
         Err(why) => [reached.url.clone().into(), "".into(), "".into(), Cell::new(why, Tone::Unsure)],

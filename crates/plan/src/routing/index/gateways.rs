@@ -11,6 +11,7 @@ use crate::MemberId;
 use crate::limits::ROUTES_WITHOUT_DELAY_MAX;
 use crate::model::unit::Projection;
 use crate::routing::host_ownership::HostOwnership;
+use crate::routing::source::access::declared;
 use crate::routing::source::gateway::{self, Effect, GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES};
 use crate::routing::source::{Children, Role, RouteSource, Watched};
 
@@ -30,6 +31,10 @@ pub enum GatewayApi {
 impl Children for Index {
     fn of(&self, parent: Key) -> Box<dyn Iterator<Item = Resource> + '_> {
         Box::new(self.children(parent).map(|(.., row)| row.object()))
+    }
+
+    fn any_protected(&self, parent: Key) -> bool {
+        self.children(parent).any(|(.., row)| row.application.is_some())
     }
 }
 
@@ -105,7 +110,7 @@ impl Index {
         }
         let after = self.object(of.kind, key);
         let Effect { mut is_global, is_grant, hosts, retained, statuses } =
-            gateway::effect(of, [before, after.as_ref()], is_content, &self.topology);
+            gateway::effect(of, [before, after.as_ref()], is_content, (&self.topology, self));
         self.retained.extend(retained.into_iter().map(|host| (host, self.changes)));
         wakes.extend(statuses.iter().map(|key| GATEWAYS.member(key)));
         for (route, row) in self.rows(HTTP_ROUTE).take_while(|_| is_grant) {
@@ -149,8 +154,8 @@ impl Index {
             }
         });
         let selected: Option<BTreeSet<TunnelSource>> = selected.collect();
-        let (selected, key) =
-            (selected.filter(|_| self.config.host_ownership == HostOwnership::Shared), from.key(owner.key()));
+        let is_local = self.config.host_ownership == HostOwnership::Shared && declared(owner).is_none();
+        let (selected, key) = (selected.filter(|_| is_local), from.key(owner.key()));
         for (source, served) in &self.served {
             if selected.as_ref().is_none_or(|all| all.contains(source))
                 || served.may_hold

@@ -245,6 +245,8 @@ pub(crate) struct HostRejection {
 /// The Events already published for an Ingress, used to avoid duplicates.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reported {
+    /// The Events about past writes that are still to be published.
+    pub(crate) queued: Vec<Notice>,
     /// The Ingress's UID. A recreated Ingress starts with no history.
     pub(crate) uid: String,
     /// The reason and message of each published Event that still applies.

@@ -4,6 +4,7 @@
 //! reconciles. Every relevant change increments a *change counter*. A reconcile stores the counter value that it
 //! started from, so comparing two values shows whether its result covers a given edit.
 
+mod applications;
 mod connector;
 mod dependents;
 mod desired;
@@ -19,9 +20,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
 use kinds::{Key, Resource};
 
+pub use self::applications::ForeignHosts;
 pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
 pub use self::gateways::GatewayApi;
 use self::last_sync::{AccountZones, LastRecordsSync, Reported, TunnelOwnership};
@@ -175,11 +177,13 @@ impl Index {
         self.stores.get(of.kind).is_some_and(|store| store.is_synced)
     }
 
-    /// Whether every kind that Ingress reconciles read has been listed, including Tunnels.
+    /// Whether every kind that Ingress reconciles read has been listed, including Tunnels and applications.
     #[must_use]
     pub fn is_ready_to_reconcile(&self, cache: &dyn Resources) -> bool {
         let knows_tunnels = !cache.has_kinds() || cache.is_ready_for(PARAMETERS_KIND);
-        self.is_synced() && knows_tunnels
+        self.is_synced()
+            && knows_tunnels
+            && (self.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
     }
 
     /// Runs `change`, then queues the resources whose deletion may be waiting for the Ingresses that it changed.

@@ -12,6 +12,8 @@ use crate::model::snapshot::{Claim, Lookup};
 pub trait Resources {
     /// Whether any of kflare's kinds is watched.
     fn has_kinds(&self) -> bool;
+    /// Whether this kind is watched.
+    fn watches(&self, kind: &str) -> bool;
     /// Whether a kind and everything that it references have been listed.
     fn is_ready_for(&self, kind: &'static str) -> bool;
     /// All resources of a kind.

@@ -11,6 +11,7 @@ use kinds::{Key, Resource};
 use crate::model::version::{Source, is_newer};
 use crate::routing::backend::SERVICE;
 use crate::routing::observation::is_observed;
+use crate::routing::source::access::declared;
 use crate::routing::source::gateway::GATEWAY;
 use crate::routing::source::{RouteSource, SourceSettings, Watched};
 
@@ -27,6 +28,8 @@ pub(crate) struct Row {
     pub(crate) services: Box<[Key]>,
     /// The Gateways that a route references.
     pub(crate) parents: Box<[Key]>,
+    /// The name of the application that protects the object. Empty if its annotation is wrong.
+    pub(crate) application: Option<Box<str>>,
     /// Whether the object has its source's finalizer.
     pub(crate) is_prepared: bool,
     /// Whether the object's management policy forbids writes.
@@ -96,6 +99,7 @@ impl Store {
             changed,
             services: from.iter().flat_map(|from| (from.references)(&object, SERVICE)).collect(),
             parents: from.iter().flat_map(|from| (from.references)(&object, GATEWAY)).collect(),
+            application: from.and_then(|_| declared(&object)).map(|one| one.unwrap_or_default().name.into()),
             is_prepared,
             is_observed: is_observed(&object),
             content,

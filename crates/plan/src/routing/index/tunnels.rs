@@ -149,6 +149,7 @@ impl Index {
         }
         let mut woken = self.refresh_default_tunnel(cache);
         let has_kinds = cache.has_kinds();
+        self.load_applications(cache);
         self.refresh_parameters(cache, wakes);
         if !has_kinds || !cache.is_ready_for(PARAMETERS_KIND) {
             self.leads = (!has_kinds).then(BTreeMap::new);

@@ -60,7 +60,7 @@ pub(crate) struct RoutingView {
     /// The hosts whose removal waits briefly for the new Gateway of their route.
     pub(crate) awaited: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the Ingresses that set it.
-    grants: BTreeMap<OwnerKey, String>,
+    pub(super) grants: BTreeMap<OwnerKey, String>,
     /// Whether a released Ingress references an IngressClass that does not exist.
     pub(crate) is_class_gone: bool,
     /// Tunnels last used by released Ingresses that have moved to another controller. They must stay managed, because
@@ -146,7 +146,7 @@ impl Index {
                 PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
             },
         };
-        run(&Inputs { topology: &self.topology, around: &around, children: self })
+        run(&Inputs { topology: &self.topology, around: &around, children: self, account: None })
     }
 
     /// Gives an owner the annotations of its parents, and the protective ones of its classes and Namespace.
@@ -182,7 +182,9 @@ impl RoutingView {
         if !is_prepared && !matches!(destination, Destination::To(_) | Destination::Nowhere(_)) {
             return;
         }
-        let exposed = (from.expose)(object, assignment, inputs);
+        let tunnel = if let Destination::To(source) = &destination { index.of(source) } else { None };
+        let account = tunnel.and_then(|tunnel| tunnel.account.as_deref());
+        let exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
         self.awaited.extend(exposed.awaited_hosts.iter().cloned());
         self.withdrawn.extend(exposed.withdrawn_hosts.iter().cloned());
         let before = index.previous_tunnel(&exposed, None).cloned();
@@ -269,6 +271,9 @@ impl RoutingView {
                 self.apart.extend(why.map(|why| (exposed.owner.key.clone(), why)));
                 Routed { source: Some(old), exposed: exposed.without_tunnel() }
             }
+            (OwnerState::Served, None) if exposed.access.as_ref().is_some_and(|access| access.is_awaited) => {
+                Routed { source: Some(source), exposed: exposed.without_tunnel() }
+            }
             (_, old) => Routed { source: old.or(Some(source)), exposed },
         };
         self.exposed.push(routed);
@@ -293,12 +298,17 @@ impl RoutingView {
     }
 
     /// The Ingresses assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, Ingresses of
-    /// other tunnels are included too, so that their rules are not mistaken for the held one's.
+    /// other tunnels are included too, so that their rules are not mistaken for the held one's. So are protected
+    /// ones, whose requests can still arrive here.
     pub(crate) fn through(&self, source: &TunnelSource) -> Vec<Exposed> {
         let (its, others): (Vec<&Routed>, Vec<&Routed>) =
             self.exposed.iter().partition(|one| one.source.as_ref().is_none_or(|one| one == source));
         let is_any_held = its.iter().any(|one| one.exposed.is_held() && one.is_prepared());
-        let others = others.into_iter().filter(|one| is_any_held && !one.exposed.is_held());
+        let is_protected =
+            |one: &Exposed| one.access.is_some() && one.standing != OwnerState::Going && !one.is_paused();
+        let others = others
+            .into_iter()
+            .filter(|one| is_any_held && !one.exposed.is_held() || is_protected(&one.exposed));
         // A route that is held for one Gateway and served for another keeps only the hosts that the other lacks.
         let narrowed = |Routed { exposed, .. }: &&Routed| {
             let siblings =

@@ -108,6 +108,7 @@ impl Unit for Rules {
         self.audit(&assembled, &outcome, cx);
         if let Outcome::Done(Reply::Cloudflare(answer)) = &outcome {
             self.live.1 = answer["version"].as_i64().unwrap_or(self.live.1);
+            cx.index.report_opened(&self.source, self.live_rules(), &assembled.rules, cx.wakes);
             return self.in_sync(assembled, seen, cx);
         }
         let error = seen.failed(&outcome, "write the tunnel's rules");

@@ -184,7 +184,12 @@ impl Status {
 
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
     pub(super) fn publish(&mut self, key: &OwnerKey, object: &Resource, cx: &mut UnitContext<'_>) {
-        let notices = std::mem::take(&mut self.notices);
+        let mut notices = std::mem::take(&mut self.notices);
+        for notice in cx.index.access_notices(key) {
+            if !notices.contains(notice) {
+                notices.push(notice.clone());
+            }
+        }
         if let Some(predicted) = &mut cx.index.predicted {
             predicted.notices.insert(key.clone(), notices);
             return;
@@ -198,6 +203,7 @@ impl Status {
         let mut events: Vec<Event> = notices.iter().map(event).collect();
         let current: BTreeSet<_> = events.iter().map(text).collect();
         events.retain(|event| !reported.notices.contains(&text(event)));
+        events.extend(reported.queued.drain(..).map(|notice| event(&notice)));
         events.extend(is_done.then(|| event(&Notice::Synced)));
         (reported.notices, reported.settled) = (current, self.settled);
         cx.effects.events.extend(events.into_iter().map(|event| (object.clone(), event)));

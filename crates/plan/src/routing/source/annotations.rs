@@ -8,7 +8,7 @@ use kinds::names::{self, MANAGEMENT_POLICY, PAUSED};
 use kinds::resource::Meta;
 use kinds::{Reason, Resource, duration};
 
-use super::{RouteSource, key};
+use super::{RouteSource, access, key};
 use crate::protective::on_class;
 use crate::routing::dns::record::RecordAttributes;
 use crate::routing::exposure::{Exposed, ExposureContext, ExternalTargets, HoldReason, OwnerState};
@@ -160,6 +160,7 @@ fn options(metadata: &Meta, default_scheme: &str) -> Result<Options, AnnotationE
         no_tls_verify,
         disable_chunked_encoding: flag(metadata, key::DISABLE_CHUNKED_ENCODING)?,
         http2_origin,
+        access: None,
     };
     let manages_dns = flag(metadata, key::DISABLE_DNS_MANAGEMENT)? != Some(true);
     let adopts = policy(metadata, names::ADOPTION_POLICY, ["adopt", "adopt-or-create"])?.is_some();
@@ -236,14 +237,18 @@ fn checked<'m>(
 
 /// Whether the presence or value of an annotation can change an owner's rules, records or Events.
 pub(super) fn is_relevant(key: &str) -> bool {
-    key.starts_with(protection::WARNING) || unknown_annotation::has_known_prefix(key, known())
+    key.starts_with(protection::WARNING)
+        || key == access::MISTAKE
+        || unknown_annotation::has_known_prefix(key, known())
 }
 
-/// Keeps only the protective annotations and labels that are misplaced on a class.
+/// Keeps only the protective annotations and labels that are misplaced on a class, and whether it requires Access.
 pub(super) fn keep_protective(kind: &str, class: &mut Meta) {
     let protective: Vec<String> = on_class(kind, class).map(|one| one.key).collect();
+    let requires_access = access::is_required(class);
     class.labels.retain(|key, _| protective.contains(key));
     class.annotations.retain(|key, _| protective.contains(key));
+    class.annotations.extend(requires_access.then(|| (names::REQUIRE_ACCESS.to_owned(), "true".to_owned())));
 }
 
 /// Warns of the annotations that look like kflare's, but are neither [`known`] nor among the kind's `own`.

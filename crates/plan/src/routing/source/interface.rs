@@ -69,11 +69,15 @@ pub(crate) struct Inputs<'a> {
     pub(crate) topology: &'a Topology,
     pub(crate) around: &'a ExposureContext<'a>,
     pub(crate) children: &'a dyn Children,
+    /// The Cloudflare account of the owner's tunnel, if it is known.
+    pub(crate) account: Option<&'a str>,
 }
 
 /// Finds the owners that reference a parent.
 pub(crate) trait Children {
     fn of(&self, parent: Key) -> Box<dyn Iterator<Item = Resource> + '_>;
+    /// Whether one of them asks for Access.
+    fn any_protected(&self, parent: Key) -> bool;
 }
 
 /// What the conditions of an object are computed from.

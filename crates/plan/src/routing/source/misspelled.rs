@@ -3,7 +3,7 @@
 use kinds::names::DELETION_POLICY;
 use kinds::resource::Meta;
 
-use super::key;
+use super::{access, key};
 use crate::protective::{self, Attempt, YES, entries, letters, name_of, resembles};
 use crate::routing::protection::{apply, warn};
 
@@ -18,6 +18,7 @@ const SETTINGS: [(&str, Option<&str>, &[&str]); 4] = [
 
 /// Corrects the mistakes in an owner's own metadata.
 pub(super) fn correct(metadata: &mut Meta, deletion_guards: bool) {
+    access::note_mistake(metadata);
     // An invalid value of the deletion policy already holds the Ingress.
     let is_invalid = |one: &Attempt| one.field == "annotation" && one.key == DELETION_POLICY;
     let attempts: Vec<Attempt> = protective::attempts(metadata).filter(|one| !is_invalid(one)).collect();

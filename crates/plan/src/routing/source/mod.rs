@@ -1,5 +1,6 @@
 //! Lists the sources of routes. Only a source reads the fields of its objects.
 
+pub(super) mod access;
 mod annotations;
 pub mod gateway;
 pub mod ingress;

@@ -7,6 +7,7 @@ use kinds::{Key, Resource};
 
 use super::{Objects, SOURCES, Selection, SourceSettings, Watched};
 use crate::routing::RoutingConfig;
+use crate::routing::access::Application;
 use crate::routing::tunnel::attribution::WatchScope;
 
 /// The classes, Gateways, grants and Namespaces of the cluster.
@@ -25,6 +26,8 @@ pub struct Topology {
     pub(crate) namespaces: BTreeMap<String, BTreeMap<String, String>>,
     /// The labels and deletion times of the resources that a class can reference. `None` until they are listed.
     pub(crate) parameters: Option<BTreeMap<(&'static str, Key), Meta>>,
+    /// The applications that can protect routes. `None` if their kind is not watched, or not listed yet.
+    pub(crate) applications: Option<BTreeMap<Key, Application>>,
 }
 
 impl Topology {

@@ -61,6 +61,11 @@ impl Index {
             let deleted = before.deleted.iter().flat_map(Exposed::named);
             for one in before.exposed.iter().flat_map(|one| one.exposed.served()).chain(deleted) {
                 rules.insert((one.host.clone(), one.expression.clone(), one.service.clone()), false);
+                if let (Some(host), Some(predicted), true) =
+                    (&one.host, &mut self.predicted, one.is_protected)
+                {
+                    predicted.protected.insert((host.clone(), one.expression.clone(), one.service.clone()));
+                }
             }
         }
         self.replaced_rules = Some(Arc::new(rules));

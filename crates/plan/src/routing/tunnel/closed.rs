@@ -7,14 +7,14 @@ use serde_json::Value;
 use super::order::Candidate;
 use super::retained::LiveRule;
 use crate::routing::backend::FAILED;
-use crate::routing::exposure::{Exposed, HoldReason, OwnerState, Precedence};
+use crate::routing::exposure::{Exposed, Precedence};
 
 /// Adds an owner's paths that answer 500 to the `kept` rules, for the hosts that it already has rules for.
 ///
 /// A paused owner's edits do not count. Only a live rule that it may no longer keep is closed, so that its requests do
 /// not fall through to a shorter path.
 pub(super) fn close(kept: &mut Vec<Candidate>, owner: &Exposed, live: &[Value]) {
-    let is_paused = owner.standing == OwnerState::Held(HoldReason::Paused);
+    let is_paused = owner.is_paused();
     for path in
         owner.named().iter().filter(|path| path.service == FAILED && owner.may_keep(path.host.as_deref()))
     {

@@ -9,6 +9,8 @@ use serde_json::Value;
 
 use super::order::Candidate;
 use super::retained::LiveRule;
+use crate::OwnerKey;
+use crate::routing::access::forwards;
 use crate::routing::exposure::Exposed;
 use crate::routing::path::matches_all;
 
@@ -33,7 +35,8 @@ pub(crate) fn are_allowed(exposed: &Exposed) -> bool {
 /// `live` guards but gets no new one, because a paused Ingress must cause no write.
 pub(crate) fn guarded<'a>(
     rules: &'a [Candidate],
-    all: &[Exposed],
+    has_last: bool,
+    (all, rejected): (&[Exposed], &BTreeSet<OwnerKey>),
     live: &[Value],
 ) -> BTreeSet<(Option<&'a str>, &'static str)> {
     let live: BTreeSet<_> =
@@ -41,9 +44,26 @@ pub(crate) fn guarded<'a>(
     let allowing: BTreeSet<_> = all.iter().filter(|one| are_allowed(one)).map(|one| &one.owner.key).collect();
     let strict: BTreeSet<_> =
         rules.iter().filter(|rule| rule.is_dropped && rule.kept.is_none()).map(|rule| &rule.host).collect();
+    let mut beside_access = BTreeSet::new();
+    for rules in rules.chunk_by(|one, other| one.host == other.host) {
+        for rule in rules.iter().filter(|rule| rule.is_protected && !rejected.contains(&rule.owner.key)) {
+            // `//admin` misses a protected `/admin`. Hosts without a broader rule keep `//`, which some APIs use.
+            let is_broader = |other: &Candidate| {
+                other != rule
+                    && forwards(&other.service)
+                    && other.path.may_cover(&rule.path)
+                    && (other.is_public() || other.owner != rule.owner || !forwards(&rule.service))
+            };
+            let can_be_missed =
+                !matches_all(rule.expression.as_deref()) && (has_last || rules.iter().any(is_broader));
+            let guards = [EXPRESSION].into_iter().chain(can_be_missed.then_some(EMPTY_SEGMENTS));
+            beside_access.extend(guards.map(|guard| (&rule.host, guard)));
+        }
+    }
     let needs = |rule: &Candidate, guard| match rule.kept {
         _ if matches_all(rule.expression.as_deref()) => false,
         _ if strict.contains(&rule.host) => true,
+        _ if beside_access.contains(&(&rule.host, guard)) => true,
         Some(_) => live.contains(&(rule.host.as_deref(), Some(guard))),
         None => guard == EXPRESSION && !allowing.contains(&rule.owner.key),
     };

@@ -1,11 +1,13 @@
 //! Computes a tunnel's ordered list of rules. Start at [`rules::assemble`].
 
+mod access;
 pub mod attribution;
 pub(crate) mod audit;
 mod closed;
 pub mod dot_segments;
 pub(crate) mod fallback;
 pub mod handover;
+pub mod opened;
 pub(crate) mod order;
 pub(crate) mod retained;
 pub mod rules;

@@ -65,6 +65,7 @@ pub(crate) struct Candidate {
     pub(crate) kept: Option<Value>,
     pub(crate) precedence: Precedence,
     pub(crate) is_dropped: bool,
+    pub(crate) is_protected: bool,
 }
 
 impl Candidate {
@@ -85,6 +86,7 @@ impl Candidate {
             kept: None,
             precedence,
             is_dropped,
+            is_protected: exposure.is_protected,
         }
     }
 }

@@ -12,6 +12,7 @@ use super::handover::{RetainedRules, Routes, Url};
 use super::order::{Candidate, SortKey};
 use super::rules::NOT_FOUND;
 use super::{attribution, dot_segments};
+use crate::routing::access::forwards;
 use crate::routing::backend::{FAILED, UNAVAILABLE};
 use crate::routing::exposure::{
     DefaultBackend, Exposed, Exposure, ExternalTargets, HoldReason, Owner, OwnerState, Precedence, Reach,
@@ -43,6 +44,11 @@ impl<'a> LiveRule<'a> {
 
     pub(crate) fn url(&self) -> Option<Url> {
         Some((self.host?.to_owned(), self.path.map(str::to_owned)))
+    }
+
+    /// Whether cloudflared requires an Access token.
+    pub(crate) fn has_check(&self) -> bool {
+        self.json["originRequest"]["access"]["required"] == true
     }
 
     pub(crate) const fn is_last(&self) -> bool {
@@ -362,5 +368,6 @@ fn candidate(rule: &LiveRule<'_>, named: &[Exposure], owner: &Owner) -> Candidat
             .filter(|one| (one.service == FAILED) == (rule.service == FAILED))
             .map_or(Precedence::Normal, |one| one.precedence),
         is_dropped: false,
+        is_protected: rule.has_check() || !forwards(rule.service) && own.is_some_and(|one| one.is_protected),
     }
 }

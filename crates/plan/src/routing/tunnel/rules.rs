@@ -7,6 +7,7 @@ use std::fmt;
 
 use serde_json::{Map, Value, json};
 
+use super::access::Protection;
 use super::dot_segments;
 use super::fallback::{Guard, guards, whole_hosts};
 use super::handover::{RetainReason, RetainedRules, Routes};
@@ -37,6 +38,8 @@ pub struct Rule {
     pub origin: Option<Value>,
     /// The reason why the rule is in the list.
     pub source: Source,
+    /// Whether it requires an Access token, or is closed because it cannot.
+    pub is_protected: bool,
     kept: Option<Value>,
 }
 
@@ -104,12 +107,25 @@ fn assemble_with(
     all: &[Exposed],
     rejected: &BTreeSet<OwnerKey>,
     live: &[Value],
-    Retained { rules: kept_rules, last: kept_last }: Retained,
+    Retained { rules: kept_rules, last: mut kept_last }: Retained,
 ) -> Assembled {
     let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| Candidate::of(one, exposure)));
     let mut candidates: Vec<Candidate> = wanted.chain(kept_rules).collect();
     let mut notices = drop_canaries(&mut candidates);
-    let (winners, beaten) = settle(candidates);
+    let mut protection = Protection::of(all);
+    if let Some(protection) = &mut protection {
+        protection.close_kept(&mut candidates, kept_last.as_mut());
+        protection.close_gaps(
+            &mut candidates,
+            kept_last.is_some() || all.iter().any(|one| one.served_catch_all().is_some()),
+        );
+    }
+    let (mut winners, beaten) = settle(candidates);
+    if let Some(mut protection) = protection {
+        protection.close_contested(&mut winners, &beaten);
+        protection.reorder(&mut winners);
+        notices.append(&mut protection.notices);
+    }
     let whole = whole_hosts(winners.iter().filter(|rule| !rule.is_default));
     notices.extend(beaten.into_iter().filter_map(|shadowed| shadow_notice(shadowed, &whole)));
     // Losing rules are sorted by owner, so duplicate notices for one Ingress are adjacent.
@@ -117,8 +133,9 @@ fn assemble_with(
     let (last, last_owner) = last_rule(all, kept_last, &mut notices);
     let guards = guards(&winners, last_owner.as_ref(), (all, rejected), live);
     let kept_hosts = winners.iter().filter(|rule| rule.kept.is_some()).filter_map(|rule| rule.host.clone());
+    let routed_by_path = dot_segments::guarded(&winners, last_owner.is_some(), (all, rejected), live);
     Assembled {
-        rules: list(&winners, &guards, &dot_segments::guarded(&winners, all, live), &last, last_owner),
+        rules: list(&winners, &guards, &routed_by_path, &last, last_owner),
         kept_hosts: kept_hosts.collect(),
         empty: all.iter().filter(|one| one.is_empty()).map(|one| one.owner.key.clone()).collect(),
         notices,
@@ -298,12 +315,20 @@ fn list(
     let not_found = LastRule { service: NOT_FOUND.to_owned(), origin: None };
     let end = |host: Option<&str>, to: &LastRule, source| {
         let LastRule { service, origin } = to.clone();
-        Rule { host: host.map(str::to_owned), path: None, service, origin, source, kept: None }
+        Rule {
+            host: host.map(str::to_owned),
+            path: None,
+            service,
+            origin,
+            source,
+            is_protected: false,
+            kept: None,
+        }
     };
     let declared = winners.iter().cloned().map(|rule| {
-        let Candidate { place, host, expression, service, origin, owner, kept, .. } = rule;
+        let Candidate { place, host, expression, service, origin, owner, kept, is_protected, .. } = rule;
         let source = if kept.is_some() { Source::Kept(owner.key) } else { Source::Declared(owner.key) };
-        (place, Rule { host, path: expression, service, origin, source, kept })
+        (place, Rule { host, path: expression, service, origin, source, is_protected, kept })
     });
     let guards = guards.iter().map(|(host, guard)| {
         let to = if *guard == Guard::Last { last } else { &not_found };

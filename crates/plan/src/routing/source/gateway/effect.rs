@@ -9,7 +9,8 @@ use kinds::{Key, Resource};
 use super::attach::Listener;
 use super::class::{self, Mode};
 use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, HTTP_ROUTE, native, publish};
-use crate::routing::source::{Topology, Watched};
+use crate::routing::source::access::declared;
+use crate::routing::source::{Children, Topology, Watched};
 
 /// The effect of a change on other objects.
 #[derive(Debug, Default)]
@@ -31,7 +32,7 @@ pub(crate) fn effect(
     of: Watched,
     versions: [Option<&Resource>; 2],
     is_content: bool,
-    topology: &Topology,
+    (topology, children): (&Topology, &dyn Children),
 ) -> Effect {
     let with_mode = |mode| topology.all(GATEWAY).filter(move |one| class::mode(one, topology) == mode);
     let any = |test: &dyn Fn(&Resource) -> bool| versions.into_iter().flatten().any(test);
@@ -45,7 +46,9 @@ pub(crate) fn effect(
                 let all = route.into_iter().flat_map(|route| publish::hosts(route, gateway, topology));
                 all.map(|(host, listener)| (host, listener.name())).collect::<BTreeSet<_>>()
             });
-            before != after
+            // Beside a protected route, the paths of every route count.
+            let has_access = || any(&|one| declared(one).is_some()) || children.any_protected(gateway.key());
+            before != after || is_content && parents.contains(&gateway.key()) && has_access()
         };
         effect.hosts = with_mode(Mode::Published).filter(has_other_hosts).map(Resource::key).collect();
         if let Some(route) = versions[0].filter(|_| versions[1].is_none_or(Resource::is_deleting)) {

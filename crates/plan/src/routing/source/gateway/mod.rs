@@ -9,10 +9,12 @@
 //! rules    HTTPRoute + Services  -> paths and backends, and what cloudflared cannot do
 //! native   all three             -> the exposures of a route
 //! publish  Gateway + HTTPRoutes  -> the exposures of a published Gateway
+//! access   Gateway + HTTPRoutes  -> the application of each published host
 //! status   the results           -> conditions
 //! effect   a watch event         -> what to reconcile
 //! ```
 
+mod access;
 mod attach;
 mod class;
 mod conditions;

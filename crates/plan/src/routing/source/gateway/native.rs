@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use kinds::names::gateway::ADOPT_HOSTS;
-use kinds::names::{MANAGEMENT_POLICY, PAUSED};
+use kinds::names::{ACCESS, MANAGEMENT_POLICY, PAUSED};
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
 
@@ -12,7 +12,7 @@ use super::attach::{Listener, attachments, parents, possible_hosts};
 use super::class::{self, Mode};
 use super::conditions::Problem;
 use super::rules::{self, Rule, RulePath};
-use super::{GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES, grant, items};
+use super::{GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES, access, grant, items};
 use crate::routing::backend::{FAILED, SERVICE};
 use crate::routing::exposure::{
     Exposed, Exposure, HoldReason, OwnerState, PathOutcome, PathReport, Precedence, Reach,
@@ -86,8 +86,11 @@ pub(super) fn inherit(route: &mut Meta, gateway: &Meta) {
     if is_frozen(|key| gateway.raw_annotation(key)) {
         route.annotations.retain(|key, _| key != PAUSED && key != MANAGEMENT_POLICY);
     }
-    for (key, value) in
-        gateway.annotations.iter().filter(|(key, _)| annotations::known().any(|one| one == *key))
+    // The name of an application is valid only in its own namespace.
+    for (key, value) in gateway
+        .annotations
+        .iter()
+        .filter(|(key, _)| *key != ACCESS && annotations::known().any(|one| one == *key))
     {
         route.annotations.entry(key.clone()).or_insert_with(|| value.clone());
     }
@@ -138,7 +141,7 @@ pub(super) fn expose(route: &Resource, assignment: &Assignment, inputs: &Inputs<
             exposed.named_hosts().filter(|host| !exposed.may_keep(Some(host))).map(str::to_owned).collect();
         exposed.without_hosts(|host| refused.contains(host));
     }
-    exposed
+    exposed.protected(access::of_route(route, &its, topology), inputs)
 }
 
 /// The hosts of a route on these Gateways, each with the precedence of its best listener.

@@ -11,7 +11,7 @@ use super::attach::{
     Attachment, Listener, attach, attachments, gateway_of, has_hostnames, parents, possible_hosts,
 };
 use super::class::{self, Mode};
-use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, ROUTES, items, native, rules, text};
+use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, ROUTES, access, items, native, rules, text};
 use crate::routing::backend::{BackendPort, Origin, Resolved, SERVICE, UNAVAILABLE, Unavailable, resolve};
 use crate::routing::exposure::{
     Exposed, Exposure, ExternalTargets, HoldReason, OwnerState, PathOutcome, PathReport, Reach,
@@ -49,7 +49,7 @@ pub(super) fn select(gateway: &Resource, topology: &Topology) -> Vec<Assignment>
 
 /// The parent references in a route's status for which the Gateway's controller has set `Accepted` to this value. Any
 /// generation counts, so that an edit causes no gap.
-fn verdicts<'r>(
+pub(super) fn verdicts<'r>(
     route: &'r Resource,
     gateway: &Resource,
     status: &str,
@@ -166,6 +166,7 @@ pub(super) fn expose(gateway: &Resource, assignment: &Assignment, inputs: &Input
     if lacks_origin && exposed.standing == OwnerState::Served && assignment.selection != Selection::Foreign {
         exposed.standing = OwnerState::Held(HoldReason::LookupFailed);
     }
+    access::protect_published(&mut exposed, gateway, &listeners, inputs);
     Exposed { hosts: Some(listeners.into_keys().collect()), ..exposed }
 }
 

@@ -222,7 +222,7 @@ fn has_weight(backend: &Value) -> bool {
     backend["weight"] != 0
 }
 
-fn path(kind: Option<&str>, value: &str, compiles: Compiles<'_>) -> Result<Path, String> {
+pub(super) fn path(kind: Option<&str>, value: &str, compiles: Compiles<'_>) -> Result<Path, String> {
     let check = |one: &str| {
         compiles(one).map_err(|why| format!("it is not a valid regular expression for cloudflared: {why}"))
     };

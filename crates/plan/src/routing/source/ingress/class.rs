@@ -8,9 +8,10 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::INGRESS_CLASS;
-use super::objects::Spec;
+use super::objects::{Spec, references};
+use crate::routing::access::Requirement;
 use crate::routing::parse;
-use crate::routing::source::{Objects, Selection, SourceSettings, annotations};
+use crate::routing::source::{Objects, Selection, SourceSettings, Topology, access, annotations};
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -71,4 +72,11 @@ pub(super) fn select_class(class: &Resource, settings: Option<&SourceSettings>) 
         }
         _ => Selection::DefaultTunnel,
     }
+}
+
+/// Whether an Ingress must be behind Access. The legacy annotation does not get around a class of the same name.
+pub(super) fn requirement(ingress: &Resource, topology: &Topology) -> Option<Requirement> {
+    let legacy = ingress.annotation(key::LEGACY_CLASS).map(|name| Key::new("", name));
+    let classes = references(ingress, INGRESS_CLASS).into_iter().chain(legacy);
+    access::declared(ingress).or_else(|| access::of_classes(INGRESS_CLASS, classes, topology))
 }

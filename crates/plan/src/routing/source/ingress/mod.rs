@@ -55,7 +55,9 @@ pub(crate) const SOURCE: RouteSource = RouteSource {
         topology.all(INGRESS_CLASS).map(|one| class::select_class(one, settings)).collect()
     },
     inherit: |_, _| {},
-    expose: |ingress, _, inputs| expose(ingress, inputs.around),
+    expose: |ingress, _, inputs| {
+        expose(ingress, inputs.around).protected(class::requirement(ingress, inputs.topology), inputs)
+    },
     address: status::address,
     status: StatusForm::Address(status::with_address),
 };

@@ -1,0 +1,175 @@
+//! Puts cloudflared's check of the Access token on the exposures of a protected route, or makes them return 503.
+//!
+//! Cloudflare's edge shows the login only while an application covers the host. The check keeps the backend closed when
+//! that application is missing, shadowed or not yet in effect.
+
+use std::collections::BTreeMap;
+
+use kinds::names::routing::APPLICATION_KIND;
+use kinds::names::{ACCESS, PAUSED};
+use kinds::{Key, Reason, Resource};
+use serde::Serialize;
+
+use super::backend::UNAVAILABLE;
+use super::exposure::{DefaultBackend, Exposed, Exposure, OwnerState};
+use super::host::matches_pattern;
+use super::notice::{Notice, Severity};
+use super::options::OriginSettings;
+use super::path::Path;
+use super::source::Inputs;
+use crate::OwnerKey;
+
+/// The `originRequest.access` setting of a tunnel rule.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct TokenCheck {
+    required: bool,
+    team_name: String,
+    aud_tag: [String; 1],
+}
+
+/// The application that must protect a route, or the reason why the route is closed without one.
+pub(crate) type Requirement = Result<Key, String>;
+
+/// What routing reads of an application. Its Ready condition does not count, so that an outage of Cloudflare's API or a
+/// refused edit locks nobody out.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Application {
+    account: Option<String>,
+    check: Result<TokenCheck, &'static str>,
+    domains: Vec<String>,
+    /// Whether its spec is about to be reconciled for the first time.
+    is_pending: bool,
+}
+
+/// What the assembly of rules needs to know about an owner that is protected, or publishes a protected route.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Access {
+    /// The check that a forwarding rule must have, by host. The key `None` stands for all others, and the value `None`
+    /// forbids forwarding.
+    pub(super) checks: BTreeMap<Option<String>, Option<TokenCheck>>,
+    /// The namespace of the owner's application. For a route, that can be its Gateway's.
+    pub(super) namespace: Option<String>,
+    /// Whether the application is about to become usable, so that closing a new host would only waste a write.
+    pub(super) is_awaited: bool,
+    /// The hosts of the protected routes of a published Gateway, including those that it does not publish.
+    pub(super) hosts: Vec<String>,
+    /// The Warnings for the routes of a published Gateway.
+    pub(super) notices: Vec<(OwnerKey, Notice)>,
+}
+
+impl Application {
+    pub(super) fn of(object: &Resource, account: Option<&str>) -> Self {
+        let check = match (object.status_str("/teamName"), object.status_str("/aud")) {
+            _ if object.is_deleting() => Err("is being deleted; recreate it, or name another"),
+            (Some(team), Some(aud)) => {
+                Ok(TokenCheck { required: true, team_name: team.to_owned(), aud_tag: [aud.to_owned()] })
+            }
+            _ => Err("is not ready; see its Ready condition"),
+        };
+        let domains = object.status["cloudflareMetadata"]["domains"].as_array().into_iter().flatten();
+        let reported = object.condition().and_then(|ready| ready["observedGeneration"].as_i64());
+        Self {
+            account: account.map(str::to_owned),
+            check,
+            domains: domains.filter_map(|one| Some(one.as_str()?.to_ascii_lowercase())).collect(),
+            is_pending: reported < Some(object.metadata.generation)
+                && !object.is_deleting()
+                && object.annotation(PAUSED) != Some("true"),
+        }
+    }
+
+    fn covers(&self, host: &str, path: &Path) -> bool {
+        let start = path.literal_start();
+        self.domains.iter().any(|domain| {
+            let (name, own) = domain.split_at(domain.find('/').unwrap_or(domain.len()));
+            let mut parents = start.match_indices('/').map(|(end, _)| &start[..end]).chain([&*start]);
+            let own = own.trim_end_matches("/*").trim_end_matches('/');
+            matches_pattern(name, host, '.')
+                && (own.is_empty() || parents.any(|parent| matches_pattern(own, parent, '/')))
+        })
+    }
+}
+
+fn application<'i>(key: &Key, inputs: &Inputs<'i>) -> Option<&'i Application> {
+    inputs.topology.applications.as_ref()?.get(key)
+}
+
+/// Returns the check for a host and path, or the reason why they are closed.
+pub(super) fn resolve(
+    requirement: &Requirement,
+    host: Option<&str>,
+    path: &Path,
+    inputs: &Inputs<'_>,
+) -> Result<TokenCheck, String> {
+    let key = requirement.as_ref()?;
+    let host = host.ok_or("Access cannot protect a rule without a host; give it one")?;
+    let why = match application(key, inputs) {
+        None if inputs.topology.applications.is_none() => {
+            "cannot be read; install the current CRDs and roles, include resources in --controllers, and restart kflare".to_owned()
+        }
+        None => format!("does not exist; create it, or correct annotation {ACCESS}"),
+        Some(Application { check: Err(why), .. }) => (*why).to_owned(),
+        Some(one) if one.account.as_deref().zip(inputs.account).is_some_and(|(its, ours)| its != ours) => {
+            "is not in the tunnel's Cloudflare account; name one that is".to_owned()
+        }
+        Some(one @ Application { check: Ok(check), .. }) if one.covers(host, path) => return Ok(check.clone()),
+        Some(_) => format!(
+            "does not cover {:?}; add that to its spec.destinations, and see its Ready condition",
+            format!("{host}{}", path.literal_start())
+        ),
+    };
+    Err(format!("{APPLICATION_KIND} {key} {why}"))
+}
+
+/// Whether the required application is about to be created or updated.
+pub(super) fn is_pending(requirement: &Requirement, inputs: &Inputs<'_>) -> bool {
+    requirement.iter().filter_map(|key| application(key, inputs)).any(|one| one.is_pending)
+}
+
+pub(super) fn warning(text: String) -> Notice {
+    Notice::OfSource(Severity::Blocking, Reason::AccessNotReady, text)
+}
+
+/// Whether a rule with this service passes requests on.
+pub(super) fn forwards(service: &str) -> bool {
+    !service.starts_with("http_status:")
+}
+
+impl Exposure {
+    /// Adds the check, or closes the path without one. It keeps its place, so that it cannot fall to a broader rule.
+    pub(super) fn protect(&mut self, check: Option<TokenCheck>) {
+        self.is_protected = true;
+        match check {
+            _ if !forwards(&self.service) => {}
+            Some(check) => self.origin.access = Some(Box::new(check)),
+            None => (self.service, self.origin) = (UNAVAILABLE.to_owned(), OriginSettings::default()),
+        }
+    }
+}
+
+impl Exposed {
+    /// Protects all paths of an owner, whatever else is wrong with it.
+    pub(super) fn protected(mut self, requirement: Option<Requirement>, inputs: &Inputs<'_>) -> Self {
+        let Some(requirement) = requirement else { return self };
+        let (mut current, mut reasons) = (None, Vec::new());
+        for exposure in &mut self.exposures {
+            let check = resolve(&requirement, exposure.host.as_deref(), &exposure.path, inputs);
+            let check = check.map_err(|why| reasons.push(why)).ok();
+            current = current.or_else(|| check.clone());
+            exposure.protect(check);
+        }
+        if let Some(last) = &mut self.catch_all {
+            *last = DefaultBackend { service: UNAVAILABLE.to_owned(), origin: OriginSettings::default() };
+            reasons.extend(resolve(&requirement, None, &Path::of_expression(None), inputs).err());
+        }
+        reasons.dedup();
+        let is_awaited = !reasons.is_empty() && is_pending(&requirement, inputs);
+        if !is_awaited && !self.is_paused() && self.standing != OwnerState::Going {
+            self.notices
+                .extend(reasons.iter().map(|why| warning(format!("requests return 503, because {why}"))));
+        }
+        let (checks, namespace) = ([(None, current)].into(), requirement.ok().map(|key| key.namespace));
+        Self { access: Some(Box::new(Access { checks, namespace, is_awaited, ..Access::default() })), ..self }
+    }
+}

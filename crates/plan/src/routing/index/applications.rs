@@ -1,0 +1,142 @@
+//! Connects routes and Access applications: the routes to reconcile when an application changes, and the hosts that an
+//! application may not cover.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::Reason;
+use kinds::names::routing::APPLICATION_KIND;
+use kinds::names::{ACCESS, ALLOWED_NAMESPACES};
+use serde_json::Value;
+
+use super::{Index, Resources, TunnelSource, Wakes, account_kind};
+use crate::routing::Rule;
+use crate::routing::access::Application;
+use crate::routing::exposure::{Owner, OwnerState};
+use crate::routing::host::matches_pattern;
+use crate::routing::host_ownership::{HostOwnership, covering};
+use crate::routing::notice::{Notice, Severity};
+use crate::routing::source::gateway::GATEWAYS;
+use crate::routing::source::{Role, member_of};
+use crate::routing::tunnel::opened::{Opened, checked, opened, protected};
+use crate::{MemberId, OwnerKey};
+
+/// With `--host-ownership=namespace`: each host of a route, with its oldest route and the namespaces that may use it.
+#[derive(Debug, Default)]
+pub struct ForeignHosts(BTreeMap<String, (Owner, BTreeSet<String>)>);
+
+impl ForeignHosts {
+    /// The reason why a namespace may not have an application for this host, which may contain wildcards.
+    #[must_use]
+    pub fn refusal(&self, namespace: &str, host: &str) -> Option<String> {
+        let matched = self.0.keys().filter(|one| host.contains('*') && matches_pattern(host, one, '.'));
+        matched.map(String::as_str).chain([host]).find_map(|host| {
+            let (owner, allowed) = covering(host).filter_map(|name| self.0.get(&name)).min()?;
+            let mut allowed = allowed.iter().chain(self.0.get(host).into_iter().flat_map(|(_, all)| all));
+            allowed.all(|one| one != namespace && one != "*").then(|| {
+                format!(
+                    "host {host:?} belongs to {}; use another host, or ask its owner to list namespace {namespace} in annotation {ALLOWED_NAMESPACES}",
+                    owner.key.member()
+                )
+            })
+        })
+    }
+}
+
+fn read(member: &MemberId, cache: &dyn Resources) -> Option<Application> {
+    let account = cache.references(member).iter().find(|(kind, _)| *kind == account_kind());
+    let account = account.and_then(|(kind, key)| cache.external_id(kind, key));
+    Some(Application::of(cache.get(member.kind, &member.key).found()?, account))
+}
+
+impl Index {
+    /// Reads all applications once they have been listed.
+    pub(super) fn load_applications(&mut self, cache: &dyn Resources) {
+        if self.topology.applications.is_none() && cache.is_ready_for(APPLICATION_KIND) {
+            let all = cache.all(APPLICATION_KIND).into_iter();
+            self.topology.applications =
+                Some(all.filter_map(|one| Some((one.key.clone(), read(&one, cache)?))).collect());
+        }
+    }
+
+    /// Reads one application again, and queues the routes that it protects if that matters to them.
+    pub fn application_changed(&mut self, member: &MemberId, cache: &dyn Resources, wakes: &mut Wakes) {
+        let Some(all) = &mut self.topology.applications else { return };
+        let (key, now) = (&member.key, read(member, cache));
+        if all.get(key) == now.as_ref() {
+            return;
+        }
+        all.remove(key);
+        all.extend(now.map(|now| (key.clone(), now)));
+        let mut affected = Vec::new();
+        for (from, owner, row) in self.owners() {
+            if owner.namespace == key.namespace && row.application.as_deref() == Some(&key.name) {
+                affected.push((from, owner.clone()));
+                affected.extend(row.parents.iter().map(|parent| (&GATEWAYS, parent.clone())));
+                if from.owner.role == Role::Parent {
+                    affected.extend(self.children(owner.clone()).map(|(from, key, _)| (from, key.clone())));
+                }
+            }
+        }
+        if affected.is_empty() {
+            return;
+        }
+        self.changes += 1;
+        let count = self.changes;
+        for (from, key) in affected {
+            wakes.push(from.member(&key));
+            self.store_mut(from.owner).rows.entry(key).and_modify(|row| row.changed = count);
+        }
+        self.wake_rules(wakes);
+    }
+
+    /// Queues an Event for each path that a write of these rules has made public.
+    pub(crate) fn report_opened(
+        &mut self,
+        source: &TunnelSource,
+        before: &[Value],
+        rules: &[Rule],
+        wakes: &mut Wakes,
+    ) {
+        let synced = self.of(source).and_then(|one| one.rules.synced.as_deref()).unwrap_or_default();
+        let lifted =
+            &checked(before).chain(protected(synced)).collect::<BTreeSet<_>>() - &protected(rules).collect();
+        for Opened { url, owner } in opened(before, rules, &lifted) {
+            let text = format!("{url:?} is now public; if it should need a login, set annotation {ACCESS}");
+            wakes.extend(member_of(&owner));
+            if let Some(reported) = self.reported.get_mut(&owner) {
+                reported.queued.push(Notice::OfSource(Severity::Advisory, Reason::BecamePublic, text));
+            }
+        }
+    }
+
+    /// The Warnings about Access from the rules of all tunnels. Held and published routes get them too.
+    pub(crate) fn access_notices(&self, key: &OwnerKey) -> impl Iterator<Item = &Notice> {
+        let all = self.served.values().filter_map(|one| one.rules.notices.get(key)).flatten();
+        all.filter(|notice| notice.reason() == Reason::AccessNotReady)
+    }
+
+    /// The hosts that belong to a namespace. `None` until the routes have been listed.
+    #[must_use]
+    pub fn foreign_hosts(&self) -> Option<ForeignHosts> {
+        let mut hosts = ForeignHosts::default();
+        if self.config.host_ownership == HostOwnership::Shared {
+            return Some(hosts);
+        }
+        let view = self.view()?;
+        for one in view.exposed.iter().map(|one| &one.exposed).filter(|one| one.standing != OwnerState::Going)
+        {
+            for host in one.named_hosts() {
+                let claimant = one.claimant(host);
+                let (oldest, allowed) =
+                    hosts.0.entry(host.to_owned()).or_insert_with(|| (claimant.clone(), BTreeSet::new()));
+                *oldest = claimant.min(oldest).clone();
+                let listed = view.grants.get(&claimant.key).into_iter().flat_map(|list| list.split(','));
+                allowed.extend(listed.map(|name| name.trim().to_owned()));
+                // The application of a Gateway protects the hosts of its routes.
+                allowed.extend([claimant, &one.owner].map(|owner| owner.key.namespace.clone()));
+                allowed.extend(one.access.as_ref().and_then(|access| access.namespace.clone()));
+            }
+        }
+        Some(hosts)
+    }
+}

@@ -1,0 +1,190 @@
+//! Decides which application protects a route, and each host of a published Gateway.
+//!
+//! A published host has one rule, so one application protects all of it. The namespace of its oldest route chooses that
+//! application. Any other protected route that the host's requests can reach has only its own paths closed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::Resource;
+use kinds::names::ACCESS;
+use serde_json::Value;
+
+use super::attach::{Listener, attachments};
+use super::{GATEWAY_CLASS, ROUTES, items, publish, rules, text};
+use crate::routing::access::{Access, Requirement, is_pending, resolve, warning};
+use crate::routing::exposure::{Exposed, Exposure, Owner};
+use crate::routing::host_ownership::covering;
+use crate::routing::path::{Path, PathKind, covers};
+use crate::routing::source::access::{declared, of_classes};
+use crate::routing::source::{Inputs, Topology};
+
+/// A route's own application wins over its Gateway's, and a class only requires that there is one.
+pub(super) fn of_route(route: &Resource, gateways: &[&Resource], topology: &Topology) -> Option<Requirement> {
+    let classes = gateways.iter().flat_map(|one| publish::references(one, GATEWAY_CLASS));
+    declared(route)
+        .or_else(|| gateways.iter().find_map(|one| declared(one)))
+        .or_else(|| of_classes(GATEWAY_CLASS, classes, topology))
+}
+
+/// A route on one listener of a published Gateway.
+struct Route<'g> {
+    owner: Owner,
+    listener: Listener<'g>,
+    requirement: Option<Requirement>,
+    is_accepted: bool,
+    /// Each path, and whether its match has no other condition.
+    paths: Vec<(Path, bool)>,
+}
+
+/// Groups the routes by host. One that is not accepted yet, or is being deleted, may be served all the same.
+fn routes<'g>(gateway: &'g Resource, inputs: &Inputs<'_>) -> BTreeMap<Option<String>, Vec<Route<'g>>> {
+    let mut all: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for route in inputs.children.of(gateway.key()) {
+        let rules = items(&route.spec["rules"]);
+        let has_backends = rules.iter().any(|rule| !items(&rule["backendRefs"]).is_empty());
+        let requirement = declared(&route).or_else(|| declared(gateway).filter(|_| has_backends));
+        let is_accepted =
+            !route.is_deleting() && !publish::verdicts(&route, gateway, "True", inputs.topology).is_empty();
+        let path = |one: &Value| {
+            let path = rules::path(
+                one["path"]["type"].as_str(),
+                text(&one["path"], "value", "/"),
+                inputs.around.compiles,
+            );
+            let is_plain =
+                path.is_ok() && ["headers", "queryParams", "method"].iter().all(|field| one[field].is_null());
+            (path.unwrap_or_else(|_| Path::new(PathKind::Prefix, "/")), is_plain)
+        };
+        let matches = rules.iter().map(|rule| items(&rule["matches"]));
+        let paths: Vec<_> = matches
+            .flat_map(|all| all.iter().chain(all.is_empty().then_some(&Value::Null)))
+            .map(path)
+            .collect();
+        for one in attachments(&route, gateway, inputs.topology) {
+            let (owner, requirement, paths) = (ROUTES.owner_of(&route), requirement.clone(), paths.clone());
+            all.entry(one.host).or_default().push(Route {
+                owner,
+                listener: one.listener,
+                requirement,
+                is_accepted,
+                paths,
+            });
+        }
+    }
+    all.values_mut().for_each(|routes| routes.sort_by(|one, other| one.owner.cmp(&other.owner)));
+    all
+}
+
+/// Protects the hosts of a published Gateway, each of which has one exposure so far.
+pub(super) fn protect_published(
+    exposed: &mut Exposed,
+    gateway: &Resource,
+    listeners: &BTreeMap<String, Listener<'_>>,
+    inputs: &Inputs<'_>,
+) {
+    let default = of_route(gateway, &[gateway], inputs.topology);
+    if default.is_none() && !inputs.children.any_protected(gateway.key()) {
+        return;
+    }
+    let (all, mut access) = (routes(gateway, inputs), Access::default());
+    let protected = all.iter().filter(|(_, routes)| routes.iter().any(|one| one.requirement.is_some()));
+    access.hosts = protected.filter_map(|(host, _)| host.clone()).collect();
+    for (mut whole, (host, listener)) in std::mem::take(&mut exposed.exposures).into_iter().zip(listeners) {
+        let named = all.get(&whole.host).map_or(&[][..], Vec::as_slice);
+        let is_usable = |one: &Requirement| resolve(one, Some(host), &whole.path, inputs).is_ok();
+        let chosen = choose(named, &exposed.claimant(host).key.namespace, is_usable).or(default.clone());
+        let mut warnings = Vec::new();
+        if let Some(requirement) = &chosen {
+            let check = resolve(requirement, Some(host), &whole.path, inputs);
+            if let (Err(why), false) = (&check, is_pending(requirement, inputs)) {
+                warnings.extend(
+                    named.iter().map(|one| (one, format!("host {host:?} returns 503, because {why}"))),
+                );
+            }
+            access.checks.insert(whole.host.clone(), check.clone().ok());
+            whole.protect(check.ok());
+        }
+        let wildcards = covering(host).filter(|name| name != host).map(Some).chain([None]);
+        let wider = wildcards.filter_map(|name| all.get(&name)).flatten().map(|one| (one, false));
+        let reachable = named
+            .iter()
+            .map(|one| (one, true))
+            .chain(wider)
+            .filter(|(one, _)| one.listener.0["port"] == listener.0["port"]);
+        let (apart, served): (Vec<_>, Vec<_>) =
+            reachable.partition(|(one, _)| one.requirement.is_some() && one.requirement != chosen);
+        let served: Vec<&Route<'_>> =
+            served.into_iter().filter_map(|(one, names_host)| names_host.then_some(one)).collect();
+        let mut closed = BTreeSet::new();
+        for (route, names_host) in apart.into_iter().filter(|_| chosen.as_ref().is_none_or(Result::is_ok)) {
+            let its: Vec<_> = route
+                .paths
+                .iter()
+                .map(|(path, _)| path)
+                .filter(|path| !is_taken(path, (route, names_host), &served))
+                .collect();
+            let text = format!(
+                "the paths of HTTPRoute {} return 503 on host {host:?}, because its application does not protect that whole host; give it its own hostnames, or set annotation {ACCESS} only on HTTPRoute {}",
+                route.owner.key,
+                exposed.claimant(host).key
+            );
+            warnings.extend((!its.is_empty()).then_some((route, text)));
+            closed.extend(its);
+        }
+        exposed.exposures.extend(split(&whole, &closed, &served));
+        for (route, text) in warnings.into_iter().filter(|_| !exposed.is_paused()) {
+            access
+                .notices
+                .extend([&route.owner, &exposed.owner].map(|to| (to.key.clone(), warning(text.clone()))));
+        }
+    }
+    exposed.access = Some(Box::new(access));
+}
+
+/// Chooses the application of a host from the routes that name it. That of another namespace counts only once it exists
+/// in Cloudflare, which shows that the namespace may use the host.
+fn choose(
+    named: &[Route<'_>],
+    namespace: &str,
+    is_usable: impl Fn(&Requirement) -> bool,
+) -> Option<Requirement> {
+    let protected = || named.iter().filter_map(|one| Some((&one.owner.key, one.requirement.as_ref()?)));
+    let own = || protected().filter(|(key, _)| key.namespace == namespace);
+    let (first, chosen) = own().next().or_else(|| protected().find(|(_, one)| is_usable(one)))?;
+    Some(match own().find(|(_, other)| *other != chosen && chosen.is_ok()) {
+        Some((second, Ok(_))) => Err(format!(
+            "HTTPRoutes {first} and {second} have different applications; give them the same annotation {ACCESS}"
+        )),
+        Some((_, mistake)) => mistake.clone(),
+        None => chosen.clone(),
+    })
+}
+
+/// Whether the Gateway gives all requests for a route's path to one of the `served` routes, which name the host.
+fn is_taken(path: &Path, (route, names_host): (&Route<'_>, bool), served: &[&Route<'_>]) -> bool {
+    let is_plain = route.paths.iter().all(|(own, is_plain)| own != path || *is_plain);
+    served.iter().any(|other| {
+        other.paths.iter().filter(|(_, is_plain)| *is_plain && other.is_accepted).any(|(its, _)| {
+            match names_host {
+                true => its == path && is_plain && other.owner < route.owner,
+                false => its == path || covers(its.expression().as_deref(), path.expression().as_deref()),
+            }
+        })
+    })
+}
+
+/// Splits the exposure of a whole host so that the `closed` paths return 503, but not the longer ones of `served` routes.
+fn split(whole: &Exposure, closed: &BTreeSet<&Path>, served: &[&Route<'_>]) -> Vec<Exposure> {
+    let kept = served.iter().filter(|one| one.is_accepted && !closed.is_empty()).flat_map(|one| &one.paths);
+    let kept =
+        kept.filter(|(path, is_plain)| *is_plain && path.kind != PathKind::Expression).map(|(path, _)| path);
+    let paths: BTreeSet<&Path> = kept.chain(closed.iter().copied()).chain([&whole.path]).collect();
+    let part = |path: &Path| {
+        let mut part = Exposure { path: path.clone(), expression: path.expression(), ..whole.clone() };
+        if closed.contains(path) {
+            part.protect(None);
+        }
+        part
+    };
+    paths.into_iter().map(part).collect()
+}

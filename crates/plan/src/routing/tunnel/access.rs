@@ -1,0 +1,187 @@
+//! Keeps protected paths closed where the rules of a tunnel would otherwise leave them open: through a rule that is
+//! kept from before the protection, a rule that is not written, or the rule of a public route.
+
+use std::collections::BTreeMap;
+
+use kinds::names::ACCESS;
+use serde_json::json;
+
+use super::order::{Candidate, Shadowed};
+use super::retained::LastRule;
+use crate::OwnerKey;
+use crate::routing::Notice;
+use crate::routing::access::{forwards, warning};
+use crate::routing::backend::{FAILED, UNAVAILABLE};
+use crate::routing::exposure::{Exposed, Exposure, HoldReason, Owner, OwnerState};
+use crate::routing::host_ownership::covering;
+use crate::routing::options::OriginSettings;
+use crate::routing::path::{Path, PathKind};
+
+/// The owners of a tunnel, of which at least one is protected.
+pub(super) struct Protection<'a> {
+    /// A route appears once for each group of Gateways.
+    owners: BTreeMap<&'a OwnerKey, Vec<&'a Exposed>>,
+    pub(super) notices: Vec<(OwnerKey, Notice)>,
+}
+
+impl Candidate {
+    pub(super) fn is_public(&self) -> bool {
+        forwards(&self.service) && !self.is_protected
+    }
+
+    fn close(&mut self) {
+        (self.service, self.origin, self.is_protected) = (UNAVAILABLE.to_owned(), None, true);
+        if let Some(rule) = self.kept.as_mut().and_then(|rule| rule.as_object_mut()) {
+            rule.remove("originRequest");
+            rule.insert("service".to_owned(), json!(UNAVAILABLE));
+        }
+    }
+
+    fn subject(&self) -> String {
+        format!("path {:?} of host {:?}", self.path.text, self.host.as_deref().unwrap_or_default())
+    }
+}
+
+impl<'a> Protection<'a> {
+    pub(super) fn of(all: &'a [Exposed]) -> Option<Self> {
+        all.iter().find(|one| one.access.is_some())?;
+        let mut owners: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        all.iter().for_each(|one| owners.entry(&one.owner.key).or_default().push(one));
+        let staying = all.iter().filter(|one| one.standing != OwnerState::Going);
+        let notices = staying.flat_map(|one| &one.access).flat_map(|access| access.notices.clone()).collect();
+        Some(Self { owners, notices })
+    }
+
+    fn owner(&self, key: &OwnerKey, host: Option<&str>) -> Option<&'a Exposed> {
+        let names_it = |one: &Exposed| one.named_hosts().any(|own| Some(own) == host);
+        match self.owners.get(key)?.as_slice() {
+            [only] => Some(only),
+            all => all.iter().copied().max_by_key(|one| (names_it(one), one.access.is_some())),
+        }
+    }
+
+    /// Whether a public rule must give way to a protected one. That of another namespace does not, unless it leads into
+    /// the protected one, so that an annotation cannot take a path from another tenant.
+    fn yields(&self, public: &Candidate, protected: &Candidate) -> bool {
+        let host = public.host.as_deref().unwrap_or_default();
+        let [theirs, ours] = [public, protected].map(|rule| {
+            &self
+                .owner(&rule.owner.key, Some(host))
+                .map_or(&rule.owner, |one| one.claimant(host))
+                .key
+                .namespace
+        });
+        public.is_public() && (theirs == ours || public.service.contains(&format!(".{ours}.svc.")))
+    }
+
+    /// Closes the kept rules that lack their owner's current check. Those of a paused owner stay.
+    pub(super) fn close_kept(&self, rules: &mut [Candidate], last: Option<&mut (Owner, LastRule)>) {
+        for rule in rules.iter_mut().filter(|rule| rule.kept.is_some()) {
+            let Some(owner) = self.owner(&rule.owner.key, rule.host.as_deref()) else { continue };
+            let Some(access) = &owner.access else { continue };
+            let Some(check) = access.checks.get(&rule.host).or(access.checks.get(&None)) else { continue };
+            let is_current = rule.origin.as_ref().is_some_and(|origin| origin["access"] == json!(check));
+            if !(owner.is_paused() || rule.is_protected && (is_current || access.is_awaited))
+                && rule.service != FAILED
+            {
+                rule.close();
+            }
+        }
+        if let Some((owner, last)) = last
+            && self.owner(&owner.key, None).is_some_and(|one| one.access.is_some() && !one.is_paused())
+        {
+            *last = LastRule { service: UNAVAILABLE.to_owned(), origin: None };
+        }
+    }
+
+    /// Adds a 503 for each protected path that gets no rule, if another rule would serve its requests.
+    pub(super) fn close_gaps(&mut self, rules: &mut Vec<Candidate>, has_last: bool) {
+        let mut by_host: BTreeMap<Option<String>, Vec<&Candidate>> = BTreeMap::new();
+        rules.iter().for_each(|rule| by_host.entry(rule.host.clone()).or_default().push(rule));
+        let nearest = |host: &str| {
+            covering(host)
+                .map(Some)
+                .chain([None])
+                .find_map(|name| by_host.get(&name))
+                .map_or(&[][..], Vec::as_slice)
+        };
+        let (mut added, mut notices) = (Vec::new(), Vec::new());
+        for owner in self.owners.values().flatten().filter(|one| one.access.is_some()) {
+            for path in owner
+                .named()
+                .iter()
+                .filter(|path| path.is_protected && (owner.is_held() || owner.is_elsewhere))
+            {
+                let (rule, others) =
+                    (Candidate::of(owner, path), nearest(path.host.as_deref().unwrap_or_default()));
+                let own = others.iter().find(|one| {
+                    (&one.owner, &one.host, &one.expression) == (&rule.owner, &rule.host, &rule.expression)
+                });
+                let is_open = match own {
+                    Some(own) => own.is_public(),
+                    None if owner.is_elsewhere => {
+                        others.iter().any(|one| one.host == rule.host && self.yields(one, &rule))
+                    }
+                    None => has_last || others.iter().any(|one| forwards(&one.service)),
+                };
+                let is_closed = is_open || own.is_some_and(|own| !forwards(&own.service));
+                let (subject, kind) = (rule.subject(), owner.owner.key.kind);
+                let text = match &owner.standing {
+                    _ if owner.is_paused() => is_open.then(|| format!("{subject} is not protected, because the {kind} is paused or observed; remove that annotation")),
+                    OwnerState::Held(HoldReason::MissingFinalizer) => None,
+                    _ => (is_closed && forwards(&path.service)).then(|| format!("{subject} returns 503 until the other Warnings of the {kind} are resolved")),
+                };
+                notices.extend(text.map(|text| (owner.owner.key.clone(), warning(text))));
+                added.extend((is_open && !owner.is_paused()).then_some(rule));
+            }
+            // A published Gateway would get the requests for such a host through its wildcard.
+            for host in owner.access.iter().flat_map(|access| &access.hosts) {
+                if nearest(host).iter().any(|one| one.owner == owner.owner && one.host.as_ref() != Some(host))
+                {
+                    let whole = Exposure::new(
+                        Some(host.clone()),
+                        Path::new(PathKind::Prefix, "/"),
+                        String::new(),
+                        OriginSettings::default(),
+                    );
+                    added.push(Candidate::of(owner, &whole));
+                }
+            }
+        }
+        added.iter_mut().for_each(Candidate::close);
+        rules.append(&mut added);
+        self.notices.append(&mut notices);
+    }
+
+    /// Closes each path that a public rule has won from a protected one.
+    pub(super) fn close_contested(&mut self, winners: &mut [Candidate], beaten: &[Shadowed]) {
+        for Shadowed { candidate, by } in beaten.iter().filter(|one| one.candidate.is_protected) {
+            if self.yields(by, candidate) && (by.is_default || !candidate.is_default) {
+                winners.iter_mut().filter(|one| *one == by).for_each(Candidate::close);
+                let [protected, public] = [candidate, by].map(|rule| &rule.owner.key);
+                let text = format!(
+                    "{} returns 503, because {} protects it but {} does not; remove the path from one, or give both annotation {ACCESS}",
+                    by.subject(),
+                    protected.member(),
+                    public.member()
+                );
+                self.notices.extend([protected, public].map(|to| (to.clone(), warning(text.clone()))));
+            }
+        }
+    }
+
+    /// Moves each public rule behind the protected ones that it would hide. Rules are sorted by length, but a long
+    /// regular expression can match more than a short prefix.
+    pub(super) fn reorder(&self, winners: &mut [Candidate]) {
+        for rules in winners.chunk_by_mut(|one, other| one.host == other.host) {
+            let protected: Vec<_> =
+                rules.iter().filter(|one| one.is_protected && !one.is_default).cloned().collect();
+            for rule in &mut *rules {
+                let hidden =
+                    protected.iter().filter(|one| rule.path.may_cover(&one.path) && self.yields(rule, one));
+                rule.place = hidden.map(|one| &one.place).fold(&rule.place, Ord::max).clone();
+            }
+            rules.sort_by(|one, other| (&one.place, one.is_public()).cmp(&(&other.place, other.is_public())));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! Finds the requests that need an Access token before a write of a tunnel's rules, and none after it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::dot_segments::is_guard;
+use super::retained::LiveRule;
+use super::rules::Rule;
+use crate::OwnerKey;
+use crate::routing::access::forwards;
+use crate::routing::host_ownership::covering;
+use crate::routing::path::{Path, covers, is_incomparable};
+
+/// The host, path expression and service of a rule that is protected.
+pub(crate) type Protected = (String, Option<String>, String);
+
+/// A path that becomes public.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Opened {
+    /// The host and path, such as `app.example.com/admin`.
+    pub url: String,
+    /// The route that serves it.
+    pub owner: OwnerKey,
+}
+
+/// The `live` rules that have the token check.
+pub(crate) fn checked(live: &[Value]) -> impl Iterator<Item = Protected> {
+    let all = live.iter().map(LiveRule::read).filter(LiveRule::has_check);
+    all.filter_map(|rule| {
+        Some((rule.host?.to_owned(), rule.path.map(str::to_owned), rule.service.to_owned()))
+    })
+}
+
+/// The protected ones of these rules. Unlike a live rule, they tell a closed route from one with a missing Service.
+pub(crate) fn protected(rules: &[Rule]) -> impl Iterator<Item = Protected> {
+    let all = rules.iter().filter(|rule| rule.is_protected);
+    all.filter_map(|rule| Some((rule.host.clone()?, rule.path.clone(), rule.service.clone())))
+}
+
+/// Compares the `live` and `wanted` rules of a tunnel. `lifted` are the protected rules that are removed, from any tunnel.
+pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protected>) -> BTreeSet<Opened> {
+    if lifted.is_empty() && checked(live).next().is_none() {
+        return BTreeSet::new();
+    }
+    let mut by_host: BTreeMap<&str, Vec<LiveRule<'_>>> = BTreeMap::new();
+    live.iter()
+        .map(LiveRule::read)
+        .for_each(|rule| by_host.entry(rule.host.unwrap_or_default()).or_default().push(rule));
+    let serves = |outer: Option<&str>, inner: Option<&str>| {
+        outer == inner
+            || covers(outer, inner)
+            || is_incomparable(outer, inner)
+                && Path::of_expression(outer).may_cover(&Path::of_expression(inner))
+    };
+    let before = |host: &str, path: Option<&str>| {
+        let all =
+            || covering(host).filter_map(|name| by_host.get(&*name)).flatten().filter(|rule| !is_guard(rule));
+        let same = all().find(|rule| (rule.host, rule.path) == (Some(host), path));
+        same.or_else(|| all().find(|rule| serves(rule.path, path)))
+    };
+    let open = |rule: &Rule, path: Option<&str>| {
+        let url = format!("{}{}", rule.host.as_ref()?, Path::of_expression(path).text);
+        Some(Opened {
+            url,
+            owner: rule.owner().filter(|_| forwards(&rule.service) && !rule.is_protected)?.clone(),
+        })
+    };
+    let mut all = BTreeSet::new();
+    for rule in wanted {
+        let (host, path) = (rule.host.as_deref().unwrap_or_default(), rule.path.as_deref());
+        let old = before(host, path);
+        // The route may get another host, path or tunnel in the same edit.
+        let is_moved = || {
+            old.is_none_or(|old| old.service != rule.service)
+                && lifted.iter().any(|(.., service)| *service == rule.service)
+        };
+        all.extend(open(rule, path).filter(|_| old.is_some_and(LiveRule::has_check) || is_moved()));
+    }
+    for (host, path, _) in lifted {
+        let mut rules =
+            wanted.iter().filter(|rule| rule.host.as_ref() == Some(host) && rule.owner().is_some());
+        all.extend(
+            rules
+                .find(|rule| serves(rule.path.as_deref(), path.as_deref()))
+                .and_then(|rule| open(rule, path.as_deref())),
+        );
+    }
+    all
+}
