@@ -668,3 +668,55 @@
   flaw: missing
   why: The SDK gives the types of all directives one name, so TypeScript merges them. These two have no value.
   source: Cloudflare's SDK of 2026
+- operation: "*/access/*"
+  side: answer
+  at: [
+    /result/uid, /result/*/uid,
+    /result/created_at, /result/*/created_at,
+    /result/updated_at, /result/*/updated_at,
+    /result/expires_at, /result/*/expires_at,
+    ]
+  flaw: unknown
+  why: The SDK omits the second ID, and the times from some types.
+  source: Responses recorded in cloudflare/cf-terraforming
+- operation: "*/access/apps*"
+  side: answer
+  at: [/result/policies/*/uid, /result/*/policies/*/uid, /result/policies/*/reusable, /result/*/policies/*/reusable]
+  flaw: unknown
+  why: An application expands its policies, which have these members.
+  source: Cloudflare's Terraform provider; policies recorded in cloudflare/cf-terraforming
+- operation: "*/access/identity_providers*"
+  side: answer
+  at: [
+    /result/version, /result/*/version,
+    /result/config/redirect_url, /result/*/config/redirect_url,
+    /result/config/azure_cloud, /result/*/config/azure_cloud,
+    /result/scim_config/group_member_deprovision, /result/*/scim_config/group_member_deprovision,
+    ]
+  flaw: unknown
+  why: The API adds these members.
+  source: Responses recorded in cloudflare/cf-terraforming
+- operation: "*/access/groups*"
+  side: answer
+  at: [/result/is_default, /result/*/is_default]
+  flaw: type
+  why: The SDK gives this flag the type of a list of rules.
+  source: SDK, GroupCreateParams
+- operation: "PUT */access/service_tokens/{}"
+  side: answer
+  at: [/result/client_secret]
+  flaw: unknown
+  why: An update that raises client_secret_version returns the new secret.
+  source: Cloudflare's Terraform provider
+- operation: "*/access/service_tokens*"
+  side: answer
+  at: [/result/client_secret_version, /result/*/client_secret_version]
+  flaw: unknown
+  why: The response to a create has the version. Reads are assumed to have it too, although those of early 2025 did not.
+  source: Cloudflare's guide to service tokens
+- operation: "GET */access/*"
+  side: answer
+  at: [/result_info/count, /result_info/total_count]
+  flaw: unknown
+  why: The SDK's type has only what it needs for paging.
+  source: Responses recorded in cloudflare/cf-terraforming

@@ -12,7 +12,7 @@ use super::perform::records;
 use super::run::Runner;
 use super::script::{Expectation, ObjectName, RecordName};
 use super::{objects, rules, transcript, tunnels};
-use crate::world::{Side, gateway};
+use crate::world::{Side, credentials, gateway};
 
 /// Between two looks at what is not yet as expected.
 const LOOK: Duration = Duration::from_millis(20);
@@ -49,6 +49,11 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
             let object = world.find(object).await?.ok_or("the object does not exist")?;
             let found = object.pointer(pointer);
             equal(found, wanted.as_ref())
+        }
+        Expectation::Credentials(secret, wanted) => {
+            let secret = world.find(secret).await?.ok_or("the object does not exist")?;
+            let found = credentials::state(world.cloudflare(), &secret);
+            if found == wanted { Ok(()) } else { Err(format!("found credentials={found}")) }
         }
         Expectation::Record { record, count, fields } => {
             record_is(world.cloudflare(), record, *count, fields)

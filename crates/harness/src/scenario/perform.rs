@@ -182,7 +182,11 @@ fn token_found(is_found: bool) -> Result<(), String> {
 }
 
 fn permissions<'n>(names: impl Iterator<Item = &'n str>) -> Result<Vec<Permission>, String> {
-    names.map(|name| name.trim().parse().map_err(|error: UnknownPermission| error.to_string())).collect()
+    // One name has commas of its own, at which the list was split.
+    const WITH_COMMAS: &str = "Organizations, Identity Providers, and Groups";
+    let names = Vec::from_iter(names.map(str::trim)).join("\n");
+    let names = names.replace(&WITH_COMMAS.replace(", ", "\n"), WITH_COMMAS);
+    names.lines().map(|name| name.parse().map_err(|error: UnknownPermission| error.to_string())).collect()
 }
 
 /// A token that may do everything in the account, but for what the fields take from it.

@@ -300,6 +300,8 @@ pub enum Expectation {
     },
     /// The object does not exist, or (false) exists.
     Gone(ObjectName, bool),
+    /// The service token in a Secret is `current`, `previous` or `refused`.
+    Credentials(ObjectName, String),
     /// A field by JSON pointer has this value; none: it is absent.
     Field(ObjectName, String, Option<Value>),
     /// Records in Cloudflare: how many, each with these fields.

@@ -58,6 +58,9 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("list-operations-exclusive", "on" | "off") => switches.list_operations_exclusive = on,
         ("upload-keeps-secrets", "on" | "off") => switches.upload_keeps_secrets = on,
         ("workers-subdomain", "on" | "off") => switches.workers_subdomain_missing = !on,
+        ("zero-trust", "on" | "off") => switches.zero_trust_disabled = !on,
+        ("team-name", team) => switches.team_name = Some(team.to_owned()),
+        ("access-needs-active-zone", "on" | "off") => switches.access_needs_active_zone = on,
         ("lag", seconds) => {
             let lag = seconds_of(name, seconds)?;
             switches.lag.list_after_create = lag;
@@ -74,7 +77,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
                  lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, rule-quota=N, \
                  list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
                  workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
-                 hostless-rules=refused|accepted, \
+                 hostless-rules=refused|accepted, zero-trust=on|off, team-name=NAME, access-needs-active-zone=on|off, \
                  tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
                  tunnel-origin-request, tunnel-lists-deleted, \
                  tunnel-tells-connections and tunnel-connections-linger (on, off)"

@@ -6,14 +6,15 @@ use std::collections::BTreeMap;
 use sandbox::cloudflare::CloudObject;
 use serde_json::{Value, json};
 
-use crate::world::{World, gateway};
+use crate::world::{World, credentials, gateway};
 
 /// Lines shown of a difference.
 const SHOWN_MAX: usize = 12;
 
 /// Fields that differ from run to run, apart from the times, whose names end in `_on` or `_at`.
 /// A repeated write changes a `version` or `deployment_id`, and is harmless.
-const VOLATILE: [&str; 8] = [
+/// A service token whose secret was lost is rotated once more; what counts is that its Secret works.
+const VOLATILE: [&str; 11] = [
     "id",
     "name_servers",
     "creation_date",
@@ -22,6 +23,9 @@ const VOLATILE: [&str; 8] = [
     "deployment_id",
     "connections",
     "lastTransitionTime",
+    "client_secret_version",
+    "previous_client_secret",
+    "accepted_versions",
 ];
 
 /// A field that is compared as it is. The IDs in it are those of Cloudflare's managed rules, which no run changes.
@@ -49,7 +53,11 @@ impl EndState {
         for secret in world.kubernetes.list("Secret") {
             let metadata = &secret["metadata"];
             let finalizers = sorted(&metadata["finalizers"]);
-            add(format!("Secret {} {} finalizers {finalizers}", metadata["namespace"], metadata["name"]));
+            let state = credentials::state(&world.cloudflare, &secret);
+            add(format!(
+                "Secret {} {} finalizers {finalizers} credentials={state}",
+                metadata["namespace"], metadata["name"]
+            ));
         }
         for namespace in world.kubernetes.list("Namespace") {
             let terminating = namespace["metadata"]["deletionTimestamp"].is_string();
@@ -69,7 +77,8 @@ impl EndState {
         let objects = world.cloudflare.objects();
         // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.
         let targets = objects.iter().filter(|object| object.product != "record");
-        let keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
+        let mut keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
+        keys.extend(objects.iter().filter_map(|object| Some((object.json["aud"].as_str()?, &*object.key))));
         for CloudObject { product, scope, key, json, .. } in &objects {
             let scope = keys.get(scope.as_str()).copied().unwrap_or(scope);
             // A rule that was created without a ref has its ID as its key.
@@ -195,6 +204,8 @@ mod tests {
             cf create d1 orders
             cf create queue jobs
             cf create list office
+            cf create access-application example.com
+            cf create access-service-token ci
             cf create worker api {{"bindings": [{{"type": "kv_namespace", "name": "KV", "namespace_id": "@kv/one"}}]}}
             cf create worker-route example.com/* script=api
             cf set zone example.com plan=enterprise
@@ -224,6 +235,7 @@ mod tests {
         for line in [
             "cf create tunnel edge",
             "cf create kv three",
+            "cf create access-service-token ci",
             "cf create r2 eu/assets",
             "cf delete d1 orders",
             "cf set queue jobs settings.delivery_delay=1",

@@ -2,6 +2,7 @@
 //! `kflare sandbox` and benchmarks. Callers use `World` to start and kill the operator and to advance time.
 
 mod catalog;
+pub(crate) mod credentials;
 pub(crate) mod fixture;
 mod flags;
 mod gate;

@@ -57,6 +57,8 @@ impl Coded for AccountRefusal {
 pub(super) struct Account {
     pub(super) id: String,
     pub(super) name: String,
+    /// 1 for the first account that was added. It keeps Zero Trust team names unique.
+    pub(super) number: usize,
     /// What its new zones get without asking; an Enterprise account has an Enterprise contract.
     pub(super) new_zone_plan: Plan,
     pub(super) enforce_twofactor: bool,
@@ -65,9 +67,10 @@ pub(super) struct Account {
 }
 
 impl Account {
-    pub(super) fn new(id: &str, name: &str, created_on: Timestamp) -> Self {
+    pub(super) fn new(id: &str, name: &str, number: usize, created_on: Timestamp) -> Self {
         Self {
             id: id.to_owned(),
+            number,
             name: name.to_owned(),
             new_zone_plan: Plan::Free,
             enforce_twofactor: false,

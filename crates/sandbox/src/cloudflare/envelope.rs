@@ -161,6 +161,8 @@ pub(super) enum Reply {
 #[derive(Clone, Debug)]
 pub(super) enum Extra {
     Nothing,
+    /// An HTTP status other than 200.
+    Status(u16),
     /// The response lacks the rate limit headers that all others have.
     NoRateLimitHeaders,
     /// `errors` and `messages` are null in place of empty arrays.
@@ -226,7 +228,7 @@ impl Reply {
         };
         let empty = if matches!(extra, Extra::NullMessages) { "null" } else { "[]" };
         let (messages, member) = match extra {
-            Extra::Nothing | Extra::NoRateLimitHeaders | Extra::NullMessages => {
+            Extra::Nothing | Extra::Status(_) | Extra::NoRateLimitHeaders | Extra::NullMessages => {
                 (empty.to_owned(), String::new())
             }
             Extra::Message { code, message } => {

@@ -174,8 +174,9 @@ impl Cloudflare {
 impl Cloudflare {
     /// Adds a standard account. `id` has 32 lower-case hexadecimal digits.
     pub fn add_account(&self, id: &str, name: &str) {
-        let account = Account::new(id, name, self.shared.clock.now());
-        self.world().accounts.insert(id.to_owned(), account);
+        let accounts = &mut self.world().accounts;
+        let number = accounts.get(id).map_or(accounts.len() + 1, |known| known.number);
+        accounts.insert(id.to_owned(), Account::new(id, name, number, self.shared.clock.now()));
     }
 
     /// Makes an account an Enterprise account, whose new zones are Enterprise zones. False: no such account.

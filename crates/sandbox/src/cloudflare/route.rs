@@ -92,7 +92,15 @@ const CONFIGURATION: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/confi
 const TUNNEL_TOKEN: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/token";
 const TUNNEL_MANAGEMENT: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/management";
 /// Placeholders of identifiers that are UUIDs.
-const UUIDS: [&str; 2] = ["{tunnel_id}", "{connector_id}"];
+const UUIDS: [&str; 7] = [
+    "{tunnel_id}",
+    "{connector_id}",
+    "{app_id}",
+    "{policy_id}",
+    "{group_id}",
+    "{identity_provider_id}",
+    "{service_token_id}",
+];
 
 /// Rows with a word come before rows with a placeholder in its place.
 const ROWS: &[Row] = {
@@ -261,7 +269,7 @@ fn are_well_formed(template: &str, ids: &[String]) -> bool {
     })
 }
 
-/// Cloudflare API docs: tunnels and their connectors have UUIDs.
+/// Cloudflare API docs: tunnels, their connectors and Access objects have UUIDs.
 pub(super) fn is_uuid(text: &str) -> bool {
     const GROUPS: [usize; 5] = [8, 4, 4, 4, 12];
     let lengths = text.split('-').map(str::len);

@@ -383,7 +383,11 @@ fn answered(reply: Reply, left: Left) -> Answer {
         Reply::Raw { headers: own, .. } => headers.extend_from_slice(own),
         _ => {}
     }
-    let status = if matches!(reply, Reply::NoContent) { 204 } else { 200 };
+    let status = match reply {
+        Reply::NoContent => 204,
+        Reply::Result { extra: Extra::Status(status), .. } => status,
+        _ => 200,
+    };
     Answer {
         status,
         content_type: reply.content_type(),

@@ -243,6 +243,14 @@ pub struct Switches {
     pub rule_quota: Option<usize>,
     /// A PATCH of a rule is refused if its `position` is where the rule already is; else the rule stays there.
     pub rule_move_in_place_refused: bool,
+    /// Accounts have not enabled Zero Trust, so every Access call gets 403 with 9999.
+    #[serde(default)]
+    pub zero_trust_disabled: bool,
+    /// The first account's Zero Trust team, if not `example`. Further accounts append `-2` and so on.
+    pub team_name: Option<String>,
+    /// An Access application is refused while its zone is pending, as users report. Off: no registrar activates zones here.
+    #[serde(default)]
+    pub access_needs_active_zone: bool,
     /// Eventual consistency.
     pub lag: Lag,
 }
@@ -298,6 +306,9 @@ impl Default for Switches {
             list_operations_exclusive: false,
             rule_quota: None,
             rule_move_in_place_refused: true,
+            zero_trust_disabled: false,
+            team_name: None,
+            access_needs_active_zone: false,
             lag: Lag::default(),
         }
     }

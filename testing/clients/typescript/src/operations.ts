@@ -38,6 +38,12 @@ import type * as Activation from 'cloudflare/resources/zones/activation-check';
 import type * as Holds from 'cloudflare/resources/zones/holds';
 import type * as Subscriptions from 'cloudflare/resources/zones/subscriptions';
 import type * as Zones from 'cloudflare/resources/zones/zones';
+import type * as Applications from 'cloudflare/resources/zero-trust/access/applications/applications';
+import type * as Groups from 'cloudflare/resources/zero-trust/access/groups';
+import type * as Policies from 'cloudflare/resources/zero-trust/access/policies';
+import type * as ServiceTokens from 'cloudflare/resources/zero-trust/access/service-tokens';
+import type * as Providers from 'cloudflare/resources/zero-trust/identity-providers/identity-providers';
+import type * as Organizations from 'cloudflare/resources/zero-trust/organizations/organizations';
 import type * as Cloudflared from 'cloudflare/resources/zero-trust/tunnels/cloudflared/cloudflared';
 import type * as Configurations from 'cloudflare/resources/zero-trust/tunnels/cloudflared/configurations';
 import type * as Connections from 'cloudflare/resources/zero-trust/tunnels/cloudflared/connections';
@@ -70,6 +76,9 @@ interface Refusal {
 
 type InZone = 'zone_id';
 type InAccount = 'account_id';
+type Unscoped<Params> = Without<Params, InAccount | InZone>;
+/** The applications that the sandbox simulates. The SDK's union cannot tell them apart: each allows every `type`. */
+type Application = Partial<Applications.ApplicationGetResponse.SelfHostedApplication> & { saas_app?: unknown };
 type ConsumerBody = Without<Consumers.ConsumerCreateParams, InAccount>;
 type NotInRulesetBody = InZone | InAccount | 'ruleset_id' | 'dry_run';
 type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
@@ -332,6 +341,76 @@ export interface Operations {
   };
   'GET /accounts/{}/workers/domains/{}': { answer: Single<Domains.DomainGetResponse> };
   'DELETE /accounts/{}/workers/domains/{}': { answer: Domains.DomainDeleteResponse };
+  'GET /accounts/{}/access/apps': { query: Unscoped<Applications.ApplicationListParams>; answer: Page<Application> };
+  'POST /accounts/{}/access/apps': {
+    body: Unscoped<Applications.ApplicationCreateParams.SelfHostedApplication>;
+    answer: Single<Application>;
+  };
+  'GET /accounts/{}/access/apps/{}': { answer: Single<Application> };
+  'PUT /accounts/{}/access/apps/{}': {
+    body: Unscoped<Applications.ApplicationUpdateParams.SelfHostedApplication>;
+    answer: Single<Application>;
+  };
+  'DELETE /accounts/{}/access/apps/{}': { answer: Single<Applications.ApplicationDeleteResponse> };
+  'GET /accounts/{}/access/policies': {
+    query: Unscoped<Policies.PolicyListParams>;
+    answer: Page<Policies.PolicyGetResponse>;
+  };
+  'POST /accounts/{}/access/policies': {
+    body: Unscoped<Policies.PolicyCreateParams>;
+    answer: Single<Policies.PolicyGetResponse>;
+  };
+  'GET /accounts/{}/access/policies/{}': { answer: Single<Policies.PolicyGetResponse> };
+  'PUT /accounts/{}/access/policies/{}': {
+    body: Unscoped<Policies.PolicyUpdateParams>;
+    answer: Single<Policies.PolicyGetResponse>;
+  };
+  'DELETE /accounts/{}/access/policies/{}': { answer: Single<Policies.PolicyDeleteResponse> };
+  'GET /accounts/{}/access/groups': { query: Unscoped<Groups.GroupListParams>; answer: Page<Groups.GroupGetResponse> };
+  'POST /accounts/{}/access/groups': {
+    body: Unscoped<Groups.GroupCreateParams>;
+    answer: Single<Groups.GroupGetResponse>;
+  };
+  'GET /accounts/{}/access/groups/{}': { answer: Single<Groups.GroupGetResponse> };
+  'PUT /accounts/{}/access/groups/{}': {
+    body: Unscoped<Groups.GroupUpdateParams>;
+    answer: Single<Groups.GroupGetResponse>;
+  };
+  'DELETE /accounts/{}/access/groups/{}': { answer: Single<Groups.GroupDeleteResponse> };
+  'GET /accounts/{}/access/identity_providers': {
+    query: Unscoped<Providers.IdentityProviderListParams>;
+    answer: Page<Providers.IdentityProvider>;
+  };
+  'POST /accounts/{}/access/identity_providers': {
+    body: Providers.IdentityProviderParam;
+    answer: Single<Providers.IdentityProvider>;
+  };
+  'GET /accounts/{}/access/identity_providers/{}': { answer: Single<Providers.IdentityProvider> };
+  'PUT /accounts/{}/access/identity_providers/{}': {
+    body: Providers.IdentityProviderParam;
+    answer: Single<Providers.IdentityProvider>;
+  };
+  'DELETE /accounts/{}/access/identity_providers/{}': { answer: Single<Providers.IdentityProviderDeleteResponse> };
+  'GET /accounts/{}/access/service_tokens': {
+    query: Unscoped<ServiceTokens.ServiceTokenListParams>;
+    answer: Page<ServiceTokens.ServiceToken>;
+  };
+  'POST /accounts/{}/access/service_tokens': {
+    body: Unscoped<ServiceTokens.ServiceTokenCreateParams>;
+    answer: Single<ServiceTokens.ServiceTokenCreateResponse>;
+  };
+  'GET /accounts/{}/access/service_tokens/{}': { answer: Single<ServiceTokens.ServiceToken> };
+  'PUT /accounts/{}/access/service_tokens/{}': {
+    body: Unscoped<ServiceTokens.ServiceTokenUpdateParams>;
+    answer: Single<ServiceTokens.ServiceToken>;
+  };
+  'DELETE /accounts/{}/access/service_tokens/{}': { answer: Single<ServiceTokens.ServiceToken> };
+  'POST /accounts/{}/access/service_tokens/{}/refresh': { answer: Single<ServiceTokens.ServiceToken> };
+  'POST /accounts/{}/access/service_tokens/{}/rotate': {
+    body: Unscoped<ServiceTokens.ServiceTokenRotateParams>;
+    answer: Single<ServiceTokens.ServiceTokenRotateResponse>;
+  };
+  'GET /accounts/{}/access/organizations': { answer: Single<Organizations.Organization> };
   /** What every operation answers that refuses. */
   refusal: { answer: Refusal };
 }

@@ -48,6 +48,9 @@ fn about_object(object: ObjectName, words: &mut Words) -> Result<Expectation, Pr
     if word == "gone" || word == "exists" {
         return Ok(Expectation::Gone(object, word == "gone"));
     }
+    if let Some(state) = word.strip_prefix("credentials=") {
+        return Ok(Expectation::Credentials(object, state.to_owned()));
+    }
     if word.starts_with('/') {
         return match word.split_once('=') {
             Some((pointer, value)) => Ok(Expectation::Field(object, pointer.to_owned(), Some(loose(value)))),

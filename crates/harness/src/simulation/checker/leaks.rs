@@ -16,7 +16,7 @@ use crate::world::World;
 /// The secrets of every world and of the scenarios' fixtures have this in them.
 pub(in super::super) const SECRET_MARKER: &str = "ThatNoOutputMayEverShow";
 
-/// A Worker's secret that is shorter could occur in a message by chance.
+/// A supplied secret that is shorter could occur in a message by chance.
 const SECRET_LENGTH_MIN: usize = 12;
 
 /// All of it.
@@ -55,12 +55,15 @@ fn leaked_secrets(world: &World, requests: &[Line]) -> Vec<String> {
     broken
 }
 
-/// Secrets in any status, annotation or Event that ever existed, including the values that Workers hold.
+/// Secrets in any status, annotation or Event that ever existed, including the values that Workers and identity
+/// providers hold.
 pub(super) fn in_history(world: &World, facts: &History) -> Vec<String> {
     let workers = world.cloudflare.objects_of("worker");
     let bindings = workers.iter().flat_map(|worker| items(&worker.json, "/bindings"));
     let values =
         bindings.filter(|binding| binding["type"] == "secret_text").map(|binding| text(binding, "/text"));
+    let providers = world.cloudflare.objects_of("access-identity-provider");
+    let values = values.chain(providers.iter().map(|provider| text(&provider.json, "/config/client_secret")));
     let secrets: Vec<&str> =
         values.filter(|value| value.len() >= SECRET_LENGTH_MIN).chain([SECRET_MARKER]).collect();
     let shows = |object: &Value| {

@@ -138,7 +138,9 @@ fn answers(facts: &[&Operation], status: u16) -> Vec<Id> {
     let class = if status >= 400 { "4xx" } else { "2xx" };
     let exact = status.to_string();
     let of = |facts: &&Operation| facts.answers.get(&exact).or_else(|| facts.answers.get(class)).copied();
-    facts.iter().filter_map(of).collect()
+    let schemas: Vec<Id> = facts.iter().filter_map(of).collect();
+    // The SDK's types do not tell the statuses of a success apart, and are stored under 200.
+    if schemas.is_empty() && matches!(status, 201 | 202) { answers(facts, 200) } else { schemas }
 }
 
 /// What is wrong with a request of ours: identifiers in its path, its query, its body.

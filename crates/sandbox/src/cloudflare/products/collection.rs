@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::shape::Shape;
 use super::{Context, Handler, Outcome, route};
+use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::{ApiErrors, Reply};
 use crate::cloudflare::query::{PageBounds, Query};
 use crate::cloudflare::route::{BodyKind, Row};
@@ -45,6 +46,10 @@ pub(in crate::cloudflare) struct Collection {
     pub(super) unlisted: &'static [&'static str],
     /// A member that a create generates and the dashboard can replace. The history omits it.
     pub(super) secret: Option<&'static str>,
+    /// JSON pointers to what only the generic view has. Reads and the history omit it.
+    pub(super) hidden: &'static [&'static str],
+    /// Answers the requests, usually through [`Collection::serve`].
+    pub(super) handler: fn(&Self, &mut World, &Context<'_>, &Call) -> Outcome,
     /// The content type that a write must have.
     pub(super) body: BodyKind,
     /// Adjusts the envelope and headers of a list.
@@ -89,6 +94,8 @@ impl Collection {
         bad_page: None,
         unlisted: &[],
         secret: None,
+        hidden: &[],
+        handler: Self::serve,
         body: BodyKind::Json,
         listed: |reply| reply,
         announced: |_| {},
@@ -102,8 +109,8 @@ impl Collection {
         edit: "{}",
     };
 
-    /// List, create, read, each of the updates, and delete.
-    pub(super) const fn routes<const N: usize>(&'static self, handler: Handler) -> [Row; N] {
+    /// List, create, read, each of the updates, delete, and `more`.
+    pub(super) const fn routes<const N: usize>(&'static self, more: &[Row], handler: Handler) -> [Row; N] {
         let mut rows = [route(&self.permission, "DELETE", self.item, handler); N];
         rows[0] = route(&self.permission, "GET", self.path, handler);
         rows[1] = Row { body: self.body, ..route(&self.permission, "POST", self.path, handler) };
@@ -114,20 +121,27 @@ impl Collection {
                 Row { body: self.body, ..route(&self.permission, self.updates[at], self.item, handler) };
             at += 1;
         }
+        rows.split_at_mut(N - more.len()).1.copy_from_slice(more);
         rows
     }
 }
 
-/// The `Product` of a collection. It is a macro because a function pointer cannot capture the collection.
+/// The `Product` of a collection and any further routes. It is a macro because a function pointer cannot capture.
 macro_rules! product {
     ($it:path) => {
+        product!($it, [] as [Row; 0])
+    };
+    ($it:path, $more:expr) => {
         Product {
             name: $it.name,
             key: $it.key,
             is_zone_scoped: $it.permission.is_zone_scoped,
-            permissions: &[&$it.permission],
-            routes: &$it
-                .routes::<{ 4 + $it.updates.len() }>(|world, context, call| $it.serve(world, context, call)),
+            permissions: const { &[&$it.permission] },
+            routes: &const {
+                $it.routes::<{ 4 + $it.updates.len() + $more.len() }>(&$more, |world, context, call| {
+                    ($it.handler)($it, world, context, call)
+                })
+            },
             objects: |world| $it.objects(world),
             put: |world, context, json| {
                 Ok($it.id_of(&$it.write(world, context, None, None, json)?).to_owned())

@@ -42,7 +42,20 @@ impl Collection {
         Ok(self.table(world).get(scope, id).or_else(by_key).ok_or(self.not_found)?)
     }
 
-    fn read(&self, world: &World, scope: &str, json: &Value) -> Value {
+    pub(super) fn read(&self, world: &World, scope: &str, json: &Value) -> Value {
+        self.redacted(self.view(world, scope, json))
+    }
+
+    fn redacted(&self, mut json: Value) -> Value {
+        for (parent, name) in self.hidden.iter().filter_map(|pointer| pointer.rsplit_once('/')) {
+            if let Some(parent) = json.pointer_mut(parent) {
+                *parent = without(parent.take(), &[name]);
+            }
+        }
+        json
+    }
+
+    fn view(&self, world: &World, scope: &str, json: &Value) -> Value {
         let mut json = json.clone();
         (self.related)(world, scope, &mut json);
         json
@@ -54,7 +67,7 @@ impl Collection {
             scope: scope.clone(),
             id: self.id_of(&stored.json).to_owned(),
             key: self.key_of(&stored.json).to_owned(),
-            json: self.read(world, scope, &stored.json),
+            json: self.view(world, scope, &stored.json),
         };
         self.table(world).all().map(view).collect()
     }
@@ -100,6 +113,14 @@ impl Collection {
         Ok((self.listed)(reply))
     }
 
+    /// The object with the fields of the request.
+    pub(super) fn validated(&self, write: &Write<'_>) -> Outcome<Value> {
+        let defaults: Value = serde_json::from_str(self.defaults).unwrap_or_default();
+        let mut json = write.before.unwrap_or(&defaults).clone();
+        self.fields.iter().try_for_each(|field| field.apply(write, &defaults, &mut json))?;
+        Ok(json)
+    }
+
     /// Creates an object, or updates the one with this ID.
     pub(super) fn write(
         &self,
@@ -111,9 +132,7 @@ impl Collection {
     ) -> Outcome<Value> {
         let old = id.map(|id| self.find(world, context.scope, id)).transpose()?.cloned();
         let write = Write { context, method, before: old.as_ref().map(|old| &old.json), body };
-        let defaults: Value = serde_json::from_str(self.defaults).unwrap_or_default();
-        let mut json = write.before.unwrap_or(&defaults).clone();
-        self.fields.iter().try_for_each(|field| field.apply(&write, &defaults, &mut json))?;
+        let mut json = self.validated(&write)?;
         (self.prepare)(world, &write, &mut json)?;
         let key = self.key_of(&json);
         if let Some(exists) = self.exists
@@ -131,10 +150,7 @@ impl Collection {
             Some(secret) if method.is_none() && body[secret].is_string() => {
                 json[secret] = body[secret].clone()
             }
-            // Simulations search all output for these words.
-            Some(secret) if old.is_none() => {
-                json[secret] = (world.ids.next() + "ThatNoOutputMayEverShow").into()
-            }
+            Some(secret) if old.is_none() => json[secret] = new_secret(world),
             _ => {}
         }
         for member in self.created.filter(|_| old.is_none()).into_iter().chain(self.modified) {
@@ -158,7 +174,7 @@ impl Collection {
         let old = objects.remove(id);
         objects.extend(new.clone().map(|new| (id.to_owned(), new)));
         let [before, after] =
-            [old, new].map(|stored| stored.map(|it| without(it.json, self.secret.as_slice())));
+            [old, new].map(|stored| stored.map(|it| without(self.redacted(it.json), self.secret.as_slice())));
         table::record(world, context, self.name, id.to_owned(), before.as_ref(), after.as_ref());
     }
 }
@@ -186,6 +202,11 @@ impl Field {
         }
         Ok(())
     }
+}
+
+/// Simulations search all output for the words at its end.
+pub(super) fn new_secret(world: &mut World) -> Value {
+    (world.ids.next() + "ThatNoOutputMayEverShow").into()
 }
 
 fn without(mut json: Value, members: &[&str]) -> Value {

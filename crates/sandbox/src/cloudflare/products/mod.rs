@@ -3,6 +3,7 @@
 //! A product is one module with a [`Collection`] or, if its API is unusual, a [`Product`] and a field in [`Tables`].
 //! Routing, token permissions, the change history and the generic object view follow from its entry in [`ALL`].
 
+mod access;
 mod collection;
 mod collection_calls;
 mod d1;
@@ -51,6 +52,11 @@ pub(super) const ALL: &[Product] = &[
     rulesets::RULE_PRODUCT,
     managed_transforms::PRODUCT,
     product!(turnstile::WIDGETS),
+    access::PROVIDERS,
+    access::TOKENS,
+    access::GROUPS,
+    access::POLICIES,
+    access::APPLICATIONS,
 ];
 
 /// RFC 1035: characters of a DNS label.

@@ -28,6 +28,8 @@ pub(super) enum Shape {
     Integer(i64, i64),
     /// One or more items.
     List(&'static Shape),
+    /// Any number of items.
+    Array(&'static Shape),
     /// One or more members of any name.
     Map(&'static Shape),
     Object(&'static [Field]),
@@ -138,7 +140,8 @@ impl<T> Validator<T> {
             Shape::Word(words) => return Err(format!("it must be one of {}", words.join(", "))),
             Shape::Integer(min, max) if value.as_i64().is_some_and(|it| (*min..=*max).contains(&it)) => {}
             Shape::Integer(min, max) => return Err(format!("it must be an integer from {min} to {max}")),
-            Shape::List(item) => {
+            Shape::Array(_) if value.as_array().is_some_and(Vec::is_empty) => {}
+            Shape::List(item) | Shape::Array(item) => {
                 ensure(!items(value).is_empty(), "it must be a non-empty array")?;
                 for (index, value) in items(value).iter().enumerate() {
                     self.check(item, code, &format!("{pointer}/{index}"), value);

@@ -1,5 +1,6 @@
 //! Tests of the registered products and of the generic object view, with the helpers that they share.
 
+mod access;
 mod lists;
 mod managed_transforms;
 mod objects;
@@ -33,7 +34,7 @@ impl Got {
     /// The result of a request that must succeed.
     #[track_caller]
     fn ok(&self) -> Value {
-        assert_eq!(self.status, 200, "{}", self.text);
+        assert!((200..=202).contains(&self.status), "{}", self.text);
         self.result().clone()
     }
 }

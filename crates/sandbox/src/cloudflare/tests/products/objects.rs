@@ -116,7 +116,8 @@ async fn each_product_needs_its_own_permission() {
             );
         }
         scene.grant(&format!("{granted} Read"));
-        assert_eq!(scene.delete(&format!("{own}/{ACCOUNT}")).await.refusal(), (403, 10000));
+        let id = if own.contains("/access/") { "0a1b2c3d-0a1b-4c2d-8a1b-0a1b2c3d4e5f" } else { ACCOUNT };
+        assert_eq!(scene.delete(&format!("{own}/{id}")).await.refusal(), (403, 10000));
     }
 }
 

@@ -30,6 +30,8 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     let list = json!({ "name": "office", "kind": "ip" });
     life_cycle(scene, &account("rules/lists"), "id", list, &[("PUT", json!({ "description": "Office" }))])
         .await;
+    access::applications(scene).await;
+    access::tokens(scene).await;
     items(scene).await;
     worker(scene).await;
     worker_domains::life_cycle(scene).await;
