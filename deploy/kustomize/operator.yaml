@@ -48,6 +48,8 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts
+    - accessgroups
+    - accesspolicies
     - d1databases
     - iplists
     - kvnamespaces
@@ -58,6 +60,7 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - accessapplications
     - cacheresponserules
     - cacherules
     - compressionrules
@@ -83,6 +86,8 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts/status
+    - accessgroups/status
+    - accesspolicies/status
     - d1databases/status
     - iplists/status
     - kvnamespaces/status
@@ -93,6 +98,7 @@ rules:
     - turnstilewidgets/status
     - workerscripts/status
     - zones/status
+    - accessapplications/status
     - cacheresponserules/status
     - cacherules/status
     - compressionrules/status
@@ -116,6 +122,8 @@ rules:
     - apiextensions.k8s.io
     resourceNames:
     - cloudflareaccounts.kflare.dev
+    - accessgroups.kflare.dev
+    - accesspolicies.kflare.dev
     - d1databases.kflare.dev
     - iplists.kflare.dev
     - kvnamespaces.kflare.dev
@@ -126,6 +134,7 @@ rules:
     - turnstilewidgets.kflare.dev
     - workerscripts.kflare.dev
     - zones.kflare.dev
+    - accessapplications.kflare.dev
     - cacheresponserules.kflare.dev
     - cacherules.kflare.dev
     - compressionrules.kflare.dev
@@ -276,6 +285,8 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts
+    - accessgroups
+    - accesspolicies
     - d1databases
     - iplists
     - kvnamespaces
@@ -286,6 +297,7 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - accessapplications
     - cacheresponserules
     - cacherules
     - compressionrules
@@ -323,6 +335,8 @@ rules:
   - apiGroups:
     - kflare.dev
     resources:
+    - accessgroups
+    - accesspolicies
     - d1databases
     - iplists
     - kvnamespaces
@@ -333,6 +347,7 @@ rules:
     - turnstilewidgets
     - workerscripts
     - zones
+    - accessapplications
     - cacheresponserules
     - cacherules
     - compressionrules

@@ -1,10 +1,12 @@
-# Generated from kinds/*.toml (sha256 9cc15a17e4b1dc3af4829cd5a21549758196a58328256bdb800ef9d22c142b37) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 39c2984c2f69fa4af45c28d94f45ba4ef19e10a6e3b16c3e3ba493c24140b582) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
-REFERENCED_KINDS=cloudflareaccounts,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
-STOCK_PATHS=('/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
+REFERENCED_KINDS=cloudflareaccounts,accessgroups,accesspolicies,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
+STOCK_PATHS=('/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
+    edit_until accessgroup/admins '{"spec":{"include":[{"email":{"email":"admin@example.com"}}]}}' product_has access-group '{"include":[{"email":{"email":"admin@example.com"}}]}'
+    edit_until accesspolicy/staff '{"spec":{"decision":"deny"}}' product_has access-policy '{"decision":"deny"}'
     edit_until d1database/orders '{"spec":{"readReplication":"auto"}}' product_has d1 '{"read_replication":{"mode":"auto"}}'
     edit_until iplist/office '{"spec":{"items":[{"ip":"198.51.100.7"}]}}' product_has list '{"items":[{"ip":"198.51.100.7"}]}'
     edit_until kvnamespace/sessions '{"spec":{"title":"logins"}}' product_has kv '{"title":"logins"}'
@@ -12,12 +14,18 @@ stock_edits() {
     edit_until r2bucket/media '{"spec":{"storageClass":"InfrequentAccess"}}' product_has r2 '{"storage_class":"InfrequentAccess"}'
     edit_until turnstilewidget/signup '{"spec":{"mode":"invisible"}}' product_has turnstile '{"mode":"invisible"}'
     edit_until workerscript/hello '{"spec":{"compatibilityDate":"2025-10-01"}}' product_has worker '{"compatibility_date":"2025-10-01"}'
+    edit_until accessapplication/grafana '{"spec":{"sessionDuration":"8h"}}' product_has access-application '{"session_duration":"8h"}'
     edit_until workercustomdomain/greetings '{"spec":{"workerScriptRef":{"name":"counter"}}}' product_has worker-domain '{"service":"counter"}'
     edit_until workerroute/hello '{"spec":{"pattern":"hello.example.com/v2/*"}}' product_has worker-route '{"pattern":"hello.example.com/v2/*"}'
 }
 
 invalid_edits() {
     rejects cloudflareaccount/main '{"spec":{"allowedNamespaces":{"from":"Selector"}}}' 'Selector needs selector'
+    rejects accessgroup/admins '{"spec":{"include":[{"group":{}}]}}' 'set exactly one of groupRef and id'
+    rejects accessgroup/admins '{"spec":{"include":[]}}' 'spec.include'
+    rejects accesspolicy/staff '{"spec":{"require":[{}]}}' 'spec.require[0]'
+    rejects accesspolicy/staff '{"spec":{"include":[{"everyone":{},"geo":{"countryCode":"DE"}}]}}' 'spec.include[0]'
+    rejects accesspolicy/staff '{"spec":{"include":[{"certificate":{"commonName":"ci"}}]}}' 'spec.include[0].certificate'
     rejects d1database/orders '{"spec":{"jurisdiction":"eu"}}' 'jurisdiction'
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.5/24"}]}}' 'without host bits'
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.256"}]}}' 'must be an IP address'
@@ -31,6 +39,8 @@ invalid_edits() {
     rejects workerscript/counter '{"spec":{"script":"export default {}"}}' 'exactly one of script'
     rejects workerscript/hello '{"spec":{"bindings":[{"name":"A","plainText":"a","json":{}}]}}' 'exactly one of plainText'
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'
+    rejects accessapplication/grafana '{"spec":{"domain":"https://grafana.example.com"}}' 'spec.domain'
+    rejects accessapplication/grafana '{"spec":{"policies":[{}]}}' 'set exactly one of policyRef and id'
     rejects cacheresponserule/stale-on-error '{"spec":{"stripEtags":true}}' 'set_cache_settings goes with'
     rejects cacherule/static-files '{"spec":{"edgeTTL":{"mode":"override_origin","default":null}}}' 'goes with mode override_origin'
     rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"auto"},{"name":"gzip"}]}}' 'must come last'

@@ -1,4 +1,4 @@
-//! Resolves a table's `include` key: merges the table with a fragment that several tables share.
+//! Resolves a table's `include` key: merges the table with fragments that several tables share.
 
 use toml::Value;
 
@@ -9,31 +9,37 @@ use crate::{Source, TableError};
 /// The folder of the fragments.
 pub(crate) const HOME: &str = "kinds/shared/";
 
-/// Parses a table, and returns it with the fragment that it includes.
+/// Parses a table, and returns it with the fragments that it includes.
 pub(crate) fn table<'s>(
     source: &Source,
     sources: &'s [Source],
-) -> Result<(Table, Option<&'s Source>), TableError> {
+) -> Result<(Table, Vec<&'s Source>), TableError> {
     let mut own: toml::Table = parse(source)?;
     // Parsing the text again gives errors their line numbers.
-    let Some(name) = own.remove("include") else { return Ok((parse(source)?, None)) };
+    let Some(names) = own.remove("include") else { return Ok((parse(source)?, Vec::new())) };
     let wrong =
         |place: String, problem: String| TableError::BadValue { file: source.path.clone(), place, problem };
-    let path = format!("kinds/{}", name.as_str().unwrap_or_default());
-    let fragment =
-        sources.iter().find(|other| other.path == path && path.starts_with(HOME)).ok_or_else(|| {
-            wrong(
-                "include".to_owned(),
-                format!("there is no fragment {path}; name a file in {HOME}, such as \"shared/rule.toml\""),
-            )
-        })?;
-    let place = || format!("with {path}");
-    merge(&mut own, parse(fragment)?)
-        .map_err(|key| wrong(place(), format!("both files set `{key}`; remove one")))?;
+    let mut fragments = Vec::new();
+    for name in names.as_array().map_or(std::slice::from_ref(&names), Vec::as_slice) {
+        let path = format!("kinds/{}", name.as_str().unwrap_or_default());
+        let fragment =
+            sources.iter().find(|other| other.path == path && path.starts_with(HOME)).ok_or_else(|| {
+                wrong(
+                    "include".to_owned(),
+                    format!(
+                        "there is no fragment {path}; name a file in {HOME}, such as \"shared/rule.toml\""
+                    ),
+                )
+            })?;
+        merge(&mut own, parse(fragment)?)
+            .map_err(|key| wrong(format!("with {path}"), format!("both files set `{key}`; remove one")))?;
+        fragments.push(fragment);
+    }
+    let place = format!("with {}", Vec::from_iter(fragments.iter().map(|it| it.path.as_str())).join(", "));
     let table = own
         .try_into()
-        .map_err(|error: toml::de::Error| wrong(place(), error.to_string().trim().replace('\n', " ")))?;
-    Ok((table, Some(fragment)))
+        .map_err(|error: toml::de::Error| wrong(place, error.to_string().trim().replace('\n', " ")))?;
+    Ok((table, fragments))
 }
 
 /// Adds the fragment's keys to the table's. Fails with the name of a plain value that both set.

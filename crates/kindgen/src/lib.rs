@@ -6,6 +6,7 @@
 
 mod check;
 mod error;
+mod expand;
 mod include;
 mod names;
 pub mod project;

@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use crate::TableError;
 use crate::reasons::{self, Reason};
 use crate::table::{Manager, Reference, Sample, Table};
-use crate::{check, include};
+use crate::{check, expand, include};
 
 /// Path of the table that describes the manager instead of a kind.
 pub const MANAGER: &str = "kinds/manager.toml";
@@ -62,8 +62,9 @@ impl Project {
         for source in sources.iter().filter(|source| is_kind(&source.path)) {
             let stem =
                 source.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".toml").to_owned();
-            let (table, fragment) = include::table(source, sources)?;
-            let hash = hash([source].into_iter().chain(fragment).map(|source| source.text.as_str()));
+            let (mut table, fragments) = include::table(source, sources)?;
+            expand::table(&mut table, source)?;
+            let hash = hash([source].into_iter().chain(fragments).map(|source| source.text.as_str()));
             kinds.push(Kind { path: source.path.clone(), hash, stem, table });
         }
         check::kinds(&kinds, &manager, &reasons)?;
@@ -124,8 +125,14 @@ fn parents_first(mut rest: Vec<Kind>) -> Result<Vec<Kind>, TableError> {
     let mut placed: Vec<Kind> = Vec::new();
     let mut names: BTreeSet<String> = BTreeSet::new();
     while !rest.is_empty() {
-        let ready =
-            |kind: &Kind| kind.table.references.iter().all(|reference| names.contains(&reference.kind));
+        let ready = |kind: &Kind| {
+            kind.table.hosts.iter().all(|it| names.contains(&it.kind))
+                && kind
+                    .table
+                    .references
+                    .iter()
+                    .all(|it| names.contains(&it.kind) || !it.parent && it.kind == kind.table.kind)
+        };
         let Some(next) = rest.iter().position(ready) else {
             let (file, kind) = (rest[0].path.clone(), rest[0].table.kind.clone());
             return Err(TableError::ParentCycle { file, kind });

@@ -146,7 +146,8 @@ reasons! {
     /// every 30 seconds.
     WorkerNotFound => Wait,
     /// The spec names a Worker that a WorkerScript in another namespace manages. Move the resource to that namespace, or
-    /// name another Worker.
+    /// name another Worker. Or it uses an Access policy, group, token or provider of another namespace: ask the owner to
+    /// add your namespace to its `spec.allowedNamespaces`.
     ReferenceNotAllowed => Wait,
     /// The referenced KVNamespace does not exist. Create it in the resource's namespace.
     KVNamespaceNotFound => Wait,
@@ -164,6 +165,30 @@ reasons! {
     QueueNotFound => Wait,
     /// The referenced Queue is not Ready or has no ID yet. Check the Queue's `Ready` condition.
     QueueNotReady => Wait,
+    /// The referenced AccessPolicy does not exist. Create it, or correct the reference.
+    AccessPolicyNotFound => Wait,
+    /// The referenced AccessPolicy is not Ready or has no ID yet. Check its `Ready` condition.
+    AccessPolicyNotReady => Wait,
+    /// The referenced AccessGroup does not exist. Create it, or correct the reference.
+    AccessGroupNotFound => Wait,
+    /// The referenced AccessGroup is not Ready or has no ID yet. Check its `Ready` condition.
+    AccessGroupNotReady => Wait,
+    /// The referenced AccessServiceToken does not exist. Create it, or correct the reference.
+    AccessServiceTokenNotFound => Wait,
+    /// The referenced AccessServiceToken is not Ready or has no ID yet. Check its `Ready` condition.
+    AccessServiceTokenNotReady => Wait,
+    /// The referenced AccessIdentityProvider does not exist. Create it, or correct the reference.
+    AccessIdentityProviderNotFound => Wait,
+    /// The referenced AccessIdentityProvider is not Ready or has no ID yet. Check its `Ready` condition.
+    AccessIdentityProviderNotReady => Wait,
+    /// The account has no Zero Trust organization. Open Zero Trust in the Cloudflare dashboard and choose a team name.
+    ZeroTrustNotEnabled => Look,
+    /// Cloudflare rejected the Access application, for example because a hostname is in no active zone of the account.
+    /// The message has the cause.
+    ApplicationRejected => Look,
+    /// An update would destroy a part of the object that the spec cannot restore, such as a policy that exists only within
+    /// an Access application. Add it to the spec, or delete it in Cloudflare.
+    UpdateBlocked => Look,
     /// The ConfigMap in `spec.scriptConfigMapRef` does not exist. Create it in the resource's namespace.
     ScriptConfigMapNotFound => Wait,
     /// The ConfigMap in `spec.scriptConfigMapRef` lacks a key that the spec names. Add the key or correct the spec.
@@ -200,7 +225,7 @@ reasons! {
     RecordConflict => Look,
     /// Another resource already manages this tunnel. Remove one of the two.
     TunnelConflict => Look,
-    /// Another resource already manages the Worker, bucket, database, queue or list with this name, or the name belongs
+    /// Another resource already manages the object with this name, or the name belongs
     /// to a list of another type. Use another name, or move the object as the message says.
     NameConflict => Look,
     /// Another resource already manages the KV namespace with this title. Use another title, or move the namespace as the
@@ -208,8 +233,8 @@ reasons! {
     TitleConflict => Look,
     /// Another resource already manages the route with this pattern. Use another pattern, or remove one of the two.
     PatternConflict => Look,
-    /// Another resource already manages the custom domain, or its hostname has an A, AAAA or CNAME record. Use another
-    /// hostname, or remove one of the two.
+    /// Another resource already manages the custom domain or Access application, or a DNS record or an application of
+    /// another type is in its way. Use another hostname, or remove one of the two.
     HostnameConflict => Look,
     /// Another TunnelConfiguration manages the tunnel, or the tunnel serves Ingresses. As an Event on an Ingress: a
     /// TunnelConfiguration manages the tunnel, so nothing is written. Remove one of the two, or use separate tunnels.
@@ -338,6 +363,7 @@ reasons! {
     FieldConflict => Wait,
     /// Event on an Ingress: with `--host-ownership=namespace`, a host belongs to another namespace, so it gets no rule.
     /// Ask the owner to list your namespace in the annotation `kflare.dev/allowed-namespaces`.
+    /// An AccessApplication that adds such a host reports this reason too.
     HostNotAllowed => Wait,
     /// Event on an Ingress: a host is outside `--domain-filter`, so it gets no rule and no DNS record. Use another
     /// host, or add its domain to the flag.

@@ -19,7 +19,10 @@ fn schema(kind: &Kind) -> Value {
 fn property<'s>(schema: &'s Value, root: &str, pointer: &str) -> Option<&'s Value> {
     schema.pointer(&format!(
         "/{root}{}",
-        pointer.replace('/', "/properties/").replace("[].", "/items/properties/")
+        pointer
+            .replace('/', "/properties/")
+            .replace("[].", "/items/properties/")
+            .replace('.', "/properties/")
     ))
 }
 

@@ -149,6 +149,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     let (old, hold) = (&member.object, hold.as_ref());
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
     record_object(member, hold, &mut status);
+    shape::record_last_seen(snapshot, member, &mut status);
     let (reason, event) = match hold.filter(|hold| stays_ready(member, hold)) {
         Some(hold) => (hold.reason, None),
         None => record_conditions(snapshot, member, hold, &mut status, now),

@@ -20,8 +20,10 @@ pub(super) fn of_resources(report: &mut Report, resources: &Resources) {
             report.add(Verdict::Warning, &title, "paused");
             continue;
         }
-        // References lead only to earlier kinds, so the chain ends.
-        let root = std::iter::successors(awaited(resources, entry), |it| awaited(resources, it)).last();
+        // Access groups can wait for each other in a cycle.
+        let root = std::iter::successors(awaited(resources, entry), |it| awaited(resources, it))
+            .take(resources.len())
+            .last();
         let Some(problem) = problem(&root.unwrap_or(entry).1) else { continue };
         let (titles, waiting) = causes.entry(problem).or_default();
         match root {

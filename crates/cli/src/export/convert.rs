@@ -1,6 +1,6 @@
 //! Turns each selected object into the documents of its resource.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::anyhow;
 use base64::Engine as _;
@@ -51,8 +51,8 @@ pub(super) fn all(
     }
     let mut converter = Converter { arguments, verifier, schemas, keys, targets: inventory.targets() };
     let (mut documents, total) = (Vec::new(), inventory.objects.len());
-    for at in 0..total {
-        progress.set_message(|| format!("checking manifests: {at} of {total}"));
+    for (done, at) in targets_first(inventory).into_iter().enumerate() {
+        progress.set_message(|| format!("checking manifests: {done} of {total}"));
         let object = &inventory.objects[at];
         match object.state {
             State::Assumed => converter.verifier.assume(object),
@@ -75,6 +75,26 @@ pub(super) fn all(
     let rank = |name| kinds::KINDS.iter().position(|kind| kind.name == name);
     documents.sort_by_cached_key(|it| (it.zone.clone(), rank(it.kind.name), it.order.clone()));
     Ok(documents)
+}
+
+/// Returns the positions of the objects, each after those of its own kind that it refers to, unless they form a cycle.
+fn targets_first(inventory: &Inventory) -> Vec<usize> {
+    let (objects, mut order) = (&inventory.objects, Vec::new());
+    let (mut open, mut seen) =
+        (Vec::from_iter((0..objects.len()).rev().map(|at| (at, false))), BTreeSet::new());
+    while let Some((at, is_expanded)) = open.pop() {
+        let kind = objects[at].kind();
+        if is_expanded || kind.references.iter().all(|it| it.kind != kind.name) {
+            order.push(at);
+        } else if seen.insert(at) {
+            let text = objects[at].wire.to_string();
+            let is_target =
+                |it: &usize| objects[*it].kind().name == kind.name && text.contains(objects[*it].id());
+            open.push((at, true));
+            open.extend((0..objects.len()).filter(is_target).map(|it| (it, false)));
+        }
+    }
+    order
 }
 
 /// Records what the manifest of an object leaves out, and frees the object unless others need it.

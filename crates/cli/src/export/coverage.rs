@@ -15,13 +15,13 @@ use super::read::{CONCURRENT_READS, described};
 /// The products that the export does not read.
 pub(super) const PRODUCTS: [&str; 4] = [
     "In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum",
-    "In the account: Access and the rest of Zero Trust, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members",
+    "In the account: Zero Trust other than Access, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",
     "The CORS, lifecycle and domains of buckets, all stored data, and any other product that has no kind",
 ];
 
 /// The settings that no spec has: the kind, their location, and their name in the summary.
-const SETTINGS: [(&str, &str, &str); 9] = [
+const SETTINGS: [(&str, &str, &str); 16] = [
     (ZONE, "/paused", "paused"),
     (ZONE, "/vanity_name_servers", "vanity_name_servers"),
     (RECORD, "/private_routing", "private_routing"),
@@ -30,6 +30,13 @@ const SETTINGS: [(&str, &str, &str); 9] = [
     ("KVNamespace", "/jurisdiction", "jurisdiction"),
     ("Queue", "/jurisdiction", "jurisdiction"),
     ("Queue", "/settings/delivery_paused", "delivery_paused"),
+    ("AccessApplication", "/tags", "tags"),
+    ("AccessApplication", "/custom_pages", "custom_pages"),
+    ("AccessApplication", "/mfa_config", "mfa_config"),
+    ("AccessApplication", "/scim_config", "scim_config"),
+    ("AccessPolicy", "/mfa_config", "mfa_config"),
+    ("AccessPolicy", "/connection_rules", "connection_rules"),
+    ("AccessGroup", "/is_default", "is_default"),
     ("WorkerScript", "/has_assets", "its upload of static assets"),
 ];
 
@@ -43,9 +50,13 @@ pub(super) fn settings(object: &Object) -> Vec<&'static str> {
     let set = SETTINGS
         .iter()
         .filter(|(kind, at, _)| *kind == object.kind().name && object.wire.pointer(at).is_some_and(is_set));
-    let is_pulled =
-        object.wire["consumers"].as_array().into_iter().flatten().any(|it| it["type"] == "http_pull");
-    set.map(|(_, _, name)| *name).chain(is_pulled.then_some("its http_pull consumer")).collect()
+    let entries = |list: &str| object.wire[list].as_array().into_iter().flatten();
+    let parts = [
+        entries("consumers").any(|it| it["type"] == "http_pull").then_some("its http_pull consumer"),
+        entries("policies").any(|it| it["reusable"] != true).then_some("a policy that is not reusable"),
+        entries("destinations").any(|it| it["uri"].is_null()).then_some("a destination that is not public"),
+    ];
+    set.map(|(_, _, name)| *name).chain(parts.into_iter().flatten()).collect()
 }
 
 /// Records the internal zones, which Cloudflare lists only on request. If that fails, [`PRODUCTS`] still mentions them.

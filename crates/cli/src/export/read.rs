@@ -41,6 +41,9 @@ const ENTRY_POINT: &str = "cf-entrypoint";
 const NO_JURISDICTION: i64 = 10_003;
 const NOT_ENABLED: i64 = 10_042;
 
+/// The error code, also with HTTP 403, for an account without Zero Trust. It has no Access objects.
+const NO_ZERO_TRUST: i64 = 9_999;
+
 struct Reading<'r> {
     reader: &'r Reader,
     account: &'r str,
@@ -139,6 +142,7 @@ impl Reading<'_> {
                 // The default jurisdiction comes first, and shows whether the token may read the product.
                 Err(ReadFault::Api(error))
                     if error.has_code(NO_JURISDICTION) && done > 0 && !kind.routes.headers.is_empty() => {}
+                Err(ReadFault::Api(error)) if error.status == 403 && error.has_code(NO_ZERO_TRUST) => {}
                 Err(fault) => self.refused(&list, Some(parent), &fault)?,
             }
         }

@@ -69,8 +69,13 @@ fn references(kind: &Kind, kinds: &[Kind]) -> Result<(), TableError> {
         if let Some(grants) = &reference.grants {
             spec_path(kind, &place, &format!("/{}/namespace", reference.field))?;
             let mut targets = kinds.iter().filter(|other| other.table.kind == reference.kind);
-            targets.try_for_each(|target| spec_path(target, &place, &format!("/{grants}/hostnames")))?;
+            let part = if reference.parent { "hostnames" } else { "names" };
+            targets.try_for_each(|target| spec_path(target, &place, &format!("/{grants}/{part}")))?;
         }
+    }
+    if let Some(hosts) = &kind.table.hosts {
+        let target = kinds.iter().find(|other| other.table.kind == hosts.kind).unwrap_or(kind);
+        spec_path(target, "hosts", &format!("/{}/hostnames", hosts.grants))?;
     }
     Ok(())
 }
@@ -205,6 +210,12 @@ fn permissions(kind: &Kind) -> Result<(), TableError> {
             _ => {}
         }
     }
+    if let Some(read) = &table.parent_read
+        && !table.permissions.iter().any(|permission| permission.name == read.permission)
+    {
+        let problem = format!("{:?} is none of the table's permissions; add it there", read.permission);
+        return Err(TableError::BadValue { file: file(), place: "parent_read".to_owned(), problem });
+    }
     let own = table.spec.iter().filter_map(|field| Some((field, field.own_call.as_ref()?)));
     for (field, call) in own {
         if !table.permissions.iter().any(|permission| permission.name == call.permission) {
@@ -269,7 +280,7 @@ fn status_path(kind: &Kind, place: &str, pointer: &str) -> Result<(), TableError
 
 fn path(kind: &Kind, place: &str, root: &str, fields: &[Field], pointer: &str) -> Result<(), TableError> {
     let mut fields = fields;
-    for name in pointer.replace("[].", "/").trim_start_matches('/').split('/') {
+    for name in pointer.replace("[].", "/").trim_start_matches('/').split(['/', '.']) {
         let Some(field) = fields.iter().find(|field| field.name == name) else {
             let (file, place) = (kind.path.clone(), place.to_owned());
             let field = format!("{root}{}", pointer.replace('/', "."));

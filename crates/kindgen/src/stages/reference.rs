@@ -125,7 +125,9 @@ fn spec_row(text: &mut String, above: &str, field: &Field) {
         meaning.push_str(" Removing this field leaves the value in Cloudflare unchanged.");
     }
     let _ = writeln!(text, "| `{path}` | {} | {default} | {meaning} |", describe(field));
-    inner(field).iter().for_each(|inner| spec_row(text, &below(&path, field), inner));
+    if field.like.is_none() {
+        inner(field).iter().for_each(|inner| spec_row(text, &below(&path, field), inner));
+    }
 }
 
 fn status_row(text: &mut String, above: &str, field: &Field) {
@@ -198,6 +200,8 @@ fn plural(item: &Field) -> String {
 fn rules(text: &mut String, kind: &Kind) {
     let mut messages: Vec<&str> = kind.table.rules.iter().map(|rule| rule.message.as_str()).collect();
     field_rules(&kind.table.spec, &mut messages);
+    let mut seen = BTreeSet::new();
+    messages.retain(|message| seen.insert(*message));
     if messages.is_empty() {
         return;
     }
@@ -299,8 +303,10 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
         let references = holder.table.references.iter();
         names.extend(references.flat_map(|reference| {
             let mismatch = reference.same_account.then_some("AccountMismatch");
-            let refusal = reference.grants.as_ref().map(|_| "ZoneReferenceNotAllowed");
-            let foreign = reference.by_name.as_ref().map(|_| "ReferenceNotAllowed");
+            let refusal =
+                reference.grants.as_ref().filter(|_| reference.parent).map(|_| "ZoneReferenceNotAllowed");
+            let foreign =
+                reference.by_name.as_ref().or(reference.by_id.as_ref()).map(|_| "ReferenceNotAllowed");
             [
                 Some(reference.not_found.as_str()),
                 Some(reference.not_ready.as_str()),
@@ -312,6 +318,9 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
             .flatten()
         }));
     }
+    names.extend(
+        kind.table.hosts.iter().flat_map(|_| ["ZoneNotReady", "ZoneReferenceNotAllowed", "HostNotAllowed"]),
+    );
     let shared = &project.manager.reasons;
     names.extend(shared.credentials.iter().map(String::as_str));
     names.extend(kind.table.identity.conflict.as_deref());

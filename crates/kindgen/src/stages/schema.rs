@@ -6,12 +6,15 @@ use crate::names::paragraphs;
 use crate::project::{Kind, Project};
 use crate::table::{Field, Lifecycle, ListType, Rule, Table, Type};
 
+const KEEPS_UNKNOWN: &str = "x-kubernetes-preserve-unknown-fields";
+
 /// `openAPIV3Schema`.
 pub(super) fn of(project: &Project, kind: &Kind) -> Value {
     let table = &kind.table;
     let mut spec = object(&table.spec, &cost_of_recreating(table));
     spec.insert("description".to_owned(), json!(format!("The desired state of the {}.", table.kind)));
     rules(&mut spec, &table.rules);
+    spec.extend(table.strict.then(|| (KEEPS_UNKNOWN.to_owned(), json!(true))));
     let mut status = object(&table.status, "");
     status.insert("description".to_owned(), json!(format!("The observed state of the {}.", table.kind)));
     // Tools that compute readiness (kstatus) treat an object without a status as ready. Defaulting to a generation that
@@ -170,11 +173,14 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
     set("minItems", field.min_items.map(|bound| json!(bound)));
     set("maxItems", field.max_items.map(|bound| json!(bound)));
     set("maxProperties", field.max_properties.map(|bound| json!(bound)));
+    set("minProperties", field.one_of.then(|| json!(1)));
+    set("maxProperties", field.one_of.then(|| json!(1)));
+    set(KEEPS_UNKNOWN, field.strict.then_some(Value::Bool(true)));
     let format = field.format.clone().or_else(|| integer_format(field).map(str::to_owned));
     set("format", format.map(|format| json!(format)));
     match field.type_ {
         Type::List => {
-            set("items", Some(item()));
+            set("items", Some(if field.like.is_some() { undescribed(item()) } else { item() }));
             let list = match field.list {
                 Some(ListType::Set) => "set",
                 Some(ListType::Map) => "map",
@@ -184,7 +190,7 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
             set("x-kubernetes-list-type", Some(json!(list)));
         }
         Type::Map => set("additionalProperties", Some(item())),
-        Type::Free | Type::Any => set("x-kubernetes-preserve-unknown-fields", Some(json!(true))),
+        Type::Free | Type::Any => set(KEEPS_UNKNOWN, Some(json!(true))),
         Type::String | Type::Integer | Type::Boolean | Type::Object => {}
     }
     if field.immutable {
@@ -199,6 +205,15 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
     }
     rules(&mut schema, &field.rules);
     Value::Object(schema)
+}
+
+/// Removes the descriptions of a repeated schema, which would only make the CRD larger.
+fn undescribed(mut schema: Value) -> Value {
+    if let Value::Object(members) = &mut schema {
+        members.retain(|name, value| name != "description" || !value.is_string());
+        members.values_mut().for_each(|value| *value = undescribed(value.take()));
+    }
+    schema
 }
 
 fn type_name(type_: Type) -> Option<&'static str> {

@@ -54,7 +54,7 @@ pub enum Unset {
 }
 
 /// A field of spec or status, or the item of a list or map.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Field {
     /// As written in manifests; an item has none.
@@ -141,6 +141,16 @@ pub struct Field {
     /// In a rule: whether a `set` list is sent in the spec's order instead of sorted.
     #[serde(default)]
     pub keep_order: bool,
+    /// For a nested ID: the name of a reference that may replace it.
+    pub or_reference: Option<String>,
+    /// For a list: an earlier spec field whose `item` it shares.
+    pub like: Option<String>,
+    /// Whether an object has exactly one of its fields.
+    #[serde(default)]
+    pub one_of: bool,
+    /// Whether the API server keeps an object's unknown fields, so that kflare can refuse them.
+    #[serde(default)]
+    pub strict: bool,
 }
 
 impl Field {
@@ -152,7 +162,7 @@ impl Field {
 }
 
 /// A request of its own.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OwnCall {
     /// Path template.
@@ -191,7 +201,7 @@ pub enum OwnMethod {
 }
 
 /// The routes that write single entries of a list.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Entries {
     /// Path template for creating an entry.
@@ -216,7 +226,7 @@ pub enum Sent {
 }
 
 /// The read of a field that has its own endpoint.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OwnRead {
     /// The page size, if the response is a list with several pages.
@@ -231,7 +241,7 @@ pub struct OwnRead {
 }
 
 /// An asynchronous write.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Operation {
     /// Path template of the request that polls it.

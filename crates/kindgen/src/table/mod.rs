@@ -12,8 +12,8 @@ use serde_json::{Map, Value};
 pub use self::field::{Entries, Field, ListType, Operation, OwnCall, OwnMethod, OwnRead, Sent, Type, Unset};
 pub use self::manager::{AccessRule, Alone, Manager, SharedReasons};
 pub use self::routes::{
-    ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ReadBy, Routes, Ruleset, Singleton, Update, Upload,
-    Usage,
+    ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ParentRead, ReadBy, Routes, Ruleset, Singleton,
+    Update, Upload, Usage,
 };
 
 const fn yes() -> bool {
@@ -47,6 +47,16 @@ pub struct Table {
     /// Whether the kind has a module in `kinds::hooks`. Otherwise its hooks follow from the table.
     #[serde(default)]
     pub hooks: bool,
+    /// Whether nested fields are converted as those of a rule are.
+    #[serde(default)]
+    pub nested: bool,
+    /// Whether the API server keeps the spec's unknown fields, so that kflare can refuse them.
+    #[serde(default)]
+    pub strict: bool,
+    /// The kind that admits the object's hostnames.
+    pub hosts: Option<Hosts>,
+    /// A document of the parent that the status draws on.
+    pub parent_read: Option<ParentRead>,
     /// Completes the sentence "Deleting the object ..." if more than the object itself is lost.
     pub deletion_warning: Option<String>,
     /// Whether the object holds data that its spec cannot restore.
@@ -151,8 +161,18 @@ pub enum Grouping {
     ParentDocument,
 }
 
-/// A spec field that names an object of another kind.
+/// The kind whose resources admit hostnames.
 #[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Hosts {
+    /// Its name.
+    pub kind: String,
+    /// Its spec field that admits other namespaces.
+    pub grants: String,
+}
+
+/// A spec field that names an object of another kind.
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Reference {
     /// The spec field, an object with `name`.
@@ -175,6 +195,9 @@ pub struct Reference {
     pub grants: Option<String>,
     /// A spec field that gives the name of the Cloudflare object instead.
     pub by_name: Option<String>,
+    /// The field beside it that gives the ID instead. It follows from that field's `or_reference`.
+    #[serde(skip)]
+    pub by_id: Option<String>,
     /// The reason while the object does not exist.
     pub not_found: String,
     /// The reason while the object is not Ready.
@@ -333,7 +356,7 @@ pub enum Purpose {
 }
 
 /// A CEL rule.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rule {
     /// The expression.

@@ -271,3 +271,15 @@ impl super::Table {
         }
     }
 }
+
+/// A document of the parent, which is read once for all its resources.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ParentRead {
+    /// Path template.
+    pub path: String,
+    /// Describes the read after "cannot".
+    pub doing: String,
+    /// The name of one of the table's permissions.
+    pub permission: String,
+}

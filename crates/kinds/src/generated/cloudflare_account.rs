@@ -65,6 +65,8 @@ pub(crate) static KIND: Kind = Kind {
         create: None,
         change: None,
     },
+    hosts: None,
+    parent_read: None,
     fields: &[],
     status: &[StatusField { status: "/accountName", wire: "/name", json_type: JsonType::Text }],
     ready: Reason::Validated,

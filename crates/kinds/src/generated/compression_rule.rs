@@ -22,6 +22,7 @@ pub(crate) static KIND: Kind = Kind {
         blocks_deletion: true,
         grants: None,
         by_name: None,
+        by_id: None,
         not_found: Reason::ZoneNotFound,
         not_ready: Reason::ZoneNotReady,
     }],
@@ -86,6 +87,8 @@ pub(crate) static KIND: Kind = Kind {
         create: Some(Permission { name: "Response Compression: Edit", on: GrantedOn::Zone }),
         change: Some(Permission { name: "Response Compression: Edit", on: GrantedOn::Zone }),
     },
+    hosts: None,
+    parent_read: None,
     fields: &[
         Field {
             name: "description",

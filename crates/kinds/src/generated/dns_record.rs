@@ -23,6 +23,7 @@ pub(crate) static KIND: Kind = Kind {
             blocks_deletion: true,
             grants: Some("allowedReferences"),
             by_name: None,
+            by_id: None,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
         },
@@ -35,6 +36,7 @@ pub(crate) static KIND: Kind = Kind {
             blocks_deletion: true,
             grants: None,
             by_name: None,
+            by_id: None,
             not_found: Reason::TunnelNotFound,
             not_ready: Reason::TunnelNotReady,
         },
@@ -113,6 +115,8 @@ pub(crate) static KIND: Kind = Kind {
         create: Some(Permission { name: "DNS: Edit", on: GrantedOn::Zone }),
         change: Some(Permission { name: "DNS: Edit", on: GrantedOn::Zone }),
     },
+    hosts: None,
+    parent_read: None,
     fields: &[
         Field {
             name: "name",

@@ -22,6 +22,7 @@ pub(crate) static KIND: Kind = Kind {
         blocks_deletion: true,
         grants: None,
         by_name: None,
+        by_id: None,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
     }],
@@ -79,6 +80,8 @@ pub(crate) static KIND: Kind = Kind {
         create: Some(Permission { name: "Workers KV Storage: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Workers KV Storage: Edit", on: GrantedOn::Account }),
     },
+    hosts: None,
+    parent_read: None,
     fields: &[Field {
         name: "title",
         wire: "/title",

@@ -1,6 +1,9 @@
-// Generated from kinds/*.toml (sha256 9cc15a17e4b1dc3af4829cd5a21549758196a58328256bdb800ef9d22c142b37) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 39c2984c2f69fa4af45c28d94f45ba4ef19e10a6e3b16c3e3ba493c24140b582) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
+pub(crate) mod access_application;
+pub(crate) mod access_group;
+pub(crate) mod access_policy;
 pub(crate) mod cache_response_rule;
 pub(crate) mod cache_rule;
 pub(crate) mod cloudflare_account;
@@ -35,6 +38,8 @@ use crate::Kind;
 /// The metadata of all kinds, parents first.
 pub static KINDS: &[&Kind] = &[
     &cloudflare_account::KIND,
+    &access_group::KIND,
+    &access_policy::KIND,
     &d1_database::KIND,
     &ip_list::KIND,
     &kv_namespace::KIND,
@@ -45,6 +50,7 @@ pub static KINDS: &[&Kind] = &[
     &turnstile_widget::KIND,
     &worker_script::KIND,
     &zone::KIND,
+    &access_application::KIND,
     &cache_response_rule::KIND,
     &cache_rule::KIND,
     &compression_rule::KIND,
@@ -67,6 +73,8 @@ pub static KINDS: &[&Kind] = &[
 /// The CRDs as JSON, in the same order as `KINDS`.
 pub static CRDS: &[&str] = &[
     include_str!("crds/cloudflareaccounts.json"),
+    include_str!("crds/accessgroups.json"),
+    include_str!("crds/accesspolicies.json"),
     include_str!("crds/d1databases.json"),
     include_str!("crds/iplists.json"),
     include_str!("crds/kvnamespaces.json"),
@@ -77,6 +85,7 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/turnstilewidgets.json"),
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
+    include_str!("crds/accessapplications.json"),
     include_str!("crds/cacheresponserules.json"),
     include_str!("crds/cacherules.json"),
     include_str!("crds/compressionrules.json"),

@@ -22,6 +22,7 @@ pub(crate) static KIND: Kind = Kind {
         blocks_deletion: true,
         grants: None,
         by_name: None,
+        by_id: None,
         not_found: Reason::TunnelNotFound,
         not_ready: Reason::TunnelNotReady,
     }],
@@ -74,6 +75,8 @@ pub(crate) static KIND: Kind = Kind {
         create: Some(Permission { name: "Cloudflare Tunnel: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Cloudflare Tunnel: Edit", on: GrantedOn::Account }),
     },
+    hosts: None,
+    parent_read: None,
     fields: &[Field {
         name: "ingress",
         wire: "/config/ingress",

@@ -23,6 +23,7 @@ pub(crate) static KIND: Kind = Kind {
             blocks_deletion: true,
             grants: Some("allowedReferences"),
             by_name: None,
+            by_id: None,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
         },
@@ -35,6 +36,7 @@ pub(crate) static KIND: Kind = Kind {
             blocks_deletion: false,
             grants: None,
             by_name: Some("workerName"),
+            by_id: None,
             not_found: Reason::WorkerScriptNotFound,
             not_ready: Reason::WorkerScriptNotReady,
         },
@@ -122,6 +124,8 @@ pub(crate) static KIND: Kind = Kind {
         create: Some(Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account }),
     },
+    hosts: None,
+    parent_read: None,
     fields: &[
         Field {
             name: "hostname",

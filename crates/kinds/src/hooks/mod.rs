@@ -2,6 +2,10 @@
 //! validation. Hooks are pure: they do no I/O, read no clock, and do not panic on any JSON input. Declarative facts
 //! (fields, routes, identity) belong in `kinds/<kind>.toml`.
 
+pub mod access_application;
+pub mod access_group;
+pub mod access_policy;
+mod access_rules;
 pub mod cloudflare_account;
 pub(crate) mod derived;
 pub mod dns_record;
@@ -9,6 +13,7 @@ pub mod domain_name;
 pub mod ip_list;
 mod json_field;
 pub mod managed_transform;
+mod nested;
 pub mod rule;
 pub mod tunnel;
 pub mod tunnel_configuration;

@@ -70,6 +70,14 @@ pub struct Hooks {
     pub is_pending: fn(field: &str, wanted: &Value, wire: &Value) -> bool,
     /// For a kind with [`super::Reference::grants`]: returns the normalized hostname of a spec or a Cloudflare object.
     pub host: fn(object: &Value, parent: &Resource) -> Option<String>,
+    /// For a kind with [`super::Kind::hosts`]: returns the normalized hostnames of a spec or a Cloudflare object. They may
+    /// contain `*` anywhere.
+    pub hosts: fn(object: &Value) -> Vec<String>,
+    /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
+    pub unsafe_to_update: fn(body: &Value, wire: &Value) -> Option<String>,
+    /// Writes the status fields that others rely on even while the resource is not Ready. `wire` is null if the object is
+    /// gone, and `parent` is null unless [`super::Kind::parent_read`] succeeded.
+    pub record: fn(status: &mut Value, wire: &Value, parent: &Value),
     /// Returns a warning about a spec that is valid and is still applied. The warning names the field.
     pub remark: fn(spec: &Value) -> Option<String>,
     /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
@@ -130,6 +138,9 @@ impl Hooks {
         compared: |_, _| None,
         is_pending: |_, _, _| false,
         host: |_, _| None,
+        hosts: |_| Vec::new(),
+        unsafe_to_update: |_, _| None,
+        record: |_, _, _| (),
         remark: |_| None,
         incompatible: |_| None,
         excludes: |_, _, _| false,

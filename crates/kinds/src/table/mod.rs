@@ -16,8 +16,8 @@ pub use self::field::{
     WhenUnset,
 };
 pub use self::hooks::{Hooks, Parents, SpecError};
-pub use self::references::{Input, IssuedSecret, Reference, SecretReference, Source};
-pub use self::routes::{Batch, BeforeDelete, Call, ErrorRule, Paging, Routes, Update, Usage};
+pub use self::references::{Hosts, Input, IssuedSecret, Reference, SecretReference, Source};
+pub use self::routes::{Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage};
 pub use self::shape::{Ruleset, Shape, Singleton, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
 use crate::{Key, Reason, Resource};
@@ -192,6 +192,10 @@ pub struct Kind {
     pub list_name: Option<&'static str>,
     /// The required token permissions.
     pub permissions: Permissions,
+    /// The kind that admits the object's hostnames, if the spec does not name a zone.
+    pub hosts: Option<Hosts>,
+    /// A document of the parent that the status draws on.
+    pub parent_read: Option<ParentRead>,
     /// Fields of the Cloudflare object that are set from the spec.
     pub fields: &'static [Field],
     /// Fields that are copied from the Cloudflare object to the status.
@@ -224,6 +228,12 @@ impl Kind {
             Some((reference.kind, Key::new(&resource.metadata.namespace, name)))
         });
         of_spec.chain(applied).collect()
+    }
+
+    /// Returns the other kinds whose resources a reconcile of this one reads.
+    pub fn needed_kinds(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let named = self.references.iter().map(|it| it.kind).chain(self.hosts.map(|it| it.kind));
+        std::collections::BTreeSet::from_iter(named.filter(|it| *it != self.name)).into_iter()
     }
 
     /// Returns the ID that the spec determines, for a kind whose name is its ID.

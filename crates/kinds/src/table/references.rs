@@ -28,10 +28,21 @@ pub struct Reference {
     pub grants: Option<&'static str>,
     /// A spec field that gives the name of the Cloudflare object instead, so that it needs no resource.
     pub by_name: Option<&'static str>,
+    /// A field beside a nested reference that gives the ID of the Cloudflare object instead.
+    pub by_id: Option<&'static str>,
     /// The reason reported while the referenced resource does not exist.
     pub not_found: Reason,
     /// The reason reported while the referenced resource is not Ready or has no ID.
     pub not_ready: Reason,
+}
+
+/// The kind whose resources admit the [hostnames](super::Hooks::hosts) of an object. They are found by their domain.
+#[derive(Clone, Copy, Debug)]
+pub struct Hosts {
+    /// Its name.
+    pub kind: &'static str,
+    /// Its spec field that admits other namespaces.
+    pub grants: &'static str,
 }
 
 /// A spec field that references a Secret with an API token.
@@ -134,7 +145,7 @@ pub struct Input {
 impl Input {
     /// Returns each place where the spec sets this field, with the object that it names.
     pub fn targets(&self, resource: &Resource) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
-        named(&resource.spec, self.field, &resource.metadata.namespace)
+        named(&resource.spec, self.field, &resource.metadata.namespace, false)
     }
 
     /// Returns the keys that the object named at `place` must have, each with the spec field that requires it.
@@ -151,8 +162,21 @@ impl Reference {
     /// the resource that it names.
     pub fn targets(&self, resource: &Resource) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
         let is_cluster_wide = crate::kind(self.kind).is_some_and(|kind| kind.scope == Scope::Cluster);
-        let namespace = self.other_namespace(resource).unwrap_or(&resource.metadata.namespace);
-        named(&resource.spec, self.field, if is_cluster_wide { "" } else { namespace })
+        let namespace = &resource.metadata.namespace;
+        named(&resource.spec, self.field, if is_cluster_wide { "" } else { namespace }, self.grants.is_some())
+    }
+
+    /// Returns the objects of a spec that have either this reference or [`Self::by_id`], each with its path.
+    pub fn holders<'s>(
+        &self,
+        spec: &'s Value,
+    ) -> impl Iterator<Item = (Cow<'static, str>, &'s Value)> + use<'s> {
+        self.by_id.and(self.field.rsplit_once('.')).into_iter().flat_map(|(outer, _)| places(spec, outer))
+    }
+
+    /// Returns the values of [`Self::by_id`], each with the path of the object that has it.
+    pub fn plain_ids<'s>(&self, spec: &'s Value) -> impl Iterator<Item = (Cow<'static, str>, &'s str)> {
+        self.holders(spec).filter_map(|(place, holder)| Some((place, holder[self.by_id?].as_str()?)))
     }
 
     /// Returns the value of [`Self::by_name`].
@@ -173,18 +197,23 @@ fn named(
     spec: &Value,
     path: &'static str,
     namespace: &str,
+    may_leave: bool,
 ) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
     places(spec, path).filter_map(move |(place, value)| {
         let name = value.get("name")?.as_str().filter(|name| !name.is_empty())?;
-        Some((place, Key::new(namespace, name)))
+        let other = value["namespace"].as_str().filter(|other| may_leave && !other.is_empty());
+        Some((place, Key::new(other.unwrap_or(namespace), name)))
     })
 }
 
-/// Returns the values at a path of the form `field` or `list[].field`, each with its concrete path.
+/// Returns the values at a path of the form `field`, `list[]` or `list[].outer.inner`, each with its concrete path.
 fn places<'s>(spec: &'s Value, path: &'static str) -> impl Iterator<Item = (Cow<'static, str>, &'s Value)> {
-    let listed = path.split_once("[].").into_iter().flat_map(|(list, field)| {
+    let listed = path.split_once("[]").into_iter().flat_map(|(list, field)| {
         let items = spec.get(list).and_then(Value::as_array).into_iter().flatten().enumerate();
-        items.filter_map(move |(at, item)| Some((format!("{list}[{at}].{field}").into(), item.get(field)?)))
+        items.filter_map(move |(at, item)| {
+            let value = field.split('.').skip(1).try_fold(item, |outer, name| outer.get(name))?;
+            Some((format!("{list}[{at}]{field}").into(), value))
+        })
     });
     spec.get(path).map(|value| (Cow::Borrowed(path), value)).into_iter().chain(listed)
 }

@@ -13,6 +13,17 @@ pub struct BeforeDelete {
     pub doing: &'static str,
 }
 
+/// A document of the parent. A reconcile reads it once, and passes it to [`super::Hooks::record`].
+#[derive(Clone, Copy, Debug)]
+pub struct ParentRead {
+    /// Path template; the method is GET.
+    pub path: &'static str,
+    /// Describes the read after "cannot".
+    pub doing: &'static str,
+    /// The permission that the read requires.
+    pub permission: super::Permission,
+}
+
 /// The way in which updates are sent to Cloudflare.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Update {

@@ -2,6 +2,7 @@
 //! Updates return a [`Change`], which [`crate::queue::routing`] maps to the members that must be reconciled.
 
 pub mod census;
+mod chain;
 mod claims;
 mod inputs;
 mod names;
@@ -365,8 +366,7 @@ impl Cache {
         let mut looked_at = BTreeSet::new();
         while let Some(kind) = above.pop() {
             if looked_at.insert(kind) {
-                let references = self.stores.get(kind).map_or(&[][..], |store| store.kind.references);
-                above.extend(references.iter().map(|reference| reference.kind));
+                above.extend(self.stores.get(kind).into_iter().flat_map(|store| store.kind.needed_kinds()));
             }
         }
         self.namespaces_synced

@@ -9,8 +9,8 @@ use kinds::{Reason, Resource};
 use serde_json::Value;
 
 use crate::model::hold::Hold;
-use crate::model::policy;
 use crate::model::snapshot::{Lookup, Member};
+use crate::model::{hosts, policy};
 
 /// The account's spec field that selects the namespaces that may use it.
 const ALLOWED_NAMESPACES: &str = "allowedNamespaces";
@@ -28,8 +28,23 @@ pub(crate) fn ensure_watched(member: &Member) -> Result<(), Hold> {
     Err(Hold::new(Reason::NotWatched, message))
 }
 
-/// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.
+/// Fails unless the member may use the account: its namespace is allowed, or Zones grant it all its hostnames.
 pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
+    ensure_listed(member, account).or_else(|hold| match member.kind.hosts {
+        Some(_) if hosts::outside_zones(member, &member.object.spec).is_ok() => {
+            hosts::ensure_admitted(member, &member.object.spec)
+        }
+        _ => Err(hold),
+    })
+}
+
+/// Whether the member's right to its object depends on the object's hostnames, which a deletion must therefore read.
+pub(crate) fn depends_on_hosts(member: &Member) -> bool {
+    parent_namespace(member).is_some() || member.kind.hosts.is_some()
+}
+
+/// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.
+pub(super) fn ensure_listed(member: &Member, account: &Resource) -> Result<(), Hold> {
     let (namespace, labels) = match parent_namespace(member) {
         Some(namespace) => (namespace, &member.parent_namespace),
         None => (member.object.metadata.namespace.as_str(), &member.namespace),
@@ -100,17 +115,26 @@ pub fn parent_namespace(member: &Member) -> Option<&str> {
 /// parent's deletion nor claims an object.
 #[must_use]
 pub fn is_refused(member: &Member) -> bool {
-    ensure_granted(member).is_err_and(|hold| hold.reason == Reason::ZoneReferenceNotAllowed)
+    // An edit that adds a refused hostname does not give up the object.
+    let has_object = member.kind.hosts.is_some() && member.recorded_id().is_some();
+    !has_object && ensure_granted(member).is_err_and(|hold| hold.reason == Reason::ZoneReferenceNotAllowed)
 }
 
-/// Fails if a parent in another namespace does not allow the hostname in the member's spec.
+/// Fails if a Zone in another namespace does not allow a hostname in the member's spec.
 pub(crate) fn ensure_granted(member: &Member) -> Result<(), Hold> {
-    ensure_host_granted(member, &member.object.spec)
+    hosts::outside_zones(member, &member.object.spec)?;
+    ensure_parent_grants(member, &member.object.spec)
+}
+
+/// Fails unless the member may use the hostnames of a Cloudflare object.
+pub(crate) fn ensure_host_granted(member: &Member, live: &Value) -> Result<(), Hold> {
+    hosts::ensure_may_take(member, live)?;
+    ensure_parent_grants(member, live)
 }
 
 /// Fails if a parent in another namespace does not allow the hostname of `object`, a spec or a Cloudflare object. A
 /// missing parent is reported elsewhere.
-pub(crate) fn ensure_host_granted(member: &Member, object: &Value) -> Result<(), Hold> {
+pub(super) fn ensure_parent_grants(member: &Member, object: &Value) -> Result<(), Hold> {
     let Some(reference) = member.kind.parent().filter(|_| parent_namespace(member).is_some()) else {
         return Ok(());
     };
@@ -119,22 +143,37 @@ pub(crate) fn ensure_host_granted(member: &Member, object: &Value) -> Result<(),
     else {
         return Ok(());
     };
-    let (namespace, host) = (&member.object.metadata.namespace, (member.kind.hooks.host)(object, parent));
-    for grant in items(&parent.spec[field]) {
-        let mut names = items(&grant["hostnames"]).filter_map(Value::as_str);
-        if host.as_ref().is_some_and(|host| names.any(|name| covers(&canonical(name), host)))
-            && includes(&grant["namespaces"], namespace, &member.namespace)?
+    match (member.kind.hooks.host)(object, parent).as_deref() {
+        Some(host) if grants_host(member, &parent.spec[field], host)? => Ok(()),
+        host => Err(host_refusal(
+            member,
+            reference.kind,
+            parent,
+            field,
+            host.unwrap_or("a name outside the zone"),
+        )),
+    }
+}
+
+/// Whether one of a Zone's grants has both the member's namespace and the host.
+pub(super) fn grants_host(member: &Member, grants: &Value, host: &str) -> Result<bool, Hold> {
+    for grant in items(grants) {
+        if items(&grant["hostnames"]).filter_map(Value::as_str).any(|name| covers(&canonical(name), host))
+            && includes(&grant["namespaces"], &member.object.metadata.namespace, &member.namespace)?
         {
-            return Ok(());
+            return Ok(true);
         }
     }
+    Ok(false)
+}
+
+pub(super) fn host_refusal(member: &Member, kind: &str, zone: &Resource, field: &str, host: &str) -> Hold {
     let message = format!(
-        "{} {} does not allow namespace {namespace:?} to use {}; ask its owner to add both to spec.{field}",
-        reference.kind,
-        parent.key(),
-        host.as_deref().unwrap_or("a name outside the zone"),
+        "{kind} {} does not allow namespace {:?} to use {host}; ask its owner to add both to spec.{field}",
+        zone.key(),
+        member.object.metadata.namespace,
     );
-    Err(Hold::new(Reason::ZoneReferenceNotAllowed, message))
+    Hold::new(Reason::ZoneReferenceNotAllowed, message)
 }
 
 /// `*.x` covers every name below `x`. A wildcard in `host` is compared as text.
@@ -148,7 +187,7 @@ fn items(list: &Value) -> impl Iterator<Item = &Value> {
 }
 
 /// Evaluates a selection of namespaces, which has `from`, `names` and `selector`.
-fn includes(selection: &Value, namespace: &str, labels: &Lookup<Labels>) -> Result<bool, Hold> {
+pub(super) fn includes(selection: &Value, namespace: &str, labels: &Lookup<Labels>) -> Result<bool, Hold> {
     if selection["from"] == "All" || items(&selection["names"]).any(|name| name == namespace) {
         return Ok(true);
     }

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 
 use cf_api::error::{ApiError, Class};
 use kinds::Reason;
-use kinds::table::{Call, ErrorRule, Field, Permission, Traits};
+use kinds::table::{Call, ErrorRule, Field, ParentRead, Permission, Traits};
 
 use crate::limits;
 use crate::model::act::{Part, Write};
@@ -42,6 +42,13 @@ pub(crate) fn hold_from_fault(member: &Member, fault: &ReadFault, doing: &str) -
 pub(crate) fn hold_from_own_read(member: &Member, fault: &ReadFault, field: &Field) -> Hold {
     let (doing, needs) = (&format!("read the {}", field.name), field.own_call.map(|call| call.permission));
     from_fault(member, fault, &FailedCall { call: Some(Call::Read), doing, needs, advice: None })
+}
+
+/// Builds the hold for the failed read of a parent's document. The token still works for the objects themselves.
+pub(crate) fn hold_from_parent_read(member: &Member, fault: &ReadFault, read: ParentRead) -> Hold {
+    let tried =
+        FailedCall { call: Some(Call::Read), doing: read.doing, needs: Some(read.permission), advice: None };
+    Hold { token_rejected: false, ..from_fault(member, fault, &tried) }
 }
 
 /// Builds the hold for a failed token verification, which requires no permission.

@@ -20,7 +20,7 @@ use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, holder};
-use crate::model::{inputs, namesakes, policy};
+use crate::model::{grants, inputs, namesakes, policy};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -102,6 +102,8 @@ pub enum Teardown<'m> {
 pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     access::ensure_watched(member)?;
     access::ensure_granted(member)?;
+    grants::ensure_all_granted(member)?;
+    grants::ensure_no_cycle(member)?;
     let mut parents = Parents::new();
     let given = given(member);
     for (reference, place, key) in &given {
@@ -149,7 +151,7 @@ fn ensure_not_taken(member: &Member, reference: &Reference, resource: &Resource)
 /// deletion.
 #[must_use]
 pub fn for_deletion(member: &Member) -> Teardown<'_> {
-    match access::ensure_granted(member) {
+    match access::ensure_parent_grants(member, &member.object.spec) {
         Err(hold) if hold.reason == Reason::ZoneReferenceNotAllowed => return Teardown::ParentGone,
         Err(hold) => return Teardown::Held(hold),
         Ok(()) => {}

@@ -21,6 +21,7 @@ use crate::model::act::CredId;
 use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
+use crate::model::hosts::HostOwners;
 use crate::model::phase::Phase;
 use crate::model::read::ReadResponse;
 use crate::model::settings::Settings;
@@ -205,6 +206,12 @@ pub struct Member {
     pub accounts: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
     /// For a kind with bindings: the claims on the objects of the referenced resources, by Cloudflare ID.
     pub bound_claims: BTreeMap<String, Vec<Claim>>,
+    /// The resources that manage the objects in [`grants::used_ids`](super::grants::used_ids), by Cloudflare ID.
+    pub managers: BTreeMap<String, Arc<Resource>>,
+    /// A chain of references that leads from this resource back to it.
+    pub cycle: Vec<Key>,
+    /// For a kind with [`Kind::hosts`]: the Zones and routes that admit its hostnames.
+    pub host_owners: HostOwners,
     /// For a rule: the list resources of each name that it uses, if one of them lacks its first items.
     pub lists: Vec<Arc<Member>>,
     /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
@@ -283,6 +290,9 @@ impl Member {
             references: BTreeMap::new(),
             accounts: BTreeMap::new(),
             bound_claims: BTreeMap::new(),
+            managers: BTreeMap::new(),
+            cycle: Vec::new(),
+            host_owners: HostOwners::default(),
             lists: Vec::new(),
             inputs: BTreeMap::new(),
             account: Lookup::Unread,

@@ -9,13 +9,14 @@ use kinds::table::{JsonType, Lifecycle};
 use serde_json::{Value, json};
 
 use crate::model::difference::{remove, set_fields};
-use crate::model::policy;
 use crate::model::request::reading_context;
-use crate::shape::object::sub_resource;
+use crate::model::{lag, policy};
+use crate::shape::object::{parent_read, sub_resource};
 use crate::shape::{self, upload};
-use crate::{Hold, Member, limits};
+use crate::{Hold, Member, Observed, Snapshot, limits};
 
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
+    let hold = hold.filter(|hold| parent_read::finish(member).err().as_ref() != Some(hold));
     if policy::is_observed(member) {
         // The object is recorded as soon as it is found, so that it is not looked up and annotated again.
         if hold.is_none_or(|hold| hold.reason == Reason::DriftDetected) || member.progress.observed.is_some()
@@ -33,6 +34,25 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
         record_applied_fields(member, status);
     }
     sub_resource::record_operation(member, status);
+}
+
+/// Calls the `record` hook if this reconcile has learned the state of the object that `status` names.
+pub(crate) fn record_last_seen(snapshot: &Snapshot, member: &Member, status: &mut Value) {
+    let kind = member.kind;
+    let recorded = status.pointer(kind.identity.status).and_then(Value::as_str);
+    let live = match &member.live {
+        _ if recorded.is_none() || policy::is_paused(&member.object) => return,
+        Observed::Seen(live, _) if kind.id_of(live) == recorded => live,
+        Observed::Absent(began)
+            if member.external_id() == recorded
+                && lag::recently_written(snapshot, &member.id(), *began).is_ok() =>
+        {
+            &Value::Null
+        }
+        _ => return,
+    };
+    let parent = kind.parent_read.and_then(|read| member.detail(read.path).seen());
+    (kind.hooks.record)(status, live, parent.unwrap_or(&Value::Null));
 }
 
 /// Writes the status fields that mirror the Cloudflare object.

@@ -37,8 +37,7 @@ pub(super) async fn lacks_crd(client: &Client, kind: &Kind, error: &ClusterError
 
 /// Whether `kind` is `other`, or references it directly or indirectly.
 pub(crate) fn needs(kind: &str, other: &Kind) -> bool {
-    let references = kinds::kind(kind).map_or(&[][..], |kind| kind.references);
-    kind == other.name || references.iter().any(|reference| needs(reference.kind, other))
+    kind == other.name || kinds::kind(kind).is_some_and(|kind| kind.needed_kinds().any(|it| needs(it, other)))
 }
 
 #[cfg(test)]

@@ -35,5 +35,14 @@ fn members(object: &Field, except: &[String]) -> Code {
             vec![("name", Code::text(&field.name)), ("wire", Code::text(&wire)), ("form", of(field))],
         )
     };
-    Code::Slice(object.fields.iter().filter(|field| !except.contains(&field.name)).map(member).collect())
+    // A reference is replaced with its ID before the conversion.
+    let is_reference = |name| object.fields.iter().any(|id| id.or_reference.as_ref() == Some(name));
+    Code::Slice(
+        object
+            .fields
+            .iter()
+            .filter(|field| !except.contains(&field.name) && !is_reference(&field.name))
+            .map(member)
+            .collect(),
+    )
 }

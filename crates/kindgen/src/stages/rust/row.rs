@@ -33,6 +33,8 @@ pub(super) fn of(kind: &Kind) -> String {
         errors: Code::Slice(table.errors.iter().map(error).collect()),
         deletion_warning, holds_data, must_be_read, list_name,
         permissions: permissions(table),
+        hosts: Code::option(table.hosts.as_ref().map(|it| literal!(it => Hosts { kind, grants }))),
+        parent_read: Code::option(parent_read(table)),
         fields: Code::Slice(table.spec.iter().filter_map(|it| field(table, it)).collect()),
         status: Code::Slice(table.status.iter().flat_map(|field| copied("", field)).collect()),
         ready: reason(&table.ready),
@@ -90,7 +92,7 @@ fn paging(routes: &Routes) -> Option<Code> {
 
 fn reference(reference: &Reference) -> Code {
     literal!(reference => Reference {
-        field, kind, parent, optional, same_account, blocks_deletion, grants, by_name,
+        field, kind, parent, optional, same_account, blocks_deletion, grants, by_name, by_id,
         not_found: reason(&reference.not_found),
         not_ready: reason(&reference.not_ready),
     })
@@ -180,6 +182,12 @@ fn permission(permission: &Permission) -> Code {
     literal!(permission => Permission { name, on: variant("GrantedOn", permission.on) })
 }
 
+fn parent_read(table: &Table) -> Option<Code> {
+    let read = table.parent_read.as_ref()?;
+    let needed = table.permissions.iter().find(|it| it.name == read.permission)?;
+    Some(literal!(read => ParentRead { path, doing, permission: permission(needed) }))
+}
+
 fn permissions(table: &Table) -> Code {
     let of = |purpose| table.permissions.iter().find(|it| it.calls.contains(&purpose)).map(permission);
     // The check saw that there is one for reads.
@@ -190,7 +198,7 @@ fn permissions(table: &Table) -> Code {
 
 fn field(table: &Table, field: &Field) -> Option<Code> {
     let wire = field.wire.as_deref()?;
-    let has_form = table.is_rule() || !table.hooks && field.list == Some(ListType::Set);
+    let has_form = table.is_rule() || table.nested || !table.hooks && field.list == Some(ListType::Set);
     let unset = match (&field.default, field.unset) {
         (Some(default), _) => format!("WhenUnset::Default({:?})", default.to_string()),
         (None, Some(Unset::Clear)) => {

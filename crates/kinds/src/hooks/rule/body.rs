@@ -24,7 +24,7 @@ pub(crate) fn body(kind: &Kind, spec: &Value) -> Value {
 }
 
 /// Returns null for a value that is not sent.
-fn convert(form: Form, value: &Value) -> Value {
+pub(crate) fn convert(form: Form, value: &Value) -> Value {
     match (form, value) {
         (Form::AbsentIf(absent), _) if is_absent(absent, value) => Value::Null,
         (Form::Set { keep_order: false }, Value::Array(items)) => {

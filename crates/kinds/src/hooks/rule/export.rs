@@ -35,7 +35,7 @@ fn object(members: &[Member], wire: &Value, schema: &Value) -> Value {
     Value::Object(spec)
 }
 
-fn convert(form: Form, wire: &Value, schema: &Value) -> Value {
+pub(crate) fn convert(form: Form, wire: &Value, schema: &Value) -> Value {
     match (form, wire) {
         (Form::Object(members), _) => object(members, wire, schema),
         (Form::List(members), Value::Array(items)) => {

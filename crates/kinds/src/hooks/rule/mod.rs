@@ -10,9 +10,9 @@ mod tests;
 
 use sha2::{Digest, Sha256};
 
-pub(crate) use self::body::body;
+pub(crate) use self::body::{body, convert as to_wire};
 pub(crate) use self::canonical::canonical;
-pub(crate) use self::export::{export, title};
+pub(crate) use self::export::{convert as to_spec, export, title};
 pub(crate) use self::expression::lists;
 use crate::Key;
 

@@ -42,6 +42,9 @@ pub fn unit_of(cache: &Cache, member: &MemberId) -> UnitKey {
 pub fn awaited_ancestor(cache: &Cache, queue: &Queue, member: &MemberId) -> Option<MemberId> {
     let mut above: Vec<MemberId> = references(cache, member).collect();
     for _ in 0..CHAIN_MAX {
+        // Resources of one kind share a unit, and may refer to each other in a cycle.
+        let mut seen = BTreeSet::new();
+        above.retain(|parent| parent.kind != member.kind && seen.insert(parent.clone()));
         let busy = above.iter().find(|parent| !cache.is_ready(parent) && queue.is_busy(parent));
         if let Some(busy) = busy {
             return Some(busy.clone());
@@ -79,6 +82,9 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     let visible = |seen: &Option<crate::cache::ObjectSummary>| seen.as_ref().map(|seen| seen.visible);
     if visible(&change.before) != visible(&change.after) {
         below(cache, &change.member, &mut woken);
+        let hosted =
+            cache.kinds().filter(|kind| kind.hosts.is_some_and(|hosts| hosts.kind == change.member.kind));
+        woken.extend(hosted.flat_map(|kind| cache.all(kind.name)));
         // Other resources for the same Cloudflare object have not seen the change yet, for example a zone's new plan.
         woken.extend(peers(cache, &change.member));
         // A new resource may be the successor of a deleted one, and two edited ones may have to exchange their objects.

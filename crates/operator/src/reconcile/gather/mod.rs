@@ -103,6 +103,9 @@ pub fn from_caches<'d>(
         let mut member = Member::new(kind, object, due.class);
         member.is_due = !due.is_joined || !kind.traits().is_ordered;
         known.fill(&mut member);
+        if kind.references.iter().any(|reference| reference.kind == kind.name) {
+            member.cycle = cache.chain(kind.name, &id.key, &id.key);
+        }
         member.namesakes = known.namesakes(&member).unwrap_or_default();
         member.sharers = known.sharers(&member, kind.external_id(&member.object));
         if kind.secret.is_some() {

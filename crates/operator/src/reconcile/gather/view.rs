@@ -6,27 +6,32 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 use kinds::{Key, Kind, Resource};
 use plan::MemberId;
-use plan::model::snapshot::{Claim, Lookup, Member};
-use plan::model::{access, namesakes};
+use plan::model::hosts::HostZone;
+use plan::model::snapshot::{Claim, Lookup, Member, holder};
+use plan::model::{access, grants, namesakes};
 use plan::ownership::successor::Successors;
 
 use crate::cache::Cache;
 use crate::limits::CHAIN_MAX;
 
-/// Whether a resource references a namespaced resource in another namespace.
+/// Whether a resource has its parent in another namespace.
 pub(super) fn has_foreign_parent(cache: &Cache, id: &MemberId) -> bool {
-    cache.references(id).iter().any(|(_, key)| !key.namespace.is_empty() && key.namespace != id.key.namespace)
+    cache
+        .references(id)
+        .first()
+        .is_some_and(|(_, key)| !key.namespace.is_empty() && key.namespace != id.key.namespace)
 }
 
 /// A view of the caches that parses each parent only once, because thousands of records can share one zone.
 pub(super) struct CacheView<'c> {
     cache: &'c Cache,
     objects: BTreeMap<(&'static str, Key), Lookup<Arc<Resource>>>,
+    zones: BTreeMap<&'static str, Arc<[HostZone]>>,
 }
 
 impl<'c> CacheView<'c> {
     pub(super) fn new(cache: &'c Cache) -> Self {
-        Self { cache, objects: BTreeMap::new() }
+        Self { cache, objects: BTreeMap::new(), zones: BTreeMap::new() }
     }
 
     /// Returns a cached resource as a member with its references, if it exists.
@@ -39,7 +44,8 @@ impl<'c> CacheView<'c> {
 
     /// Whether a resource references a parent in another namespace that does not admit it.
     pub(super) fn is_refused(&mut self, id: &MemberId) -> bool {
-        let kind = kinds::kind(id.kind).filter(|_| has_foreign_parent(self.cache, id));
+        let kind =
+            kinds::kind(id.kind).filter(|kind| kind.hosts.is_some() || has_foreign_parent(self.cache, id));
         kind.and_then(|kind| self.member(kind, &id.key)).is_some_and(|member| access::is_refused(&member))
     }
 
@@ -83,10 +89,47 @@ impl<'c> CacheView<'c> {
             member.parent_namespace = self.cache.namespace_labels(namespace);
         }
         member.settings = Arc::clone(&self.cache.settings);
+        self.fill_owners(member);
         // Only a deletion waits for dependents, and the list is long for a zone with 10,000 records.
         if member.object.is_deleting() {
             self.fill_dependents(member);
         }
+    }
+
+    /// Adds the resources that the spec does not name, but whose consent it needs.
+    fn fill_owners(&mut self, member: &mut Member) {
+        let cache = self.cache;
+        for (kind, id) in grants::used_ids(member) {
+            // Anyone can put an ID into a label.
+            let claims = cache.claims(kind, [&*id]).into_values().flatten().filter(|claim| claim.recorded);
+            if let Some(Lookup::Found(manager)) =
+                holder(&Vec::from_iter(claims)).map(|it| self.get(kind, &it.key))
+            {
+                member.managers.insert(id, manager);
+            }
+        }
+        if let Some(kind) = member.kind.hosts.and_then(|hosts| kinds::kind(hosts.kind)) {
+            let zones = self.zones.remove(kind.name).unwrap_or_else(|| {
+                cache.all(kind.name).filter_map(|id| HostZone::of(self.member(kind, &id.key)?)).collect()
+            });
+            member.host_owners.zones = Arc::clone(&zones);
+            self.zones.insert(kind.name, zones);
+        }
+    }
+
+    /// Whether a resource that refers to a deleted one does not hold it up: it lacks the permission, or the two would wait
+    /// for each other.
+    fn is_ignored(&mut self, child: &MemberId, deleted: &Member) -> bool {
+        let key = deleted.object.key();
+        if child.kind == deleted.kind.name
+            && self.cache.is_going(child)
+            && !self.cache.chain(child.kind, &key, &child.key).is_empty()
+        {
+            return true;
+        }
+        let is_foreign = !key.namespace.is_empty() && child.key.namespace != key.namespace;
+        let child = kinds::kind(child.kind).filter(|_| is_foreign).and_then(|of| self.member(of, &child.key));
+        child.is_some_and(|child| access::is_refused(&child) || grants::is_refused_by(&child, deleted))
     }
 
     /// Returns the account of the member's parent, if it is outside the scope.
@@ -107,7 +150,7 @@ impl<'c> CacheView<'c> {
                 member.followers.extend(kinds::kind(child.kind).and_then(|of| self.member(of, &child.key)));
                 continue;
             };
-            if child.key.namespace != key.namespace && self.is_refused(child) {
+            if self.is_ignored(child, member) {
                 continue;
             }
             member.dependents.push(child.to_string());

@@ -9,12 +9,12 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use crate::model::api_error::hold_from_fault;
-use crate::model::lag;
 use crate::model::policy::{self, Adoption};
 use crate::model::progress::Intent;
 use crate::model::request::{full_key, is_below, is_id_of, loose_key};
 use crate::model::snapshot::ReadFault;
 use crate::model::step::{ApplyTask, Step};
+use crate::model::{hosts, lag};
 use crate::ownership::claim::{conflict, ensure_no_conflict};
 use crate::ownership::patches::adopt;
 use crate::ownership::read_only;
@@ -245,6 +245,7 @@ fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Re
 }
 
 fn adopt_safely(member: &Member, object: &Value, external: &str) -> Result<Option<Step>, Hold> {
+    hosts::ensure_may_take(member, object)?;
     match (member.kind.hooks.unsafe_to_adopt)(&member.object.spec, object) {
         Some(why) => Err(Hold::new(Reason::AlreadyExists, why)),
         None => Ok(Some(adopt(member, external))),

@@ -8,7 +8,7 @@ use super::adoption::adopt_replacement;
 use super::create::acquire;
 use super::delete::delete;
 use super::rename::check_rename;
-use super::sub_resource;
+use super::{parent_read, sub_resource};
 use crate::model::api_error::hold_from_fault;
 use crate::model::context::Context;
 use crate::model::create_intent::CreateIntent;
@@ -81,7 +81,15 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     if let Some(step) = check_rename(task, live)? {
         return Ok(step);
     }
-    (shape::of(member.kind).update)(task, live, external)
+    if let Some(why) =
+        (member.kind.hooks.unsafe_to_update)(&desired.body, live).filter(|_| !policy::is_observed(member))
+    {
+        return Err(Hold::new(Reason::UpdateBlocked, why));
+    }
+    match (shape::of(member.kind).update)(task, live, external)? {
+        Step::Done => parent_read::finish(member),
+        step => Ok(step),
+    }
 }
 
 /// Handles a creating annotation left on a member that already has its object: deletes any duplicate that a delayed

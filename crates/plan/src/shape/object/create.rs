@@ -12,10 +12,10 @@ use crate::model::api_error::hold_from_fault;
 use crate::model::create_intent::CreateIntent;
 use crate::model::difference::{create_body, request_body};
 use crate::model::lag::no_create_in_flight;
-use crate::model::policy;
 use crate::model::progress::Intent;
 use crate::model::request::{full_key, request, unusable_id};
 use crate::model::step::{ApplyTask, Planned, Step};
+use crate::model::{hosts, policy};
 use crate::ownership::creating::{await_create, duplicates};
 use crate::ownership::fingerprint::fingerprint_of_create;
 use crate::ownership::issued_secret;
@@ -29,6 +29,7 @@ use crate::{Hold, Member, Observed, Proof, Write, limits};
 /// If the member cannot proceed, an expired creating annotation is removed before the hold is reported.
 pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
+    hosts::ensure_may_take(member, &Value::Null)?;
     if !policy::is_observed(member) {
         issued_secret::is_free(member)?;
     }

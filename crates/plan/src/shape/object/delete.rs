@@ -8,13 +8,13 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::{entries, losses};
-use crate::model::access;
 use crate::model::api_error::hold_from_fault;
 use crate::model::context::{self, Context};
 use crate::model::create_intent::CreateIntent;
 use crate::model::request::{is_id_of, request, unusable_id};
 use crate::model::snapshot::ReadFault;
 use crate::model::step::{DeleteTask, Planned, Step};
+use crate::model::{access, hosts};
 use crate::ownership::claim::{self, proof_of};
 use crate::ownership::creating::{await_create, duplicates};
 use crate::ownership::patches::{annotate_deleting, clear_deleting, release};
@@ -50,7 +50,7 @@ pub(crate) fn step(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) ->
 
 /// Keeps a member of a Zone in another namespace from deleting an object that is no longer at one of its hostnames.
 fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
-    if access::parent_namespace(member).is_none() {
+    if !access::depends_on_hosts(member) {
         return Ok(None);
     }
     match &member.live {
@@ -60,6 +60,9 @@ fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
         Observed::Unread => Ok(Some(Step::Reading)),
         Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the object before deleting it")),
         Observed::Absent(_) => Ok(None),
+        Observed::Seen(live, _) if member.kind.hosts.is_some() => {
+            Ok((!hosts::may_delete(member, live)?).then(|| release(member)))
+        }
         Observed::Seen(live, _) => match access::ensure_host_granted(member, live) {
             Err(hold) if hold.reason == Reason::ZoneReferenceNotAllowed => Ok(Some(release(member))),
             granted => granted.map(|()| None),

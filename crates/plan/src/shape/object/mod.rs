@@ -10,6 +10,7 @@ mod fold;
 mod identical;
 pub(super) mod listing;
 pub(super) mod losses;
+pub(super) mod parent_read;
 mod predict;
 pub(super) mod read;
 pub(super) mod rejection;

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::adoption::replaces_own;
 use super::listing::{filtered, of_parent};
 use super::rename::is_renaming;
-use super::{delete, entries, identical, losses, sub_resource};
+use super::{delete, entries, identical, losses, parent_read, sub_resource};
 use crate::model::access;
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
@@ -49,6 +49,9 @@ pub(crate) fn reads(snapshot: &Snapshot) -> Vec<Read> {
         let Some((what, request, paging)) = single_request(snapshot, member, &context) else { continue };
         let members = vec![id.clone()];
         single.push(Read { cred: context.cred.clone(), members, what, request, paging, class: member.class });
+    }
+    if single.is_empty() {
+        return parent_read::reads(snapshot);
     }
     shared_list(snapshot, &single).map_or_else(|| share_lookups(single), |list| vec![list])
 }
@@ -129,6 +132,7 @@ fn single_request(
 pub(crate) fn is_readable(snapshot: &Snapshot, member: &Member) -> bool {
     let Ok(context) = reading_context(member) else { return false };
     single_request(snapshot, member, &context).is_some()
+        || parent_read::of(snapshot, member).is_some()
         || !losses::losses(snapshot, member).pending.is_empty()
 }
 
@@ -320,7 +324,7 @@ fn deletion_need(member: &Member) -> Need {
     if nothing {
         return Need::Nothing;
     }
-    let is_shared_zone = access::parent_namespace(member).is_some() && !member.progress.delete.done;
+    let is_shared_zone = access::depends_on_hosts(member) && !member.progress.delete.done;
     let to_verify = claim::id_to_verify(member).or(member.external_id().filter(|_| is_shared_zone));
     if let (Some(external), Observed::Unread) = (to_verify, &member.live)
         && is_id_of(member.kind, external)

@@ -1,0 +1,155 @@
+//! Admits the hostnames of an object that belongs to the account but acts on zones, such as an Access application. The
+//! spec names no Zone, so the Zones are found by their domains.
+
+use std::fmt::Debug;
+use std::sync::Arc;
+
+use kinds::hooks::domain_name::canonical;
+use kinds::{Reason, Resource};
+use serde_json::Value;
+
+use crate::model::access;
+use crate::model::context::{account_id, account_of};
+use crate::model::hold::Hold;
+use crate::model::snapshot::{Lookup, Member, has_managed};
+
+/// Knows which namespace's routes a host belongs to.
+pub trait RouteHosts: Debug + Send + Sync {
+    /// Returns a message if the host belongs to another namespace.
+    fn refusal(&self, namespace: &str, host: &str) -> Option<String>;
+}
+
+/// What decides which hostnames a member may use.
+#[derive(Clone, Debug, Default)]
+pub struct HostOwners {
+    /// The Zones of the cluster.
+    pub zones: Arc<[HostZone]>,
+    /// The hosts of routes, if this operator serves any.
+    pub routes: Lookup<Arc<dyn RouteHosts>>,
+}
+
+/// A Zone that holds its zone, or is about to find out whether it does.
+#[derive(Debug)]
+pub struct HostZone {
+    resource: Resource,
+    account: String,
+    /// The domain, after a dot.
+    suffix: String,
+    is_held: bool,
+}
+
+impl HostZone {
+    /// Returns `None` for a Zone that has no say. Any namespace can create a Zone resource with any domain.
+    #[must_use]
+    pub fn of(zone: Member) -> Option<Self> {
+        let (account, is_held) = (account_of(&zone).ok()?.to_owned(), zone.recorded_id().is_some());
+        let awaited_account = [Reason::AccountNotFound, Reason::AccountNotReady]
+            .into_iter()
+            .any(|it| zone.object.has_reason(it));
+        let is_due = (zone.object.condition().is_none() || awaited_account)
+            && zone.account.found()?.ready() == Some("True")
+            && !zone.object.is_deleting();
+        let suffix = format!(".{}", canonical(zone.object.spec[zone.kind.identity.key.first()?].as_str()?));
+        (is_held || is_due).then_some(Self { resource: zone.object, account, suffix, is_held })
+    }
+
+    fn contains(&self, host: &str) -> bool {
+        host.ends_with(&self.suffix) || self.suffix.strip_prefix('.') == Some(host)
+    }
+
+    /// Whether a wildcard that is not within the zone may still match some of its names, as `*ample.com` does.
+    fn is_reached_by(&self, host: &str) -> bool {
+        !self.contains(host) && host.rsplit_once('*').is_some_and(|(_, end)| self.suffix.ends_with(end))
+    }
+}
+
+/// Fails if the Zones refuse a hostname of `object`, a spec or a Cloudflare object. Otherwise returns a hostname that is
+/// in none of them, and so needs access to the account.
+pub(crate) fn outside_zones(member: &Member, object: &Value) -> Result<Option<String>, Hold> {
+    let account = member.account.found().and_then(|account| account_id(account));
+    let zones = || member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account);
+    let mut outside = None;
+    for host in (member.kind.hooks.hosts)(object) {
+        for reached in zones().filter(|zone| zone.is_reached_by(&host)) {
+            admit(member, &host, zones().filter(|zone| zone.suffix == reached.suffix).collect())?;
+        }
+        if !admit(member, &host, zones().filter(|zone| zone.contains(&host)).collect())? {
+            outside = Some(host);
+        }
+    }
+    Ok(outside)
+}
+
+/// Fails unless one of these Zones admits the host. Returns whether any of them holds a zone. A new object waits
+/// until that is known.
+fn admit(member: &Member, host: &str, mut zones: Vec<&HostZone>) -> Result<bool, Hold> {
+    let is_held = zones.iter().any(|zone| zone.is_held);
+    zones.retain(|zone| zone.is_held == is_held);
+    let Some((first, hosts)) = zones.first().zip(member.kind.hosts) else { return Ok(false) };
+    if !is_held {
+        let message =
+            format!("{} {}, which covers {host}, is not Ready yet", hosts.kind, first.resource.key());
+        return member.recorded_id().map(|_| false).ok_or(Hold::new(Reason::ZoneNotReady, message));
+    }
+    for HostZone { resource, .. } in &zones {
+        if resource.metadata.namespace == member.object.metadata.namespace
+            || access::grants_host(member, &resource.spec[hosts.grants], host)?
+        {
+            return Ok(true);
+        }
+    }
+    Err(access::host_refusal(member, hosts.kind, &first.resource, hosts.grants, host))
+}
+
+/// Fails unless the member may use every hostname of a spec or a Cloudflare object.
+pub(crate) fn ensure_admitted(member: &Member, object: &Value) -> Result<(), Hold> {
+    let Some((host, account)) = outside_zones(member, object)?.zip(member.account.found()) else {
+        return Ok(());
+    };
+    access::ensure_listed(member, account)
+        .map_err(|hold| Hold { message: format!("{}, and no Zone grants it {host}", hold.message), ..hold })
+}
+
+/// Fails unless the member may make `live`, or a new object if that is null, match its spec. A route that came later does
+/// not take away a host that the member already manages.
+pub(crate) fn ensure_may_take(member: &Member, live: &Value) -> Result<(), Hold> {
+    let Member { kind, object, .. } = member;
+    ensure_admitted(member, live).map_err(|hold| Hold {
+        message: format!("the object in Cloudflare covers more than the spec: {}", hold.message),
+        ..hold
+    })?;
+    let (mut added, present) = ((kind.hooks.hosts)(&object.spec), (kind.hooks.hosts)(live));
+    if manages(member, live) {
+        added.retain(|host| !present.contains(host));
+    } else {
+        added.extend(present);
+    }
+    let refusal = |host: &String| match &member.host_owners.routes {
+        Lookup::Found(routes) => {
+            Some(Hold::new(Reason::HostNotAllowed, routes.refusal(&object.metadata.namespace, host)?))
+        }
+        Lookup::Unknown(why) => {
+            Some(Hold::new(Reason::APIError, format!("cannot check who owns {host}: {why}")))
+        }
+        Lookup::Missing | Lookup::Unread => None,
+    };
+    added.iter().find_map(refusal).map_or(Ok(()), Err)
+}
+
+/// Whether a deleted member takes `live` with it. For an object that it has managed, only a Zone's refusal counts, so that
+/// the Zone can be deleted first.
+pub(crate) fn may_delete(member: &Member, live: &Value) -> Result<bool, Hold> {
+    let admitted = if manages(member, live) {
+        outside_zones(member, live).map(drop)
+    } else {
+        ensure_may_take(member, live)
+    };
+    match admitted {
+        Err(hold) if matches!(hold.reason, Reason::APIError | Reason::ZoneNotReady) => Err(hold),
+        admitted => Ok(admitted.is_ok() && (member.kind.hooks.incompatible)(live).is_none()),
+    }
+}
+
+fn manages(member: &Member, live: &Value) -> bool {
+    member.kind.id_of(live) == member.recorded_id() && has_managed(member.kind, &member.object)
+}
