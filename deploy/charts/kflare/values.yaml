@@ -37,6 +37,8 @@ ingressClass:
   # @schema {"enum": [true, false, "true", "false"]}
   isDefaultClass: false
 
+# -- Routes of the chart's IngressClass and GatewayClass return 503 unless Access protects them.
+requireAccess: false
 # -- Comment on the DNS records of Ingresses and routes, as a Go template. Empty means no comment.
 dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
 # -- DNS domain of the cluster's Services.

@@ -15,6 +15,7 @@ ingressClass:
   name: cloudflare-tunnel
   controllerValue: strrl.dev/cloudflare-tunnel-ingress-controller
   isDefaultClass: false
+requireAccess: false
 dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
 clusterDomain: cluster.local
 hostOwnership: shared

@@ -17,6 +17,10 @@ metadata:
   name: {{ quote $g.gatewayClassName }}
   labels:
     {{- include "kflare.labels" . | nindent 4 }}
+  {{- if .Values.requireAccess }}
+  annotations:
+    kflare.dev/require-access: "true"
+  {{- end }}
 spec:
   controllerName: {{ quote $g.controllerName }}
   {{- with $g.parametersRef }}

@@ -23,6 +23,9 @@ metadata:
     {{- include "kflare.labels" . | nindent 4 }}
   annotations:
     ingressclass.kubernetes.io/is-default-class: {{ quote .Values.ingressClass.isDefaultClass }}
+    {{- if .Values.requireAccess }}
+    kflare.dev/require-access: "true"
+    {{- end }}
 spec:
   controller: {{ quote .Values.ingressClass.controllerValue }}
 {{- end }}

@@ -1,0 +1,36 @@
+//! Tests plans that protect a route or make it public.
+
+use serde_json::json;
+
+use super::gateways::{options, route, serve_both};
+use super::*;
+
+const APPLICATION: &str = "---\napiVersion: kflare.dev/v1alpha1\nkind: AccessApplication\nmetadata: {name: all}\n\
+                           spec: {accountRef: {name: main}, domain: '*.example.com'}\n";
+
+fn protected(name: &str, parent: &str) -> String {
+    route(name, parent).replace("metadata: {", "metadata: {annotations: {kflare.dev/access: all}, ")
+}
+
+#[test]
+fn the_plan_says_what_is_protected_closed_or_becomes_public() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let manifests = protected("web", "edge") + &protected("shop", "proxy") + APPLICATION;
+        let plan = json::render(&ask(world, Ask::apply(&manifests)).await.unwrap())["ingresses"].clone();
+        assert_eq!([&plan["becomesPublic"], &plan["told"]], [&json!([]); 2]);
+        assert_eq!(plan["tunnels"][0]["rules"][1]["rule"]["originRequest"]["access"]["required"], true);
+        apply(world, &manifests);
+        run(world).await;
+
+        let renamed = route("web", "edge").replace("web.example", "new.example");
+        let public = ask(world, Ask::apply(&(renamed + &route("shop", "proxy")))).await.unwrap();
+        let text = text::ingresses(&public, Default::default());
+        assert!(text.contains("new.example.com/ becomes public") && text.contains("shop.example.com/ becomes public"), "{text}");
+
+        let elsewhere = APPLICATION.replace('*', "other");
+        let closed = json::render(&ask(world, Ask::apply(&elsewhere)).await.unwrap())["ingresses"].clone();
+        assert_eq!(closed["tunnels"][0]["rules"][1]["rule"]["service"], "http_status:503");
+        assert_eq!(closed["becomesPublic"], json!([]));
+    });
+}
