@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 39c2984c2f69fa4af45c28d94f45ba4ef19e10a6e3b16c3e3ba493c24140b582) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 f910a5cb2350b78cb8eaee143b2e3c409af52497d6e0e39bcb9a0cf42d8fac1a) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1
@@ -7,6 +7,48 @@ metadata:
   name: argocd-cm
 data:
   resource.customizations.health.kflare.dev_CloudflareAccount: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_AccessIdentityProvider: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_AccessServiceToken: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do

@@ -1,10 +1,10 @@
-# Generated from kinds/access_application.toml (sha256 70e93c1fbc060e833ed80b0dcabf01fd95cade825a6a8dd58acf3c0184c60339) by kindgen, do not edit.
+# Generated from kinds/access_application.toml (sha256 a9ac9d1cfb4782e52694432f1a062b368b18eb1315b53691a3d069c08ae17c98) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256 70e93c1fbc060e833ed80b0dcabf01fd95cade825a6a8dd58acf3c0184c60339) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256 a9ac9d1cfb4782e52694432f1a062b368b18eb1315b53691a3d069c08ae17c98) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessapplications.kflare.dev
 spec:
@@ -81,7 +81,26 @@ spec:
                       maxLength: 36
                       pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                       type: string
+                    identityProviderRef:
+                      description: The AccessIdentityProvider, instead of `id`.
+                      properties:
+                        name:
+                          description: Its name.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: Its namespace, if it is another one.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
                   type: object
+                  x-kubernetes-validations:
+                  - message: "identityProviderRef: set exactly one of identityProviderRef and id"
+                    rule: has(self.identityProviderRef) != has(self.id)
                 maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic

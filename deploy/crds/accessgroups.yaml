@@ -1,10 +1,10 @@
-# Generated from kinds/access_group.toml (sha256 a76b81e2b0d30ab1a2227d9c56161bcfcfcad2220ca4aef80fb3e26902abfcfb) by kindgen, do not edit.
+# Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 a76b81e2b0d30ab1a2227d9c56161bcfcfcad2220ca4aef80fb3e26902abfcfb) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessgroups.kflare.dev
 spec:
@@ -163,10 +163,26 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       properties:
                         authMethod:
@@ -186,9 +202,25 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       maxProperties: 0
                       type: object
@@ -284,6 +316,19 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -296,6 +341,9 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       properties:
                         groupRef:
@@ -329,9 +377,25 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       properties:
                         ip:
@@ -365,7 +429,23 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and id"
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       properties:
                         claimName:
@@ -380,16 +460,45 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       properties:
                         identityProviderID:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -397,6 +506,9 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       properties:
                         attributeName:
@@ -411,17 +523,49 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       properties:
                         tokenID:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        tokenRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "tokenRef: set exactly one of tokenRef and tokenID"
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       properties:
                         userRiskScore:
@@ -472,10 +616,29 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       description: A method of authentication.
                       properties:
@@ -500,9 +663,28 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
@@ -620,6 +802,22 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           description: Name of the organization.
                           maxLength: 1024
@@ -634,6 +832,9 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       description: The members of an Access group.
                       properties:
@@ -675,9 +876,28 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       description: A range of IP addresses.
                       properties:
@@ -719,7 +939,26 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and id"
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       description: An OIDC claim.
                       properties:
@@ -738,10 +977,29 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       description: An Okta group.
                       properties:
@@ -750,6 +1008,22 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           description: Name of the group.
                           maxLength: 1024
@@ -758,6 +1032,9 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       description: A SAML attribute.
                       properties:
@@ -776,10 +1053,29 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       description: One service token. It needs the decision `non_identity`.
                       properties:
@@ -788,7 +1084,26 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "tokenRef: set exactly one of tokenRef and tokenID"
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       description: A user with one of some risk scores.
                       properties:
@@ -842,10 +1157,26 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       properties:
                         authMethod:
@@ -865,9 +1196,25 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       maxProperties: 0
                       type: object
@@ -963,6 +1310,19 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -975,6 +1335,9 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       properties:
                         groupRef:
@@ -1008,9 +1371,25 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       properties:
                         ip:
@@ -1044,7 +1423,23 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and id"
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       properties:
                         claimName:
@@ -1059,16 +1454,45 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       properties:
                         identityProviderID:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -1076,6 +1500,9 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       properties:
                         attributeName:
@@ -1090,17 +1517,49 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       properties:
                         tokenID:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        tokenRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "tokenRef: set exactly one of tokenRef and tokenID"
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       properties:
                         userRiskScore:

@@ -1,10 +1,10 @@
-# Generated from kinds/access_policy.toml (sha256 38ac66f3433e83b3fb53db5611cba7f8ff5be20d26952bb142f415f128b90daa) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml (sha256 8e5fadf4193a61b6a84b790581c0f1d290775369f9d59ad1076d6162be3a4074) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 38ac66f3433e83b3fb53db5611cba7f8ff5be20d26952bb142f415f128b90daa) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 8e5fadf4193a61b6a84b790581c0f1d290775369f9d59ad1076d6162be3a4074) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accesspolicies.kflare.dev
 spec:
@@ -205,10 +205,26 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       properties:
                         authMethod:
@@ -228,9 +244,25 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       maxProperties: 0
                       type: object
@@ -326,6 +358,19 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -338,6 +383,9 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       properties:
                         groupRef:
@@ -371,9 +419,25 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       properties:
                         ip:
@@ -407,7 +471,23 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and id"
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       properties:
                         claimName:
@@ -422,16 +502,45 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       properties:
                         identityProviderID:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -439,6 +548,9 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       properties:
                         attributeName:
@@ -453,17 +565,49 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       properties:
                         tokenID:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        tokenRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "tokenRef: set exactly one of tokenRef and tokenID"
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       properties:
                         userRiskScore:
@@ -514,10 +658,29 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       description: A method of authentication.
                       properties:
@@ -542,9 +705,28 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
@@ -662,6 +844,22 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           description: Name of the organization.
                           maxLength: 1024
@@ -676,6 +874,9 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       description: The members of an Access group.
                       properties:
@@ -717,9 +918,28 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       description: A range of IP addresses.
                       properties:
@@ -761,7 +981,26 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and id"
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       description: An OIDC claim.
                       properties:
@@ -780,10 +1019,29 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       description: An Okta group.
                       properties:
@@ -792,6 +1050,22 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           description: Name of the group.
                           maxLength: 1024
@@ -800,6 +1074,9 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       description: A SAML attribute.
                       properties:
@@ -818,10 +1095,29 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       description: One service token. It needs the decision `non_identity`.
                       properties:
@@ -830,7 +1126,26 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "tokenRef: set exactly one of tokenRef and tokenID"
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       description: A user with one of some risk scores.
                       properties:
@@ -895,10 +1210,26 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       properties:
                         authMethod:
@@ -918,9 +1249,25 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       maxProperties: 0
                       type: object
@@ -1016,6 +1363,19 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -1028,6 +1388,9 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       properties:
                         groupRef:
@@ -1061,9 +1424,25 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       properties:
                         ip:
@@ -1097,7 +1476,23 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and id"
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       properties:
                         claimName:
@@ -1112,16 +1507,45 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       properties:
                         identityProviderID:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -1129,6 +1553,9 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       properties:
                         attributeName:
@@ -1143,17 +1570,49 @@ spec:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       properties:
                         tokenID:
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
+                        tokenRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: "tokenRef: set exactly one of tokenRef and tokenID"
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       properties:
                         userRiskScore:

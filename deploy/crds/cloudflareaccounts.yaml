@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 9b9ce240da388824382ac4a3e62ed45d9ab72c7b7552c78763d039eb39a569ea) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 68efdc428174710ff898b6a7701952cd2c256c6abb8e295cea365c7db81bc368) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 9b9ce240da388824382ac4a3e62ed45d9ab72c7b7552c78763d039eb39a569ea) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 68efdc428174710ff898b6a7701952cd2c256c6abb8e295cea365c7db81bc368) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:
@@ -138,6 +138,15 @@ spec:
                 description: The types of `raw` bindings that WorkerScripts may add or change although `allowedNamespaces` restricts the account, such as `hyperdrive`, or `*` for all. Every allowed namespace can then bind every object of that type.
                 items:
                   maxLength: 256
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
+              identityProviderNamespaces:
+                description: The allowed namespaces that may also have AccessIdentityProviders, if `allowedNamespaces` restricts the account. A provider can vouch for any email address in every Access application of the account, so list only administrators' namespaces.
+                items:
+                  maxLength: 63
                   minLength: 1
                   type: string
                 maxItems: 256

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 39c2984c2f69fa4af45c28d94f45ba4ef19e10a6e3b16c3e3ba493c24140b582) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 f910a5cb2350b78cb8eaee143b2e3c409af52497d6e0e39bcb9a0cf42d8fac1a) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

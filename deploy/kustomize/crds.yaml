@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      70e93c1fbc060e833ed80b0dcabf01fd95cade825a6a8dd58acf3c0184c60339) by kindgen,
+      a9ac9d1cfb4782e52694432f1a062b368b18eb1315b53691a3d069c08ae17c98) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -97,7 +97,27 @@ spec:
                       maxLength: 36
                       pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                       type: string
+                    identityProviderRef:
+                      description: The AccessIdentityProvider, instead of `id`.
+                      properties:
+                        name:
+                          description: Its name.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: Its namespace, if it is another one.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
                   type: object
+                  x-kubernetes-validations:
+                  - message: 'identityProviderRef: set exactly one of identityProviderRef
+                      and id'
+                    rule: has(self.identityProviderRef) != has(self.id)
                 maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic
@@ -406,7 +426,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 a76b81e2b0d30ab1a2227d9c56161bcfcfcad2220ca4aef80fb3e26902abfcfb)
+    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -592,10 +612,27 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       properties:
                         authMethod:
@@ -615,9 +652,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       maxProperties: 0
                       type: object
@@ -713,6 +767,19 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -725,6 +792,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       properties:
                         groupRef:
@@ -758,9 +829,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       properties:
                         ip:
@@ -794,7 +882,24 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and id'
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       properties:
                         claimName:
@@ -809,16 +914,46 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       properties:
                         identityProviderID:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -826,6 +961,10 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       properties:
                         attributeName:
@@ -840,17 +979,50 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       properties:
                         tokenID:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        tokenRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'tokenRef: set exactly one of tokenRef and tokenID'
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       properties:
                         userRiskScore:
@@ -902,10 +1074,30 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       description: A method of authentication.
                       properties:
@@ -930,9 +1122,29 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
@@ -1050,6 +1262,22 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           description: Name of the organization.
                           maxLength: 1024
@@ -1064,6 +1292,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       description: The members of an Access group.
                       properties:
@@ -1105,9 +1337,29 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       description: A range of IP addresses.
                       properties:
@@ -1149,7 +1401,27 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and id'
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       description: An OIDC claim.
                       properties:
@@ -1168,10 +1440,30 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       description: An Okta group.
                       properties:
@@ -1180,6 +1472,22 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           description: Name of the group.
                           maxLength: 1024
@@ -1188,6 +1496,10 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       description: A SAML attribute.
                       properties:
@@ -1206,10 +1518,30 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       description: One service token. It needs the decision `non_identity`.
                       properties:
@@ -1218,7 +1550,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'tokenRef: set exactly one of tokenRef and tokenID'
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       description: A user with one of some risk scores.
                       properties:
@@ -1273,10 +1624,27 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       properties:
                         authMethod:
@@ -1296,9 +1664,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       maxProperties: 0
                       type: object
@@ -1394,6 +1779,19 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -1406,6 +1804,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       properties:
                         groupRef:
@@ -1439,9 +1841,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       properties:
                         ip:
@@ -1475,7 +1894,24 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and id'
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       properties:
                         claimName:
@@ -1490,16 +1926,46 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       properties:
                         identityProviderID:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -1507,6 +1973,10 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       properties:
                         attributeName:
@@ -1521,17 +1991,50 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       properties:
                         tokenID:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        tokenRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'tokenRef: set exactly one of tokenRef and tokenID'
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       properties:
                         userRiskScore:
@@ -1653,7 +2156,510 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 38ac66f3433e83b3fb53db5611cba7f8ff5be20d26952bb142f415f128b90daa)
+    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
+      (sha256 e35efbfb11838b5aa418e37043615bd2a0f9e3803d0246530dd495f2195b07f8) by
+      kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: accessidentityproviders.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: AccessIdentityProvider
+    listKind: AccessIdentityProviderList
+    plural: accessidentityproviders
+    shortNames:
+    - cfidp
+    singular: accessidentityprovider
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Provider
+      type: string
+    - jsonPath: .spec.type
+      name: Type
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An AccessIdentityProvider lets people log in to the account's
+          Access applications, for example with GitHub, Okta or a PIN sent by email.
+          `Ready` is true when the provider matches the spec. kflare does not test
+          the login.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`AccessIdentityProvider`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the AccessIdentityProvider.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the object belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        ends all logins through it, and discards its client secret
+                        and SCIM settings. To keep the object, first set the annotation
+                        kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              allowedNamespaces:
+                description: 'The other namespaces that may use this resource, by
+                  reference or by ID: those in `names` or matching `selector`.'
+                properties:
+                  from:
+                    description: '`All` allows every namespace. `Selector` requires
+                      `selector`, and can be omitted.'
+                    enum:
+                    - All
+                    - Selector
+                    type: string
+                  names:
+                    description: Names of the allowed namespaces.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: set
+                  selector:
+                    description: Label selector for the allowed namespaces. Both `matchLabels`
+                      and `matchExpressions` must match. An empty selector matches
+                      every namespace.
+                    properties:
+                      matchExpressions:
+                        description: Label selector requirements. A namespace must
+                          meet all of them.
+                        items:
+                          properties:
+                            key:
+                              description: Label key that the requirement applies
+                                to.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: Operator that relates the label to `values`.
+                              enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                              type: string
+                            values:
+                              description: Label values. Required for `In` and `NotIn`,
+                                and must be empty otherwise.
+                              items:
+                                maxLength: 63
+                                type: string
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'values: must not be empty for In and NotIn,
+                              and must be empty for Exists and DoesNotExist'
+                            rule: 'self.operator in [''In'', ''NotIn''] ? (has(self.values)
+                              && size(self.values) > 0) : (!has(self.values) || size(self.values)
+                              == 0)'
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels that a namespace must have, with these
+                          values.
+                        maxProperties: 64
+                        type: object
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: 'allowedNamespaces: must have names or selector; set one
+                    of them, or omit allowedNamespaces to allow only this namespace'
+                  rule: has(self.from) || has(self.names) || has(self.selector)
+                - message: 'from: Selector needs selector, and All allows neither
+                    names nor selector; correct or omit from'
+                  rule: '!has(self.from) || (self.from == ''All'' ? !has(self.names)
+                    && !has(self.selector) : has(self.selector))'
+              clientSecretRef:
+                description: The OAuth client secret, from a Secret in the resource's
+                  namespace. A provider with a client ID can be adopted without it,
+                  but is then never updated.
+                properties:
+                  key:
+                    description: Key in the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - key
+                - name
+                type: object
+              config:
+                description: The settings for the type. One that you omit is removed
+                  in Cloudflare.
+                properties:
+                  appsDomain:
+                    description: '`google-apps`: the Google Workspace domain.'
+                    maxLength: 2048
+                    type: string
+                  attributes:
+                    description: '`saml`: the attributes to add to the Access token.'
+                    items:
+                      maxLength: 2048
+                      type: string
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  authURL:
+                    description: '`oidc`: the authorization endpoint.'
+                    maxLength: 2048
+                    type: string
+                  authorizationServerID:
+                    description: '`okta`: the ID of the authorization server.'
+                    maxLength: 2048
+                    type: string
+                  centrifyAccount:
+                    description: '`centrify`: the URL of the account.'
+                    maxLength: 2048
+                    type: string
+                  centrifyAppID:
+                    description: '`centrify`: the ID of the application.'
+                    maxLength: 2048
+                    type: string
+                  certsURL:
+                    description: '`oidc`: the URL of the signing keys, `jwks_uri`.'
+                    maxLength: 2048
+                    type: string
+                  claims:
+                    description: 'OpenID Connect types: further claims to add to the
+                      Access token.'
+                    items:
+                      maxLength: 2048
+                      type: string
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  clientID:
+                    description: The OAuth client ID. Every type needs it except `onetimepin`,
+                      `saml` and `cloudflare`.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                  conditionalAccessEnabled:
+                    description: '`azureAD`: loads authentication contexts.'
+                    type: boolean
+                  directoryID:
+                    description: '`azureAD`: the ID of the directory.'
+                    maxLength: 2048
+                    type: string
+                  emailAttributeName:
+                    description: '`saml`: the attribute that holds the email address.'
+                    maxLength: 2048
+                    type: string
+                  emailClaimName:
+                    description: 'OpenID Connect types: the claim that holds the email
+                      address.'
+                    maxLength: 2048
+                    type: string
+                  forceAuthn:
+                    description: '`saml`: makes the user log in at the provider every
+                      time.'
+                    type: boolean
+                  headerAttributes:
+                    description: '`saml`: the attributes to send to the origin as
+                      headers.'
+                    items:
+                      properties:
+                        attributeName:
+                          description: Name of the attribute.
+                          maxLength: 2048
+                          type: string
+                        headerName:
+                          description: Name of the header.
+                          maxLength: 256
+                          type: string
+                      required:
+                      - attributeName
+                      - headerName
+                      type: object
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  idpPublicCerts:
+                    description: '`saml`: the certificates that verify the provider''s
+                      responses.'
+                    items:
+                      maxLength: 16384
+                      type: string
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  issuerURL:
+                    description: '`saml`: the provider''s entity ID.'
+                    maxLength: 2048
+                    type: string
+                  maxSSOURLLength:
+                    description: '`saml`: the longest URL that the provider accepts.'
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  oktaAccount:
+                    description: '`okta`: the URL of the account.'
+                    maxLength: 2048
+                    type: string
+                  oneloginAccount:
+                    description: '`onelogin`: the URL of the account.'
+                    maxLength: 2048
+                    type: string
+                  pingEnvID:
+                    description: '`pingone`: the ID of the environment.'
+                    maxLength: 2048
+                    type: string
+                  pkceEnabled:
+                    description: '`oidc`: uses Proof Key for Code Exchange.'
+                    type: boolean
+                  prompt:
+                    description: '`azureAD`, `google-apps`: what the provider asks
+                      of the user. Only the first has `login`, and only the second
+                      `consent`.'
+                    enum:
+                    - none
+                    - login
+                    - consent
+                    - select_account
+                    type: string
+                  restrictToAccountMembers:
+                    description: '`cloudflare`: admits only members of your Cloudflare
+                      account.'
+                    type: boolean
+                  scopes:
+                    description: '`oidc`: the scopes to request.'
+                    items:
+                      maxLength: 2048
+                      type: string
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  signRequest:
+                    description: '`saml`: signs authentication requests.'
+                    type: boolean
+                  ssoTargetURL:
+                    description: '`saml`: the URL that receives authentication requests.'
+                    maxLength: 2048
+                    type: string
+                  supportGroups:
+                    description: '`azureAD`: loads the user''s groups.'
+                    type: boolean
+                  tokenURL:
+                    description: '`oidc`: the token endpoint.'
+                    maxLength: 2048
+                    type: string
+                  useLoginHint:
+                    description: '`google-apps`: suggests the address of an earlier
+                      login.'
+                    type: boolean
+                type: object
+              name:
+                default: ""
+                description: Name on the login page. Only `onetimepin` may omit it.
+                  An account has one provider of that type, whatever its name.
+                maxLength: 255
+                type: string
+              type:
+                description: The provider's product or protocol.
+                enum:
+                - onetimepin
+                - azureAD
+                - centrify
+                - cloudflare
+                - facebook
+                - github
+                - google
+                - google-apps
+                - linkedin
+                - oidc
+                - okta
+                - onelogin
+                - pingone
+                - saml
+                - yandex
+                type: string
+                x-kubernetes-validations:
+                - message: 'type: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare, which ends all
+                    logins through it, and discards its client secret and SCIM settings.
+                    To keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
+                  rule: self == oldSelf
+            required:
+            - accountRef
+            - type
+            type: object
+            x-kubernetes-validations:
+            - message: 'name: is required unless type is onetimepin; set the name
+                to show on the login page'
+              rule: self.type == 'onetimepin' || size(self.name) > 0
+            - message: 'config: needs clientID for this type; set the client ID of
+                your OAuth application'
+              rule: self.type in ['onetimepin', 'saml', 'cloudflare'] || has(self.config)
+                && has(self.config.clientID)
+            - message: 'clientSecretRef: this type has no client secret; remove the
+                field'
+              rule: '!(self.type in [''onetimepin'', ''saml'', ''cloudflare'']) ||
+                !has(self.clientSecretRef)'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the AccessIdentityProvider.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedSecrets:
+                additionalProperties:
+                  type: string
+                description: A hash of the client secret that kflare last sent, keyed
+                  with the Secret's UID.
+                type: object
+              cloudflareMetadata:
+                description: The provider as last seen in Cloudflare.
+                properties:
+                  identityProviderID:
+                    description: ID of the provider.
+                    type: string
+                  redirectURL:
+                    description: The callback URL to register with the provider.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 8e5fadf4193a61b6a84b790581c0f1d290775369f9d59ad1076d6162be3a4074)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -1884,10 +2890,27 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       properties:
                         authMethod:
@@ -1907,9 +2930,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       maxProperties: 0
                       type: object
@@ -2005,6 +3045,19 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -2017,6 +3070,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       properties:
                         groupRef:
@@ -2050,9 +3107,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       properties:
                         ip:
@@ -2086,7 +3160,24 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and id'
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       properties:
                         claimName:
@@ -2101,16 +3192,46 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       properties:
                         identityProviderID:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -2118,6 +3239,10 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       properties:
                         attributeName:
@@ -2132,17 +3257,50 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       properties:
                         tokenID:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        tokenRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'tokenRef: set exactly one of tokenRef and tokenID'
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       properties:
                         userRiskScore:
@@ -2194,10 +3352,30 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       description: A method of authentication.
                       properties:
@@ -2222,9 +3400,29 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
@@ -2342,6 +3540,22 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           description: Name of the organization.
                           maxLength: 1024
@@ -2356,6 +3570,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       description: The members of an Access group.
                       properties:
@@ -2397,9 +3615,29 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       description: A range of IP addresses.
                       properties:
@@ -2441,7 +3679,27 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and id'
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       description: An OIDC claim.
                       properties:
@@ -2460,10 +3718,30 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       description: An Okta group.
                       properties:
@@ -2472,6 +3750,22 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           description: Name of the group.
                           maxLength: 1024
@@ -2480,6 +3774,10 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       description: A SAML attribute.
                       properties:
@@ -2498,10 +3796,30 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       description: One service token. It needs the decision `non_identity`.
                       properties:
@@ -2510,7 +3828,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
+                          properties:
+                            name:
+                              description: Its name.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Its namespace, if it is another one.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'tokenRef: set exactly one of tokenRef and tokenID'
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       description: A user with one of some risk scores.
                       properties:
@@ -2576,10 +3913,27 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - acID
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
                       properties:
                         authMethod:
@@ -2599,9 +3953,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - id
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
                       maxProperties: 0
                       type: object
@@ -2697,6 +4068,19 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -2709,6 +4093,10 @@ spec:
                       - name
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
                       properties:
                         groupRef:
@@ -2742,9 +4130,26 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - email
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
                       properties:
                         ip:
@@ -2778,7 +4183,24 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and id'
+                        rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
                       properties:
                         claimName:
@@ -2793,16 +4215,46 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - claimName
                       - claimValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
                       properties:
                         identityProviderID:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         name:
                           maxLength: 1024
                           minLength: 1
@@ -2810,6 +4262,10 @@ spec:
                       required:
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
                       properties:
                         attributeName:
@@ -2824,17 +4280,50 @@ spec:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        identityProviderRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - attributeName
                       - attributeValue
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'identityProviderRef: set exactly one of identityProviderRef
+                          and identityProviderID'
+                        rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
                       properties:
                         tokenID:
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
+                        tokenRef:
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       type: object
+                      x-kubernetes-validations:
+                      - message: 'tokenRef: set exactly one of tokenRef and tokenID'
+                        rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
                       properties:
                         userRiskScore:
@@ -2942,6 +4431,353 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256
+      32370825b3425fe26eb79633c051afeb69afc6357cba28ddcba41a41aa118d7a) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: accessservicetokens.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: AccessServiceToken
+    listKind: AccessServiceTokenList
+    plural: accessservicetokens
+    shortNames:
+    - cfservicetoken
+    singular: accessservicetoken
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Token
+      type: string
+    - jsonPath: .status.cloudflareMetadata.expiresAt
+      name: Expires
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An AccessServiceToken lets a program pass Cloudflare Access,
+          through a policy with the decision `non_identity`. `Ready` is true when
+          the token matches the spec and, if kflare created it, the Secret holds its
+          credentials.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`AccessServiceToken`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the AccessServiceToken.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the object belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        invalidates its client ID and secret, which locks out every
+                        client that uses them. To keep the object, first set the annotation
+                        kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              allowedNamespaces:
+                description: 'The other namespaces that may use this resource, by
+                  reference or by ID: those in `names` or matching `selector`.'
+                properties:
+                  from:
+                    description: '`All` allows every namespace. `Selector` requires
+                      `selector`, and can be omitted.'
+                    enum:
+                    - All
+                    - Selector
+                    type: string
+                  names:
+                    description: Names of the allowed namespaces.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: set
+                  selector:
+                    description: Label selector for the allowed namespaces. Both `matchLabels`
+                      and `matchExpressions` must match. An empty selector matches
+                      every namespace.
+                    properties:
+                      matchExpressions:
+                        description: Label selector requirements. A namespace must
+                          meet all of them.
+                        items:
+                          properties:
+                            key:
+                              description: Label key that the requirement applies
+                                to.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: Operator that relates the label to `values`.
+                              enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                              type: string
+                            values:
+                              description: Label values. Required for `In` and `NotIn`,
+                                and must be empty otherwise.
+                              items:
+                                maxLength: 63
+                                type: string
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'values: must not be empty for In and NotIn,
+                              and must be empty for Exists and DoesNotExist'
+                            rule: 'self.operator in [''In'', ''NotIn''] ? (has(self.values)
+                              && size(self.values) > 0) : (!has(self.values) || size(self.values)
+                              == 0)'
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels that a namespace must have, with these
+                          values.
+                        maxProperties: 64
+                        type: object
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: 'allowedNamespaces: must have names or selector; set one
+                    of them, or omit allowedNamespaces to allow only this namespace'
+                  rule: has(self.from) || has(self.names) || has(self.selector)
+                - message: 'from: Selector needs selector, and All allows neither
+                    names nor selector; correct or omit from'
+                  rule: '!has(self.from) || (self.from == ''All'' ? !has(self.names)
+                    && !has(self.selector) : has(self.selector))'
+              credentialsSecretRef:
+                description: The Secret that kflare creates in the resource's namespace
+                  for the credentials. Defaults to the name of the resource. If you
+                  change it, kflare moves the credentials and deletes the previous
+                  Secret.
+                properties:
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: must be a Secret name of lowercase letters,
+                        digits, - and .'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$")
+                required:
+                - name
+                type: object
+              duration:
+                description: How long the token is valid, or `forever`. Cloudflare's
+                  default is `8760h`, a year. Any update may start this time again.
+                maxLength: 32
+                pattern: ^(forever|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$
+                type: string
+                x-kubernetes-validations:
+                - message: 'duration: must be a duration in hours or smaller units,
+                    such as 720h, or forever'
+                  rule: self.matches("^(forever|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$")
+              enabled:
+                description: '`false` rejects the token''s credentials until it is
+                  enabled again.'
+                type: boolean
+              name:
+                description: Name of the token. Changing it renames the token and
+                  keeps its credentials.
+                maxLength: 255
+                minLength: 1
+                type: string
+              renew:
+                default: true
+                description: Extends the token when a third of its duration is left,
+                  without changing its credentials. A token of less than ten minutes
+                  is not renewed, nor is an adopted one that has expired. `kflare
+                  export` sets this to `false`.
+                type: boolean
+              rotation:
+                description: Replaces the client secret. The client ID stays the same.
+                properties:
+                  overlap:
+                    description: How long the previous secret keeps working after
+                      a rotation. Defaults to `24h`. Use `0s` for a secret that has
+                      leaked.
+                    maxLength: 18
+                    pattern: ^([0-9]{1,5}[hms]){1,3}$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'overlap: must be a duration in hours, minutes or seconds,
+                        such as 24h'
+                      rule: self.matches("^([0-9]{1,5}[hms]){1,3}$")
+                  request:
+                    description: Raise this number above `status.lastRotationRequest`
+                      to rotate the secret once. Lowering it does nothing, and neither
+                      does the value with which a token is created or adopted.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                type: object
+            required:
+            - accountRef
+            - name
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the AccessServiceToken.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The token as last seen in Cloudflare.
+                properties:
+                  clientID:
+                    description: The client ID, which is not secret.
+                    type: string
+                  expiresAt:
+                    description: The time at which the token expires.
+                    type: string
+                  tokenID:
+                    description: ID of the token, which policies use.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              credentialsSecretName:
+                description: Name of the Secret in which kflare last saw the credentials.
+                type: string
+              lastRotationRequest:
+                description: The highest `spec.rotation.request` that needs no further
+                  rotation.
+                format: int64
+                type: integer
               observedGeneration:
                 description: The generation that this status describes, or -1 until
                   kflare first writes the status.
@@ -4187,7 +6023,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      9b9ce240da388824382ac4a3e62ed45d9ab72c7b7552c78763d039eb39a569ea) by kindgen,
+      68efdc428174710ff898b6a7701952cd2c256c6abb8e295cea365c7db81bc368) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4349,6 +6185,18 @@ spec:
                   bind every object of that type.
                 items:
                   maxLength: 256
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
+              identityProviderNamespaces:
+                description: The allowed namespaces that may also have AccessIdentityProviders,
+                  if `allowedNamespaces` restricts the account. A provider can vouch
+                  for any email address in every Access application of the account,
+                  so list only administrators' namespaces.
+                items:
+                  maxLength: 63
                   minLength: 1
                   type: string
                 maxItems: 256

@@ -48,6 +48,8 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts
+    - accessidentityproviders
+    - accessservicetokens
     - accessgroups
     - accesspolicies
     - d1databases
@@ -86,6 +88,8 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts/status
+    - accessidentityproviders/status
+    - accessservicetokens/status
     - accessgroups/status
     - accesspolicies/status
     - d1databases/status
@@ -122,6 +126,8 @@ rules:
     - apiextensions.k8s.io
     resourceNames:
     - cloudflareaccounts.kflare.dev
+    - accessidentityproviders.kflare.dev
+    - accessservicetokens.kflare.dev
     - accessgroups.kflare.dev
     - accesspolicies.kflare.dev
     - d1databases.kflare.dev
@@ -285,6 +291,8 @@ rules:
     - kflare.dev
     resources:
     - cloudflareaccounts
+    - accessidentityproviders
+    - accessservicetokens
     - accessgroups
     - accesspolicies
     - d1databases
@@ -335,6 +343,7 @@ rules:
   - apiGroups:
     - kflare.dev
     resources:
+    - accessservicetokens
     - accessgroups
     - accesspolicies
     - d1databases

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 39c2984c2f69fa4af45c28d94f45ba4ef19e10a6e3b16c3e3ba493c24140b582) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 f910a5cb2350b78cb8eaee143b2e3c409af52497d6e0e39bcb9a0cf42d8fac1a) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -17,16 +17,16 @@ metadata:
 rules:
 # Watch kflare resources, and patch their finalizers, labels and annotations
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts, accessgroups, accesspolicies, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes]
+  resources: [cloudflareaccounts, accessidentityproviders, accessservicetokens, accessgroups, accesspolicies, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes]
   verbs: [list, watch, patch]
 # Update the status of kflare resources
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts/status, accessgroups/status, accesspolicies/status, d1databases/status, iplists/status, kvnamespaces/status, queues/status, r2buckets/status, tunnels/status, tunnelconfigurations/status, turnstilewidgets/status, workerscripts/status, zones/status, accessapplications/status, cacheresponserules/status, cacherules/status, compressionrules/status, configurationrules/status, customerrorrules/status, dnsrecords/status, logfieldsrules/status, managedrulesets/status, managedrulesetexceptions/status, managedtransforms/status, originrules/status, ratelimitrules/status, redirectrules/status, transformrules/status, wafcustomrules/status, workercustomdomains/status, workerroutes/status]
+  resources: [cloudflareaccounts/status, accessidentityproviders/status, accessservicetokens/status, accessgroups/status, accesspolicies/status, d1databases/status, iplists/status, kvnamespaces/status, queues/status, r2buckets/status, tunnels/status, tunnelconfigurations/status, turnstilewidgets/status, workerscripts/status, zones/status, accessapplications/status, cacheresponserules/status, cacherules/status, compressionrules/status, configurationrules/status, customerrorrules/status, dnsrecords/status, logfieldsrules/status, managedrulesets/status, managedrulesetexceptions/status, managedtransforms/status, originrules/status, ratelimitrules/status, redirectrules/status, transformrules/status, wafcustomrules/status, workercustomdomains/status, workerroutes/status]
   verbs: [patch]
 # Keep the Cloudflare objects of resources that are deleted because their CRD is
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [cloudflareaccounts.kflare.dev, accessgroups.kflare.dev, accesspolicies.kflare.dev, d1databases.kflare.dev, iplists.kflare.dev, kvnamespaces.kflare.dev, queues.kflare.dev, r2buckets.kflare.dev, tunnels.kflare.dev, tunnelconfigurations.kflare.dev, turnstilewidgets.kflare.dev, workerscripts.kflare.dev, zones.kflare.dev, accessapplications.kflare.dev, cacheresponserules.kflare.dev, cacherules.kflare.dev, compressionrules.kflare.dev, configurationrules.kflare.dev, customerrorrules.kflare.dev, dnsrecords.kflare.dev, logfieldsrules.kflare.dev, managedrulesets.kflare.dev, managedrulesetexceptions.kflare.dev, managedtransforms.kflare.dev, originrules.kflare.dev, ratelimitrules.kflare.dev, redirectrules.kflare.dev, transformrules.kflare.dev, wafcustomrules.kflare.dev, workercustomdomains.kflare.dev, workerroutes.kflare.dev]
+  resourceNames: [cloudflareaccounts.kflare.dev, accessidentityproviders.kflare.dev, accessservicetokens.kflare.dev, accessgroups.kflare.dev, accesspolicies.kflare.dev, d1databases.kflare.dev, iplists.kflare.dev, kvnamespaces.kflare.dev, queues.kflare.dev, r2buckets.kflare.dev, tunnels.kflare.dev, tunnelconfigurations.kflare.dev, turnstilewidgets.kflare.dev, workerscripts.kflare.dev, zones.kflare.dev, accessapplications.kflare.dev, cacheresponserules.kflare.dev, cacherules.kflare.dev, compressionrules.kflare.dev, configurationrules.kflare.dev, customerrorrules.kflare.dev, dnsrecords.kflare.dev, logfieldsrules.kflare.dev, managedrulesets.kflare.dev, managedrulesetexceptions.kflare.dev, managedtransforms.kflare.dev, originrules.kflare.dev, ratelimitrules.kflare.dev, redirectrules.kflare.dev, transformrules.kflare.dev, wafcustomrules.kflare.dev, workercustomdomains.kflare.dev, workerroutes.kflare.dev]
   verbs: [get]
 # Create Secrets for credentials that Cloudflare issues; delete the old one after a name change
 - apiGroups: [""]

@@ -1,4 +1,4 @@
-# Generated from kinds/access_application.toml (sha256 70e93c1fbc060e833ed80b0dcabf01fd95cade825a6a8dd58acf3c0184c60339) by kindgen, do not edit.
+# Generated from kinds/access_application.toml (sha256 a9ac9d1cfb4782e52694432f1a062b368b18eb1315b53691a3d069c08ae17c98) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessApplication
 metadata:

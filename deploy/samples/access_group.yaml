@@ -1,4 +1,4 @@
-# Generated from kinds/access_group.toml (sha256 a76b81e2b0d30ab1a2227d9c56161bcfcfcad2220ca4aef80fb3e26902abfcfb) by kindgen, do not edit.
+# Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessGroup
 metadata:

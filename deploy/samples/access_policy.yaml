@@ -1,4 +1,4 @@
-# Generated from kinds/access_policy.toml (sha256 38ac66f3433e83b3fb53db5611cba7f8ff5be20d26952bb142f415f128b90daa) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml (sha256 8e5fadf4193a61b6a84b790581c0f1d290775369f9d59ad1076d6162be3a4074) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessPolicy
 metadata:

@@ -1,10 +1,12 @@
-# Generated from kinds/*.toml (sha256 39c2984c2f69fa4af45c28d94f45ba4ef19e10a6e3b16c3e3ba493c24140b582) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 f910a5cb2350b78cb8eaee143b2e3c409af52497d6e0e39bcb9a0cf42d8fac1a) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
-REFERENCED_KINDS=cloudflareaccounts,accessgroups,accesspolicies,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
-STOCK_PATHS=('/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
+REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
+STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
+    edit_until accessidentityprovider/pin '{"spec":{"name":"Email"}}' product_has access-identity-provider '{"name":"Email"}'
+    edit_until accessservicetoken/ci '{"spec":{"duration":"720h"}}' product_has access-service-token '{"duration":"720h"}'
     edit_until accessgroup/admins '{"spec":{"include":[{"email":{"email":"admin@example.com"}}]}}' product_has access-group '{"include":[{"email":{"email":"admin@example.com"}}]}'
     edit_until accesspolicy/staff '{"spec":{"decision":"deny"}}' product_has access-policy '{"decision":"deny"}'
     edit_until d1database/orders '{"spec":{"readReplication":"auto"}}' product_has d1 '{"read_replication":{"mode":"auto"}}'
@@ -21,6 +23,11 @@ stock_edits() {
 
 invalid_edits() {
     rejects cloudflareaccount/main '{"spec":{"allowedNamespaces":{"from":"Selector"}}}' 'Selector needs selector'
+    rejects accessidentityprovider/github '{"spec":{"config":null}}' 'config: needs clientID'
+    rejects accessidentityprovider/github '{"spec":{"name":null}}' 'name: is required'
+    rejects accessidentityprovider/github '{"spec":{"type":"google"}}' 'is immutable'
+    rejects accessservicetoken/ci '{"spec":{"duration":"30d"}}' 'spec.duration'
+    rejects accessservicetoken/ci '{"spec":{"rotation":{"overlap":"1 day"}}}' 'spec.rotation.overlap'
     rejects accessgroup/admins '{"spec":{"include":[{"group":{}}]}}' 'set exactly one of groupRef and id'
     rejects accessgroup/admins '{"spec":{"include":[]}}' 'spec.include'
     rejects accesspolicy/staff '{"spec":{"require":[{}]}}' 'spec.require[0]'

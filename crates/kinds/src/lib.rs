@@ -10,6 +10,7 @@ pub mod limits;
 pub mod names;
 pub mod reason;
 pub mod resource;
+pub mod secret_input;
 pub mod spelling;
 pub mod table;
 pub mod upload;

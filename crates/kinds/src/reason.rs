@@ -203,6 +203,13 @@ reasons! {
     /// The Secret for the credentials already exists and does not belong to this resource, so kflare does not change it.
     /// Delete the Secret or set another name in `spec.credentialsSecretRef`.
     CredentialsSecretConflict => Wait,
+    /// Event: kflare gave a service token a new secret. The message says why, and how long the previous one works.
+    /// Restart the Pods that read the Secret.
+    SecretRotated => None,
+    /// The Secret in `spec.clientSecretRef` does not exist. Create it in the resource's namespace.
+    ClientSecretNotFound => Wait,
+    /// The Secret in `spec.clientSecretRef` lacks the key. Add the key or correct the spec.
+    ClientSecretKeyMissing => Wait,
     /// The resource is being deleted, but other resources still use it, or the deletion would destroy something that does
     /// not belong to it alone. The message names what is affected, and how to finish the deletion.
     InUse => Wait,

@@ -68,6 +68,18 @@ pub const REJECTED_TOKEN_RECHECK: Duration = Duration::from_secs(600);
 /// The delay after a token's expiry time before it is checked, so that Cloudflare's clock has passed that time too.
 pub const TOKEN_EXPIRY_MARGIN: Duration = Duration::from_secs(30);
 
+/// The default time for which a rotated secret keeps working. A day lets people notice a rotation and restart its clients.
+pub(crate) const ROTATION_OVERLAP: &str = "24h";
+
+/// An object is renewed when one part in this many of its lifetime is left, which leaves time for outages.
+pub(crate) const RENEWAL_SHARE: i32 = 3;
+
+/// The shortest lifetime that is renewed. Shorter ones would use up the rate limit.
+pub(crate) const RENEWED_LIFETIME_MIN: Duration = Duration::from_secs(600);
+
+/// The longest wait for a renewal without a read. The expiry time can be changed outside kflare.
+pub(crate) const RENEWAL_RECHECK_MAX: Duration = Duration::from_secs(6 * 3_600);
+
 /// The retry interval when a parent's quota is exhausted. A plan change also triggers a retry. Polling is needed
 /// because kflare is not notified when objects are deleted in the dashboard.
 pub const QUOTA_RECHECK: Duration = Duration::from_secs(600);

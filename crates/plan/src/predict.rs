@@ -94,9 +94,15 @@ pub fn predict(act: &Act, snapshot: &Snapshot) -> Outcome {
 
 fn predict_write(act: &Act, patch: &Patch, snapshot: &Snapshot) -> Outcome {
     if patch.verb != Verb::Patch {
-        // After a create or delete, callers use only the object's name.
-        let metadata =
-            Meta { namespace: patch.key.namespace.clone(), name: patch.key.name.clone(), ..Meta::default() };
+        // After a create or delete, callers use only the object's name and annotations.
+        let annotations =
+            serde_json::from_value(patch.body["metadata"]["annotations"].clone()).unwrap_or_default();
+        let metadata = Meta {
+            namespace: patch.key.namespace.clone(),
+            name: patch.key.name.clone(),
+            annotations,
+            ..Meta::default()
+        };
         return Outcome::Done(Reply::Kubernetes(Box::new(Resource { metadata, ..Resource::default() })));
     }
     let member = act.parts.first().and_then(|part| snapshot.members.get(&part.member));

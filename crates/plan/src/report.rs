@@ -163,6 +163,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     Report {
         event,
         notice: attempt_warning(member, &status)
+            .or_else(|| member.progress.secret.event.as_deref().cloned())
             .or_else(|| account::token_warning(member, now))
             .or_else(|| successor::event(member)),
         reason: Some(reason),
@@ -293,6 +294,7 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             None => {
                 let recheck = member.live.seen().and_then(member.kind.hooks.recheck);
                 recheck
+                    .or(shape::renewal::next_check(member, now))
                     .or(account::next_token_check(member, now))
                     .map_or(NextCheck::Drift, NextCheck::Unsettled)
             }

@@ -1,4 +1,4 @@
-//! The files and secret values of a `multipart/form-data` request, and its encoding.
+//! The files and secret values of a `multipart/form-data` request, or the secret values of a JSON one, and their encoding.
 
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -25,12 +25,13 @@ pub struct File {
     pub bytes: Arc<[u8]>,
 }
 
-/// The parts that a multipart request sends in addition to its JSON body.
+/// The parts that a request sends in addition to its JSON body.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Form {
     /// The files.
     pub files: Vec<File>,
     secrets: Vec<(String, String)>,
+    is_multipart: bool,
 }
 
 impl Form {
@@ -38,7 +39,12 @@ impl Form {
     pub fn new(files: Vec<File>, mut secrets: Vec<(String, String)>) -> Self {
         // Erasing a secret that is part of another one first would leave the rest of the longer one readable.
         secrets.sort_by_key(|(_, value)| std::cmp::Reverse(value.len()));
-        Self { files, secrets }
+        Self { files, secrets, is_multipart: true }
+    }
+
+    /// Like [`Self::new`], for a request that sends only its JSON body.
+    pub fn json(secrets: Vec<(String, String)>) -> Self {
+        Self { is_multipart: false, ..Self::new(Vec::new(), secrets) }
     }
 
     /// Returns the `Content-Type` header and the bytes to send, or `None` if `body` has no place for a secret.
@@ -48,6 +54,9 @@ impl Form {
             *body.pointer_mut(pointer)? = Value::from(value.as_str());
         }
         let json = serde_json::to_vec(&body).ok()?;
+        if !self.is_multipart {
+            return Some(("application/json".to_owned(), json));
+        }
         let boundary = self.boundary(&json);
         let mut encoded = Vec::new();
         let mut part = |disposition: String, content_type: &str, bytes: &[u8]| {

@@ -46,7 +46,7 @@ pub struct Request {
     pub headers: Vec<(&'static str, String)>,
     /// The JSON body.
     pub body: Option<Value>,
-    /// Set for a multipart request, in which the JSON body is the first part.
+    /// Set for a multipart request, in which the JSON body is the first part, and for a JSON body with secrets.
     #[serde(skip)]
     pub form: Option<Form>,
     /// A JSON pointer to a body field that is set to a random secret when the request is sent. The secret is never
@@ -217,7 +217,7 @@ impl Request {
         self
     }
 
-    /// Turns the request into a multipart request.
+    /// Adds files or secret values to the request.
     #[must_use]
     pub fn form(mut self, form: Form) -> Self {
         self.form = Some(form);

@@ -165,7 +165,7 @@ impl Converter<'_> {
         let kind = object.kind();
         let Some((reference, parent)) = kind.parent().zip(object.parent.map(|at| &inventory.objects[at]))
         else {
-            return Ok(Some(account_spec(object, self.arguments.namespace.as_deref()).into()));
+            return Ok(Some(account_spec(inventory, object, self.arguments.namespace.as_deref()).into()));
         };
         let resource = self.verifier.resource(parent);
         let find = |kind: &'static str, word: &str| {
@@ -224,7 +224,7 @@ impl Converter<'_> {
 }
 
 /// The spec of an account. It names the token Secret that the manual and the samples use.
-fn account_spec(account: &Object, namespace: Option<&str>) -> Value {
+fn account_spec(inventory: &Inventory, account: &Object, namespace: Option<&str>) -> Value {
     let (kind, mut spec) = (account.kind(), json!({}));
     if let Some((pointer, secret)) = kind.identity.spec.zip(kind.secret) {
         put(&mut spec, pointer, json!(account.id()));
@@ -232,6 +232,11 @@ fn account_spec(account: &Object, namespace: Option<&str>) -> Value {
     }
     if let Some(namespace) = namespace {
         spec["allowedNamespaces"] = json!({ "names": [namespace] });
+        for field in
+            inventory.objects.iter().filter(|it| it.is_exportable()).filter_map(|it| it.kind().restricted_to)
+        {
+            spec[field] = json!([namespace]);
+        }
     }
     spec
 }

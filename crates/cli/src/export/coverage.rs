@@ -21,12 +21,14 @@ pub(super) const PRODUCTS: [&str; 4] = [
 ];
 
 /// The settings that no spec has: the kind, their location, and their name in the summary.
-const SETTINGS: [(&str, &str, &str); 16] = [
+const SETTINGS: [(&str, &str, &str); 18] = [
     (ZONE, "/paused", "paused"),
     (ZONE, "/vanity_name_servers", "vanity_name_servers"),
     (RECORD, "/private_routing", "private_routing"),
     (CONFIGURATION_KIND, "/config/originRequest", "the tunnel-wide originRequest"),
     (CONFIGURATION_KIND, "/config/warp-routing/enabled", "warp-routing"),
+    ("AccessIdentityProvider", "/scim_config/enabled", "SCIM"),
+    ("AccessIdentityProvider", "/config/enable_encryption", "SAML encryption"),
     ("KVNamespace", "/jurisdiction", "jurisdiction"),
     ("Queue", "/jurisdiction", "jurisdiction"),
     ("Queue", "/settings/delivery_paused", "delivery_paused"),

@@ -87,8 +87,8 @@ pub(super) fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &O
         }
         Write::Delete(id) => Action::Delete(id.clone()),
         Write::DeleteEntryPoint(id) => Action::DeleteEntryPoint(id.clone()),
-        // Covered by the delete that it prepares.
-        Write::BeforeDelete(..) => return,
+        // Covered by the write that it prepares.
+        Write::BeforeDelete(..) | Write::CheckSecret => return,
         Write::Issue => Action::Issue(patched(act)),
         Write::Withdraw => Action::Withdraw(patched(act)),
         Write::Protect => protection(act),

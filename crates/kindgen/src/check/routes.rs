@@ -58,9 +58,24 @@ pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
         let own = ["name", "key"].map(|part| format!("{}/{part}", input.field));
         own.iter().chain(&input.keys).try_for_each(|path| spec_path(kind, "inputs", &format!("/{path}")))?;
     }
+    secrets(kind)?;
     for operation in table.spec.iter().filter_map(|field| field.own_call.as_ref()?.operation.as_ref()) {
         status_path(kind, "own_call.operation", &operation.status)?;
         status_path(kind, "own_call.operation", &operation.generation)?;
+    }
+    Ok(())
+}
+
+/// Checks that the table has the fields that a secret input or a one-time secret needs.
+fn secrets(kind: &Kind) -> Result<(), TableError> {
+    if kind.table.inputs.iter().any(|input| input.wire.is_some()) {
+        status_path(kind, "inputs.wire", "/appliedSecrets")?;
+    }
+    if kind.table.issued.as_ref().is_some_and(|issued| issued.once.is_some()) {
+        for field in ["/rotation/request", "/rotation/overlap", "/renew"] {
+            spec_path(kind, "issued.once", field)?;
+        }
+        status_path(kind, "issued.once", "/lastRotationRequest")?;
     }
     Ok(())
 }

@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 
 use super::{File, origin_of_all};
 use crate::project::Project;
-use crate::table::{AccessRule, Alone, Scope};
+use crate::table::{AccessRule, Alone, Scope, Table};
 use crate::yaml;
 
 const RBAC: &str = "rbac.authorization.k8s.io";
@@ -135,13 +135,18 @@ pub(super) fn view_rules(project: &Project) -> Vec<AccessRule> {
 // An account says which token is used for what: only administrators of the cluster write it.
 pub(super) fn edit_rules(project: &Project) -> Vec<AccessRule> {
     let why =
-        "Let users with the edit role write namespaced kflare resources; accounts are for cluster admins"
+        "Let users with the edit role write these kflare resources; the other kinds are for cluster admins"
             .to_owned();
     let verbs = ["create", "delete", "deletecollection", "patch", "update"];
-    vec![access(project, why, |scope| scope == Scope::Namespaced, &verbs)]
+    vec![access(
+        project,
+        why,
+        |table| table.scope == Scope::Namespaced && table.restricted_to.is_none(),
+        &verbs,
+    )]
 }
 
-fn access(project: &Project, why: String, which: fn(Scope) -> bool, verbs: &[&str]) -> AccessRule {
+fn access(project: &Project, why: String, which: fn(&Table) -> bool, verbs: &[&str]) -> AccessRule {
     AccessRule {
         why,
         groups: vec![project.manager.group.clone()],
@@ -158,13 +163,8 @@ fn aggregated(project: &Project, to: &str, rules: Vec<AccessRule>) -> String {
     role("ClusterRole", json!({ "name": format!("{}-{to}", project.manager.name), "labels": labels }), &rules)
 }
 
-fn plurals(project: &Project, which: fn(Scope) -> bool) -> Vec<String> {
-    project
-        .kinds
-        .iter()
-        .filter(|kind| which(kind.table.scope))
-        .map(|kind| kind.table.plural.clone())
-        .collect()
+fn plurals(project: &Project, which: fn(&Table) -> bool) -> Vec<String> {
+    project.kinds.iter().filter(|kind| which(&kind.table)).map(|kind| kind.table.plural.clone()).collect()
 }
 
 fn role(kind: &str, metadata: Value, rules: &[AccessRule]) -> String {

@@ -280,7 +280,9 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
         let _ = writeln!(
             text,
             "kflare maintains the Secret named in `{}`, with the {keys} `{}`. The Secret is deleted with the {}.",
-            issued.field, issued.key, kind.table.kind
+            issued.field,
+            issued.key,
+            if issued.once.is_some() { "object in Cloudflare" } else { &kind.table.kind }
         );
     }
 }

@@ -3,6 +3,7 @@
 //! The `check` module validates constraints across fields and tables. `docs/dev/kind-tables.md` documents the format.
 
 mod field;
+mod issued;
 mod manager;
 mod routes;
 
@@ -10,6 +11,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 pub use self::field::{Entries, Field, ListType, Operation, OwnCall, OwnMethod, OwnRead, Sent, Type, Unset};
+pub use self::issued::{Issued, Once};
 pub use self::manager::{AccessRule, Alone, Manager, SharedReasons};
 pub use self::routes::{
     ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ParentRead, ReadBy, Routes, Ruleset, Singleton,
@@ -67,6 +69,8 @@ pub struct Table {
     pub must_be_read: bool,
     /// The spec field under whose value rule expressions use the object, as `$name`.
     pub list_name: Option<String>,
+    /// For a kind that only administrators may write: the account's spec field that lists their namespaces.
+    pub restricted_to: Option<String>,
     /// One line for lists.
     pub summary: String,
     /// One paragraph: what it is and what `Ready` promises.
@@ -214,6 +218,10 @@ pub struct Input {
     pub kind: Source,
     /// A spec field with further keys that the object must have.
     pub keys: Option<String>,
+    /// The location of the value in a JSON body.
+    pub wire: Option<String>,
+    /// A location in the body. No write that has a value there is sent without this input.
+    pub required_with: Option<String>,
     /// The reason while the object does not exist.
     pub not_found: String,
     /// The reason while the object lacks a key.
@@ -254,26 +262,6 @@ pub struct Secret {
     pub verify: String,
     /// The status field that records the protected Secret.
     pub protected_status: String,
-}
-
-/// A Secret that kflare keeps for each resource.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Issued {
-    /// The spec field, an object with `name`.
-    pub field: String,
-    /// The key of the Secret's data.
-    pub key: String,
-    /// Path template of the read that gives the value.
-    pub path: String,
-    /// The member of the response that holds the value, if the response is the object.
-    pub member: Option<String>,
-    /// A second key of the Secret's data, for the object's ID.
-    pub id_key: Option<String>,
-    /// The status field that records the Secret's name.
-    pub status: String,
-    /// The reason when a Secret of that name is not ours.
-    pub conflict: String,
 }
 
 /// Most of Cloudflare's objects say it there.

@@ -1,4 +1,4 @@
-// Generated from kinds/access_application.toml (sha256 70e93c1fbc060e833ed80b0dcabf01fd95cade825a6a8dd58acf3c0184c60339) by kindgen, do not edit.
+// Generated from kinds/access_application.toml (sha256 a9ac9d1cfb4782e52694432f1a062b368b18eb1315b53691a3d069c08ae17c98) by kindgen, do not edit.
 //! The metadata of AccessApplication.
 
 use crate::Reason;
@@ -39,6 +39,19 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessPolicyNotFound,
             not_ready: Reason::AccessPolicyNotReady,
+        },
+        Reference {
+            field: "allowedIdps[].identityProviderRef",
+            kind: "AccessIdentityProvider",
+            parent: false,
+            optional: true,
+            same_account: true,
+            blocks_deletion: true,
+            grants: Some("allowedNamespaces"),
+            by_name: None,
+            by_id: Some("id"),
+            not_found: Reason::AccessIdentityProviderNotFound,
+            not_ready: Reason::AccessIdentityProviderNotReady,
         },
     ],
     inputs: &[],
@@ -462,5 +475,6 @@ pub(crate) static KIND: Kind = Kind {
     }],
     ready: Reason::Synced,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::access_application::HOOKS,
 };

@@ -471,5 +471,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     ready: Reason::Synced,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::rule::rule_hooks!(KIND),
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/cloudflare_account.toml (sha256 9b9ce240da388824382ac4a3e62ed45d9ab72c7b7552c78763d039eb39a569ea) by kindgen, do not edit.
+// Generated from kinds/cloudflare_account.toml (sha256 68efdc428174710ff898b6a7701952cd2c256c6abb8e295cea365c7db81bc368) by kindgen, do not edit.
 //! The metadata of CloudflareAccount.
 
 use crate::Reason;
@@ -71,5 +71,6 @@ pub(crate) static KIND: Kind = Kind {
     status: &[StatusField { status: "/accountName", wire: "/name", json_type: JsonType::Text }],
     ready: Reason::Validated,
     original_reasons: true,
+    restricted_to: None,
     hooks: crate::hooks::cloudflare_account::HOOKS,
 };

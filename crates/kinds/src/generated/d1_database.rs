@@ -146,5 +146,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     ready: Reason::Synced,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::derived::derived_hooks!(KIND),
 };

@@ -274,5 +274,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     ready: Reason::Synced,
     original_reasons: true,
+    restricted_to: None,
     hooks: crate::hooks::dns_record::HOOKS,
 };

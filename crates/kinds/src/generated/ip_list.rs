@@ -171,5 +171,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     ready: Reason::Synced,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::ip_list::HOOKS,
 };

@@ -107,5 +107,6 @@ pub(crate) static KIND: Kind = Kind {
     status: &[StatusField { status: "/cloudflareMetadata/zoneID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Synced,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::managed_transform::HOOKS,
 };

@@ -1,9 +1,11 @@
-// Generated from kinds/*.toml (sha256 39c2984c2f69fa4af45c28d94f45ba4ef19e10a6e3b16c3e3ba493c24140b582) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 f910a5cb2350b78cb8eaee143b2e3c409af52497d6e0e39bcb9a0cf42d8fac1a) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
 pub(crate) mod access_group;
+pub(crate) mod access_identity_provider;
 pub(crate) mod access_policy;
+pub(crate) mod access_service_token;
 pub(crate) mod cache_response_rule;
 pub(crate) mod cache_rule;
 pub(crate) mod cloudflare_account;
@@ -38,6 +40,8 @@ use crate::Kind;
 /// The metadata of all kinds, parents first.
 pub static KINDS: &[&Kind] = &[
     &cloudflare_account::KIND,
+    &access_identity_provider::KIND,
+    &access_service_token::KIND,
     &access_group::KIND,
     &access_policy::KIND,
     &d1_database::KIND,
@@ -73,6 +77,8 @@ pub static KINDS: &[&Kind] = &[
 /// The CRDs as JSON, in the same order as `KINDS`.
 pub static CRDS: &[&str] = &[
     include_str!("crds/cloudflareaccounts.json"),
+    include_str!("crds/accessidentityproviders.json"),
+    include_str!("crds/accessservicetokens.json"),
     include_str!("crds/accessgroups.json"),
     include_str!("crds/accesspolicies.json"),
     include_str!("crds/d1databases.json"),

@@ -36,6 +36,7 @@ pub(crate) static KIND: Kind = Kind {
         id_key: None,
         status: "credentialsSecretName",
         conflict: Reason::CredentialsSecretConflict,
+        once: None,
     }),
     shape: Shape::Object,
     routes: Routes {
@@ -126,5 +127,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     ready: Reason::Synced,
     original_reasons: true,
+    restricted_to: None,
     hooks: crate::hooks::tunnel::HOOKS,
 };

@@ -99,5 +99,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     ready: Reason::Synced,
     original_reasons: true,
+    restricted_to: None,
     hooks: crate::hooks::tunnel_configuration::HOOKS,
 };

@@ -36,6 +36,7 @@ pub(crate) static KIND: Kind = Kind {
         id_key: Some("sitekey"),
         status: "credentialsSecretName",
         conflict: Reason::CredentialsSecretConflict,
+        once: None,
     }),
     shape: Shape::Object,
     routes: Routes {
@@ -203,5 +204,6 @@ pub(crate) static KIND: Kind = Kind {
     }],
     ready: Reason::Synced,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::derived::derived_hooks!(KIND),
 };

@@ -178,5 +178,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     ready: Reason::Synced,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::worker_custom_domain::HOOKS,
 };

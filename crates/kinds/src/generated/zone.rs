@@ -149,5 +149,6 @@ pub(crate) static KIND: Kind = Kind {
     ],
     ready: Reason::Synced,
     original_reasons: true,
+    restricted_to: None,
     hooks: crate::hooks::zone::HOOKS,
 };

@@ -4,8 +4,10 @@
 
 pub mod access_application;
 pub mod access_group;
+pub(crate) mod access_identity_provider;
 pub mod access_policy;
 mod access_rules;
+pub(crate) mod access_service_token;
 pub mod cloudflare_account;
 pub(crate) mod derived;
 pub mod dns_record;

@@ -4,6 +4,7 @@
 pub mod connector;
 pub mod gateway;
 pub mod ingress;
+pub mod issued;
 pub mod routing;
 
 /// kflare's API group, and the prefix of its annotations, labels and finalizers.
@@ -65,6 +66,7 @@ pub const ANNOTATIONS: &[&str] = &[
     RECONCILE_AT,
     CREATING,
     DELETING,
+    issued::PREVIOUS_SECRET,
     TUNNEL_TAKEN,
 ];
 

@@ -16,7 +16,7 @@ pub use self::field::{
     WhenUnset,
 };
 pub use self::hooks::{Hooks, Parents, SpecError};
-pub use self::references::{Hosts, Input, IssuedSecret, Reference, SecretReference, Source};
+pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};
 pub use self::routes::{Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage};
 pub use self::shape::{Ruleset, Shape, Singleton, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
@@ -204,6 +204,8 @@ pub struct Kind {
     pub ready: Reason,
     /// Whether the kind keeps the reasons that it was first released with. See [`Self::reported`].
     pub original_reasons: bool,
+    /// For a kind that only administrators may write: the account's spec field that lists their namespaces.
+    pub restricted_to: Option<&'static str>,
     /// Kind-specific logic.
     pub hooks: Hooks,
 }
@@ -266,6 +268,12 @@ impl Kind {
     #[must_use]
     pub const fn has_key(&self) -> bool {
         !self.identity.key.is_empty()
+    }
+
+    /// Describes the kind's credential, if Cloudflare shows it only once.
+    #[must_use]
+    pub fn once(&self) -> Option<Once> {
+        self.issued?.once
     }
 
     /// Returns the ID of a Cloudflare object.

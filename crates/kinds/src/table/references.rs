@@ -79,7 +79,7 @@ pub struct IssuedSecret {
     pub field: &'static str,
     /// The key of the Secret's data.
     pub key: &'static str,
-    /// Path template of the GET request that returns the credential.
+    /// Path template of the GET that returns the credential or, with `once`, of the POST that rotates it.
     pub path: &'static str,
     /// The member that holds the credential, if the response is the object instead of a string.
     pub member: Option<&'static str>,
@@ -89,6 +89,25 @@ pub struct IssuedSecret {
     pub status: &'static str,
     /// The reason reported when a Secret with that name exists and does not belong to the resource.
     pub conflict: Reason,
+    /// Set if the credential cannot be read again.
+    pub once: Option<Once>,
+}
+
+/// A credential that only a create or a rotation returns.
+#[derive(Clone, Copy, Debug)]
+pub struct Once {
+    /// JSON pointer to the value for [`IssuedSecret::id_key`] in Cloudflare's object.
+    pub id: &'static str,
+    /// JSON pointer to the number that each rotation raises.
+    pub version: &'static str,
+    /// JSON pointer to the previous credential's expiry time in a rotation's request.
+    pub overlap: &'static str,
+    /// Path template of the POST that extends the object's life.
+    pub renew: &'static str,
+    /// JSON pointer to the object's expiry time.
+    pub expires: &'static str,
+    /// JSON pointer to the object's lifetime, a duration.
+    pub lifetime: &'static str,
 }
 
 impl IssuedSecret {
@@ -99,10 +118,11 @@ impl IssuedSecret {
         Key::new(&resource.metadata.namespace, named.unwrap_or(&resource.metadata.name))
     }
 
-    /// The Secret recorded in the resource's status.
+    /// The Secret recorded in the resource's status, or else the one that its predecessor left.
     #[must_use]
     pub fn recorded(&self, resource: &Resource) -> Option<Key> {
-        let name = resource.status_str(&format!("/{}", self.status))?;
+        let inherited = || self.once.and(resource.annotation(crate::names::issued::PREVIOUS_SECRET));
+        let name = resource.status_str(&format!("/{}", self.status)).or_else(inherited)?;
         Some(Key::new(&resource.metadata.namespace, name))
     }
 }
@@ -136,6 +156,10 @@ pub struct Input {
     pub source: Source,
     /// Path of a spec field with further keys that the object must have.
     pub keys: Option<&'static str>,
+    /// JSON pointer to the value in a JSON body. In a list, `{name}` stands for the `name` of the item.
+    pub wire: Option<&'static str>,
+    /// JSON pointer into the body. No write that has a value there is sent without this input.
+    pub required_with: Option<&'static str>,
     /// The reason reported while the object does not exist.
     pub not_found: Reason,
     /// The reason reported while the object lacks a key.

@@ -339,6 +339,7 @@ pub(crate) fn expect_watch_event(context: &Context, act: &Act, expected: Option<
 pub(crate) fn note(context: &Context, act: &Act, outcome: &Outcome, expected: Option<u64>) {
     let Request::Kubernetes(patch) = &act.request else { return };
     match (patch.target, outcome) {
+        _ if patch.verb == plan::model::act::Verb::DryRunCreate => {}
         (plan::model::act::Target::Kind(name), Outcome::Done(Reply::Kubernetes(object))) => {
             if let Some(kind) = kinds::kind(name) {
                 context.shared.wrote(kind, object, expected);

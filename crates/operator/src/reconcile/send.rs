@@ -288,10 +288,11 @@ impl Sender {
             Verb::Patch => {
                 self.written(api.patch_metadata(name, &params(), &KubePatch::Merge(whole))).await?.metadata
             }
-            Verb::Create => {
+            Verb::Create | Verb::DryRunCreate => {
+                let params = PostParams { dry_run: patch.verb == Verb::DryRunCreate, ..post_params() };
                 let object = serde_json::from_value(whole.clone());
                 let object = object.map_err(|_| WriteError::NotSent(TransportFailure::Malformed))?;
-                self.written(api.create(&post_params(), &object)).await?.meta().clone()
+                self.written(api.create(&params, &object)).await?.meta().clone()
             }
             Verb::Delete => {
                 self.written(api.delete(name, &delete_params(&patch.body))).await?;

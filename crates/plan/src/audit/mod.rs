@@ -72,6 +72,8 @@ pub enum Cause {
     Deletion,
     /// A create that timed out was applied late, and left a second copy of the object.
     Duplicate,
+    /// The object would have expired.
+    Renewal,
 }
 
 impl Cause {
@@ -84,6 +86,7 @@ impl Cause {
             Self::Adoption => "adoption",
             Self::Deletion => "deletion",
             Self::Duplicate => "duplicate",
+            Self::Renewal => "renewal",
         }
     }
 }

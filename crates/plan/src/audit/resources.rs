@@ -76,6 +76,7 @@ fn cause(snapshot: &Snapshot, member: &Member, part: &Part) -> Cause {
         _ if object.is_deleting() => Cause::Deletion,
         // The only object that is deleted while its resource exists.
         Write::Delete(_) | Write::BeforeDelete(..) => Cause::Duplicate,
+        _ if shape::renewal::is_renewal(part) => Cause::Renewal,
         Write::Update(id, _) if is_newly_adopted(id) => Cause::Adoption,
         // A rule also moves when another rule is given a new priority.
         Write::Move(_) if snapshot.members.values().any(is_newly_edited) => Cause::Spec,

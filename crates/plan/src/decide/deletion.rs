@@ -13,7 +13,7 @@ use crate::model::policy;
 use crate::model::step::{DeleteTask, Step};
 use crate::ownership::patches::release;
 use crate::ownership::sharing::{self, DeletionOwner};
-use crate::ownership::{protection, successor};
+use crate::ownership::{only_copy, protection, successor};
 use crate::{Hold, shape};
 
 /// Returns the next step for a member that is being deleted.
@@ -28,7 +28,7 @@ pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     }
     // Dependents keep working while the object stays, unless they need a Secret that is deleted with the resource.
     if policy::is_deleted_with_crd(snapshot, member)
-        && (member.kind.issued.is_none() || member.dependents.is_empty())
+        && (member.kind.issued.is_none_or(|row| row.once.is_some()) || member.dependents.is_empty())
     {
         return Ok(release(member));
     }
@@ -59,5 +59,5 @@ pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         return Ok(release(member));
     }
     guards::BEFORE_READING.iter().try_for_each(|guard| guard(task))?;
-    (shape::of(member.kind).delete)(task, context)
+    only_copy::discard(member)?.map_or_else(|| (shape::of(member.kind).delete)(task, context), Ok)
 }

@@ -51,7 +51,7 @@ pub(super) fn ensure_listed(member: &Member, account: &Resource) -> Result<(), H
     };
     let selection = &account.spec[ALLOWED_NAMESPACES];
     if selection.is_null() || namespace.is_empty() || includes(selection, namespace, labels)? {
-        return Ok(());
+        return ensure_administrator(member, account);
     }
     // Such a resource cannot hold up the deletion of the one that it replaces.
     let warning = if member.kind.holds_data {
@@ -66,11 +66,28 @@ pub(super) fn ensure_listed(member: &Member, account: &Resource) -> Result<(), H
     Err(Hold::new(Reason::NamespaceNotAllowed, message))
 }
 
-/// Whether an account's namespaces may add raw bindings of this type. An unrestricted account has no tenants to keep apart.
-pub(crate) fn allows_binding(account: &Resource, binding_type: &str) -> bool {
+/// An unrestricted account has no tenants to keep apart.
+fn has_tenants(account: &Resource) -> bool {
     let selection = &account.spec[ALLOWED_NAMESPACES];
-    selection.is_null()
-        || selection["from"] == "All"
+    !selection.is_null() && selection["from"] != "All"
+}
+
+/// Fails if the member's kind is reserved for administrators, and the account does not list its namespace as theirs.
+fn ensure_administrator(member: &Member, account: &Resource) -> Result<(), Hold> {
+    let namespace = &member.object.metadata.namespace;
+    let is_unlisted =
+        |field: &&str| has_tenants(account) && !items(&account.spec[field]).any(|it| it == namespace);
+    let Some(field) = member.kind.restricted_to.filter(is_unlisted) else { return Ok(()) };
+    let message = format!(
+        "this kind affects every tenant of CloudflareAccount {}; ask its owner to add {namespace:?} to its spec.{field}",
+        account.key()
+    );
+    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+}
+
+/// Whether an account's namespaces may add raw bindings of this type.
+pub(crate) fn allows_binding(account: &Resource, binding_type: &str) -> bool {
+    !has_tenants(account)
         || items(&account.spec["allowedRawBindings"]).any(|it| it == binding_type || it == "*")
 }
 

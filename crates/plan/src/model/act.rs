@@ -128,6 +128,8 @@ pub enum Verb {
     Patch,
     /// Creates the object. An existing object is left unchanged.
     Create,
+    /// Checks that the object could be created.
+    DryRunCreate,
     /// Deletes the object.
     Delete,
 }
@@ -138,7 +140,7 @@ impl Verb {
     pub const fn method(self) -> &'static str {
         match self {
             Self::Patch => "PATCH",
-            Self::Create => "POST",
+            Self::Create | Self::DryRunCreate => "POST",
             Self::Delete => "DELETE",
         }
     }
@@ -195,7 +197,9 @@ pub enum Write {
     Protect,
     /// Writes the secret that Cloudflare issued for the object, such as a tunnel token, to the resource's Secret.
     Issue,
-    /// Deletes the resource's previous Secret after the Secret's name has changed.
+    /// Checks that the resource's Secret could be created, before the secret for it is rotated.
+    CheckSecret,
+    /// Deletes the resource's previous Secret after the Secret's name has changed, or its credential has become useless.
     Withdraw,
     /// Makes the call that must precede the deletion of the object with this ID, such as disconnecting a tunnel's
     /// connectors. The text describes the call and follows "cannot" in error messages.
@@ -232,7 +236,7 @@ pub enum Proof {
     EmptyEntryPoint(String),
     /// The resource manages the settings of the parent with this ID, so it may reset all of them, listed or not.
     SettingsHolder(String),
-    /// The Secret has an owner reference to the resource with this UID.
+    /// The Secret has an owner reference or annotation for the resource with this UID.
     OwnerReference(String),
     /// The object is a duplicate that only a delayed create request from kflare can explain. It was created while the
     /// creating annotation was valid.
@@ -301,6 +305,7 @@ impl Write {
             Self::Release => "release",
             Self::Protect => "protect",
             Self::Issue => "write its Secret",
+            Self::CheckSecret => "complete a dry run of creating its Secret",
             Self::Withdraw => "delete its previous Secret",
             Self::BeforeDelete(..) => "prepare for deletion",
             Self::Create(_) => "create",
@@ -315,7 +320,9 @@ impl Write {
     #[must_use]
     pub fn doing(&self) -> String {
         match self {
-            Self::DeleteEntryPoint(_) | Self::Issue | Self::Withdraw => self.verb().to_owned(),
+            Self::DeleteEntryPoint(_) | Self::Issue | Self::CheckSecret | Self::Withdraw => {
+                self.verb().to_owned()
+            }
             Self::BeforeDelete(_, doing) => (*doing).to_owned(),
             _ => format!("{} the object", self.verb()),
         }

@@ -20,7 +20,7 @@ use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, holder};
-use crate::model::{grants, inputs, namesakes, policy};
+use crate::model::{grants, inputs, namesakes, policy, secret_input};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -215,6 +215,7 @@ pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desi
             let built = (kind.hooks.upload)(spec, &context.parents, &inputs::resolve(member)?);
             desired.upload = Some(Box::new(built.map_err(invalid)?));
         }
+        secret_input::values(member)?;
         Ok(desired)
     };
     member.desired.get_or_init(derive).as_ref().map_err(Hold::clone)

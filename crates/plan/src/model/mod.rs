@@ -22,6 +22,7 @@ pub mod policy;
 pub mod progress;
 pub mod read;
 pub mod request;
+pub(crate) mod secret_input;
 pub mod settings;
 pub mod snapshot;
 pub mod step;

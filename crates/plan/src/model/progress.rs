@@ -3,11 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cf_api::token::Secret;
 use jiff::Timestamp;
 use kinds::table::Call;
 
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
+use crate::model::message::Event;
 use crate::model::unit::MemberId;
 
 /// Tracks a member's progress within one reconcile.
@@ -34,6 +36,7 @@ pub struct Progress {
     pub(crate) delete: DeleteProgress,
     pub(crate) rule: RuleProgress,
     pub(crate) upload: UploadProgress,
+    pub(crate) secret: SecretProgress,
 }
 
 impl Progress {
@@ -123,6 +126,29 @@ pub(crate) struct UploadProgress {
     pub(crate) removed_secrets: BTreeSet<String>,
 }
 
+/// The progress with secrets that Cloudflare does not return.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct SecretProgress {
+    /// Cloudflare has accepted a write with the member's secret inputs.
+    pub(crate) inputs_sent: bool,
+    /// The API server would create the member's Secret.
+    pub(crate) checked: bool,
+    /// The Event for the rotation that this reconcile made.
+    pub(crate) event: Option<Box<Event>>,
+}
+
+/// A credential that Cloudflare shows only once.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OneTimeSecret {
+    /// Its public part, which identifies the object.
+    pub(crate) id: String,
+    pub(crate) value: Secret,
+    /// Cloudflare's version number of the value.
+    pub(crate) version: Option<u64>,
+    /// The `spec.rotation.request` that it satisfies.
+    pub(crate) request: Option<u64>,
+}
+
 /// The creating annotation that this reconcile wrote.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Intent {
@@ -153,6 +179,8 @@ pub struct Memory {
     /// The optional fields that each member's last write set. The status lacks them if the resource was edited during
     /// that write. An entry is kept for as long as its member is in `written`.
     pub applied: BTreeMap<MemberId, Vec<&'static str>>,
+    /// The credentials that are not in their Secrets yet, so that a failed write of a Secret needs no further rotation.
+    pub unstored: BTreeMap<MemberId, OneTimeSecret>,
     /// The start time of this process. A previous process may have made writes until then that are not recorded here.
     pub since: Option<Timestamp>,
     /// The number of objects in the last full list.
@@ -181,6 +209,7 @@ impl Memory {
         replace(&mut self.failed_batches, other.failed_batches, members);
         replace(&mut self.written, other.written, members);
         replace(&mut self.applied, other.applied, members);
+        replace(&mut self.unstored, other.unstored, members);
         self.made.retain(|_, id| !members.contains(id));
         self.made.extend(other.made.into_iter().filter(|(_, id)| members.contains(id)));
         self.succeeded = self.succeeded.max(other.succeeded);

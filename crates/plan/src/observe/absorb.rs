@@ -11,33 +11,38 @@ use crate::model::lag;
 use crate::model::progress::{End, Intent};
 use crate::model::snapshot::{Claim, ExistingSecret, Labelled, has_managed};
 use crate::ownership::issued_secret;
-use crate::{Act, Hold, Lookup, Member, MemberId, Observed, Outcome, Reply, Request, Snapshot, Write, shape};
+use crate::{
+    Act, Hold, Lookup, Member, MemberId, Observed, Outcome, Patch, Reply, Request, Snapshot, Write, shape,
+};
 
 /// Updates the snapshot with the outcome of an act.
 pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
     match &act.request {
         Request::Kubernetes(patch) => {
-            act.parts.iter().for_each(|part| kubernetes(snapshot, part, patch.target, &outcome, now))
+            act.parts.iter().for_each(|part| kubernetes(snapshot, part, patch, &outcome, now))
         }
         Request::Cloudflare { .. } => (shape::of_unit(snapshot).absorb)(snapshot, act, outcome, now),
     }
 }
 
-fn kubernetes(snapshot: &mut Snapshot, part: &Part, target: Target, outcome: &Outcome, now: Timestamp) {
+fn kubernetes(snapshot: &mut Snapshot, part: &Part, patch: &Patch, outcome: &Outcome, now: Timestamp) {
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     match outcome {
-        outcome if matches!(part.write, Write::Issue | Write::Withdraw) => {
-            issued_secret_written(member, part, outcome)
+        outcome if matches!(part.write, Write::Issue | Write::CheckSecret | Write::Withdraw) => {
+            if matches!((&part.write, outcome), (Write::Issue, Outcome::Done(_))) {
+                snapshot.memory.unstored.remove(&part.member);
+            }
+            issued_secret_written(member, part, patch, outcome)
         }
         Outcome::Done(_) if part.write == Write::HandOver => member.progress.delete.handed_over = true,
         // The successor has changed, which is no watch event for the member.
         Outcome::Stale | Outcome::Gone if part.write == Write::HandOver => member.progress.deferred = true,
-        Outcome::Done(Reply::Kubernetes(object)) if target == Target::Secret => {
+        Outcome::Done(Reply::Kubernetes(object)) if patch.target == Target::Secret => {
             secret_patched(member, object)
         }
         Outcome::Done(Reply::Kubernetes(object)) => patched(snapshot, part, object, now),
         // For example, two accounts share the Secret. The resource itself gets no watch event, so requeue it.
-        Outcome::Stale if target == Target::Secret => member.progress.deferred = true,
+        Outcome::Stale if patch.target == Target::Secret => member.progress.deferred = true,
         Outcome::Stale => member.progress.end = Some(End::Stale),
         Outcome::Gone if part.write == Write::Protect => {
             // The Secret's watch event triggers another reconcile, which looks up the Secrets again.
@@ -64,20 +69,16 @@ fn failure(outcome: &Outcome, rejected: &str, unanswered: &str) -> Hold {
 
 /// Applies the outcome of a write to the member's issued Secret. If the Secret changed concurrently, the next reconcile
 /// reads it again.
-fn issued_secret_written(member: &mut Member, part: &Part, outcome: &Outcome) {
-    let key = if part.write == Write::Issue {
-        issued_secret::wanted(member)
-    } else {
-        issued_secret::recorded(member)
-    };
-    let Some(key) = key else { return };
+fn issued_secret_written(member: &mut Member, part: &Part, patch: &Patch, outcome: &Outcome) {
+    let key = patch.key.clone();
     match outcome {
+        Outcome::Done(_) if part.write == Write::CheckSecret => member.progress.secret.checked = true,
         Outcome::Done(Reply::Kubernetes(object)) if part.write == Write::Issue => {
             let owners = vec![member.object.metadata.uid.clone()];
             let kept = ExistingSecret {
                 secret: Resource::clone(object),
                 owners,
-                value: member.issued.seen().cloned(),
+                value: patch.value.clone(),
                 id: issued_secret::id(member).map(str::to_owned),
             };
             member.kept.insert(key, Lookup::Found(kept));

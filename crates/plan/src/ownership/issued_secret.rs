@@ -1,7 +1,7 @@
 //! Plans the writes to the Secret in which kflare stores a token issued by Cloudflare, such as a tunnel token.
 //!
-//! kflare changes or deletes a Secret only if it has an owner reference to the resource. Token values are compared here
-//! but never inspected. The `operator` crate reads and writes the Secrets.
+//! kflare changes or deletes a Secret only if it has an owner reference to the resource, or as `only_copy` describes.
+//! Token values are compared here but never inspected. The `operator` crate reads and writes the Secrets.
 
 use cf_api::error::Class as ErrorClass;
 use cf_api::token::Secret;
@@ -18,6 +18,7 @@ use crate::model::request::is_placeholder_id;
 use crate::model::snapshot::{ExistingSecret, ReadFault};
 use crate::model::step::Step;
 use crate::ownership::claim::ensure_no_conflict;
+use crate::ownership::only_copy;
 use crate::{Hold, Lookup, Member, Observed, Patch, ReadResponse, Snapshot, Write};
 
 /// Returns the Secret named in the spec, which defaults to the resource's own name.
@@ -56,7 +57,7 @@ pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str)
     let is_it = |live: &&Value| member.kind.id_of(live) == Some(external);
     let live = member.live.seen().filter(is_it);
     let serves = live.is_some_and(|live| (member.kind.hooks.unusable)(live).is_none());
-    member.kind.issued.is_some()
+    member.kind.issued.is_some_and(|row| row.once.is_none())
         && serves
         && !policy::is_observed(member)
         && matches!(member.issued, Observed::Unread)
@@ -86,10 +87,14 @@ pub(crate) fn take(member: &Member, object: &mut Value) -> Option<Value> {
 
 /// Returns the object's ID, if the Secret holds that too.
 pub(crate) fn id(member: &Member) -> Option<&str> {
-    member.kind.issued?.id_key.and(member.live.seen()?.pointer(member.kind.identity.wire)?.as_str())
+    let wire = member.kind.once().map_or(member.kind.identity.wire, |once| once.id);
+    member.kind.issued?.id_key.and(member.live.seen()?.pointer(wire)?.as_str())
 }
 
 fn is_current(member: &Member, secret: &ExistingSecret) -> bool {
+    if member.kind.once().is_some() {
+        return secret.value.is_some() && only_copy::is_of_object(member, secret);
+    }
     member.issued.seen().is_some_and(|value| secret.value.as_ref() == Some(value))
         && id(member).is_none_or(|id| secret.id.as_deref() == Some(id) || is_placeholder_id(id))
 }
@@ -113,11 +118,8 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
     let mut patch = match secret(member, &key)? {
         Some(secret) if is_current(member, secret) => return former(member, &key),
         Some(secret) => {
-            let metadata = &secret.secret.metadata;
-            let body = json!({
-                "metadata": {"uid": metadata.uid, "resourceVersion": metadata.resource_version},
-                "data": {row.key: HIDDEN},
-            });
+            let mut body = preconditions(secret);
+            body["data"] = json!({row.key: HIDDEN});
             Patch { verb: Verb::Patch, target: Target::Secret, key, body, value: Some(value.clone()) }
         }
         None => {
@@ -139,18 +141,23 @@ pub(crate) fn shown(member: &Member) -> Option<(&'static str, Key)> {
 }
 
 /// Plans the delete of the previous Secret after the spec switched to another name, if the member owns it.
-fn former(member: &Member, wanted: &Key) -> Result<Option<Step>, Hold> {
+pub(super) fn former(member: &Member, wanted: &Key) -> Result<Option<Step>, Hold> {
     let Some(key) = recorded(member).filter(|key| key != wanted) else { return Ok(None) };
     let Some(former) = secret(member, &key)?.filter(|former| is_ours(member, former)) else {
         return Ok(None);
     };
-    let metadata = &former.secret.metadata;
-    if former.secret.is_deleting() {
-        return Ok(None);
-    }
-    let body = json!({"metadata": {"uid": metadata.uid, "resourceVersion": metadata.resource_version}});
-    let patch = Patch { verb: Verb::Delete, target: Target::Secret, key, body, value: None };
-    Ok(Some(Step::Kubernetes(Write::Withdraw, patch)))
+    Ok((!former.secret.is_deleting()).then(|| withdraw(key, former)))
+}
+
+pub(super) fn withdraw(key: Key, secret: &ExistingSecret) -> Step {
+    let patch =
+        Patch { verb: Verb::Delete, target: Target::Secret, key, body: preconditions(secret), value: None };
+    Step::Kubernetes(Write::Withdraw, patch)
+}
+
+pub(super) fn preconditions(secret: &ExistingSecret) -> Value {
+    let metadata = &secret.secret.metadata;
+    json!({"metadata": {"uid": metadata.uid, "resourceVersion": metadata.resource_version}})
 }
 
 /// Builds the manifest of a new Secret. Its owner reference lets Kubernetes garbage-collect it with the resource.
@@ -175,11 +182,14 @@ fn whole(member: &Member, row: &IssuedSecret, key: &Key) -> Value {
 }
 
 fn is_ours(member: &Member, secret: &ExistingSecret) -> bool {
+    if member.kind.once().is_some() {
+        return only_copy::is_owned(member, secret) || only_copy::is_of_object(member, secret);
+    }
     let uid = &member.object.metadata.uid;
     !uid.is_empty() && secret.owners.contains(uid)
 }
 
-fn secret<'m>(member: &'m Member, key: &Key) -> Result<Option<&'m ExistingSecret>, Hold> {
+pub(super) fn secret<'m>(member: &'m Member, key: &Key) -> Result<Option<&'m ExistingSecret>, Hold> {
     match member.kept.get(key) {
         Some(Lookup::Found(secret)) => Ok(Some(secret)),
         Some(Lookup::Missing) => Ok(None),

@@ -4,6 +4,7 @@ pub(crate) mod claim;
 pub(crate) mod creating;
 pub(crate) mod fingerprint;
 pub mod issued_secret;
+pub(crate) mod only_copy;
 pub(crate) mod patches;
 pub mod protection;
 pub(crate) mod read_only;

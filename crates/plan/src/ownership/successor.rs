@@ -194,6 +194,10 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
     {
         body["metadata"]["annotations"][names::ADOPTED] = json!("true");
     }
+    if let Some(row) = member.kind.once().and(member.kind.issued) {
+        let secret = row.recorded(&member.object).unwrap_or_else(|| row.wanted(&member.object));
+        body["metadata"]["annotations"][names::issued::PREVIOUS_SECRET] = json!(secret.name);
+    }
     Some(Step::Kubernetes(
         Write::HandOver,
         Patch::merge(Target::Kind(member.kind.name), successor.key.clone(), body),

@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use crate::Member;
+use crate::model::secret_input;
 pub(crate) use crate::model::snapshot::SYNCED_HASH;
 use crate::ownership::fingerprint::digest;
 
 /// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
-/// referenced resources, and the content of an upload.
+/// referenced resources, secret inputs, and the content of an upload.
 /// While the hash equals the one in the status, any difference in Cloudflare is drift.
 pub(crate) fn synced_hash(member: &Member) -> String {
     hash_at(member, member.object.metadata.generation)
@@ -24,6 +25,8 @@ fn hash_at(member: &Member, generation: i64) -> String {
     let receipt = member.upload().into_iter().flat_map(|upload| upload.receipt.values());
     let receipt: BTreeSet<&str> = receipt.filter_map(Value::as_str).collect();
     ids.extend(receipt);
+    let secrets = secret_input::values(member).unwrap_or_default();
+    ids.extend(secrets.iter().map(|secret| secret.hash.as_str()));
     digest(&json!([generation, ids]))
 }
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::model::difference::{remove, set_fields};
 use crate::model::request::reading_context;
-use crate::model::{lag, policy};
+use crate::model::{lag, policy, secret_input};
 use crate::shape::object::{parent_read, sub_resource};
 use crate::shape::{self, upload};
 use crate::{Hold, Member, Observed, Snapshot, limits};
@@ -30,6 +30,7 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
         mirror_object(member, status);
         (shape::of(member.kind).record)(member, status);
     }
+    secret_input::record(member, status);
     if hold.is_none() {
         record_applied_fields(member, status);
     }

@@ -6,6 +6,7 @@ mod bind;
 mod coverage;
 mod external_dns;
 mod fill;
+mod logins;
 mod round_trip;
 mod zone_file;
 

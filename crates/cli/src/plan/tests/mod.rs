@@ -14,6 +14,7 @@ mod requests;
 mod routing;
 mod rules;
 mod same;
+mod service_tokens;
 mod tunnels;
 mod upgrade;
 mod workers;

@@ -38,7 +38,7 @@ pub(super) fn of(kind: &Kind) -> String {
         fields: Code::Slice(table.spec.iter().filter_map(|it| field(table, it)).collect()),
         status: Code::Slice(table.status.iter().flat_map(|field| copied("", field)).collect()),
         ready: reason(&table.ready),
-        original_reasons,
+        original_reasons, restricted_to,
         hooks: Code::atom(hooks),
     });
     let summary = table.summary.trim();
@@ -62,7 +62,7 @@ fn input(input: &Input) -> Code {
     literal!(input => Input {
         field,
         source: variant("Source", input.kind),
-        keys,
+        keys, wire, required_with,
         not_found: reason(&input.not_found),
         key_missing: reason(&input.key_missing),
     })
@@ -106,7 +106,15 @@ fn secret(secret: &Secret) -> Code {
 }
 
 fn issued(issued: &Issued) -> Code {
-    literal!(issued => IssuedSecret { field, key, path, member, id_key, status, conflict: reason(&issued.conflict) })
+    let once = issued
+        .once
+        .as_ref()
+        .map(|it| literal!(it => Once { id, version, overlap, renew, expires, lifetime }));
+    literal!(issued => IssuedSecret {
+        field, key, path, member, id_key, status,
+        conflict: reason(&issued.conflict),
+        once: Code::option(once),
+    })
 }
 
 fn ruleset(ruleset: &Ruleset) -> Code {

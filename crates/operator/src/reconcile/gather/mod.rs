@@ -223,8 +223,7 @@ pub async fn credentials(
         }
         if let Some(place) = token_place(member).filter(|place| needs_token(member, place)) {
             places.insert(id.clone(), place);
-            // The garbage collector removes the Secret of a deleted resource.
-            kept.extend(kept_secrets(member).filter(|_| !member.object.is_deleting()));
+            kept.extend(kept_secrets(member));
         }
         if member.kind.secret.is_some() {
             let own = protection::referenced(member).into_iter().chain(protection::recorded(member));
@@ -288,7 +287,9 @@ pub async fn credentials(
 
 /// Returns the Secrets that kflare manages for a member: the desired one and any recorded under an earlier name.
 fn kept_secrets(member: &Member) -> impl Iterator<Item = Key> + use<> {
-    let is_managed = !policy::is_observed(member);
+    // The garbage collector removes the Secret of a deleted resource, unless it is the only copy.
+    let is_managed =
+        !policy::is_observed(member) && (!member.object.is_deleting() || member.kind.once().is_some());
     issued_secret::wanted(member)
         .into_iter()
         .chain(issued_secret::recorded(member))

@@ -339,6 +339,7 @@ impl Inner {
                         "namespace": patch.key.namespace,
                         "name": patch.key.name,
                         "uid": object.metadata.uid,
+                        "annotations": object.metadata.annotations,
                         "ownerReferences": [{
                             "apiVersion": names::API_VERSION, "kind": kind, "name": resource.name, "uid": resource.uid,
                         }],

@@ -8,15 +8,20 @@ use kinds::table::Update;
 use serde_json::Value;
 
 use super::rejection::{deleted, refused, unanswered};
-use super::sub_resource;
+use super::{rotation, sub_resource};
 use crate::model::act::Part;
 use crate::model::{batch, lag};
-use crate::ownership::issued_secret;
 use crate::shape::{switches, upload};
-use crate::{Act, Hold, Member, Observed, Outcome, Reply, Snapshot, Write};
+use crate::{Act, Hold, Member, Observed, Outcome, Reply, Request, Snapshot, Write};
 
 pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
     batch::record_failure(snapshot, act, &outcome, now);
+    if let (Request::Cloudflare { call, .. }, Outcome::Done(_), [part]) =
+        (&act.request, &outcome, &act.parts[..])
+        && let Some(member) = snapshot.members.get_mut(&part.member)
+    {
+        member.progress.secret.inputs_sent |= call.form.is_some();
+    }
     let parts = act.parts.iter();
     let results = match outcome {
         Outcome::Done(Reply::Batch(results)) => results,
@@ -38,7 +43,9 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     member.progress.rejected_batch_size = None;
     switches::identify(member, &mut result);
-    issued_secret::take(member, &mut result);
+    if let Some(secret) = rotation::take(member, part, &mut result) {
+        snapshot.memory.unstored.insert(part.member.clone(), secret);
+    }
     lag::record_written_key(&mut snapshot.memory.made, member, part);
     lag::record_applied_fields(&mut snapshot.memory, member, part, true);
     let field = part.why.first().and_then(|diff| member.kind.field(diff.field));

@@ -15,7 +15,7 @@ use crate::model::lag::no_create_in_flight;
 use crate::model::progress::Intent;
 use crate::model::request::{full_key, request, unusable_id};
 use crate::model::step::{ApplyTask, Planned, Step};
-use crate::model::{hosts, policy};
+use crate::model::{hosts, policy, secret_input};
 use crate::ownership::creating::{await_create, duplicates};
 use crate::ownership::fingerprint::fingerprint_of_create;
 use crate::ownership::issued_secret;
@@ -30,7 +30,8 @@ use crate::{Hold, Member, Observed, Proof, Write, limits};
 pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
     hosts::ensure_may_take(member, &Value::Null)?;
-    if !policy::is_observed(member) {
+    // The Secret of a one-time credential may turn out to be that of the object to adopt.
+    if !policy::is_observed(member) && member.kind.once().is_none() {
         issued_secret::is_free(member)?;
     }
     let (candidates, began) = match &member.found {
@@ -87,6 +88,8 @@ fn create(
     if let Some(missing) = (member.kind.hooks.uncreatable)(&desired.body) {
         return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
     }
+    issued_secret::is_free(member)?;
+    secret_input::ensure_given(member, &desired.body, &[])?;
     upload::ensure_may_create(task)?;
     let expected = fingerprint_of_create(member, context, desired);
     // Do not overwrite the annotation of an earlier create that produced, or may still produce, a different object. It
@@ -124,6 +127,7 @@ fn send_create(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         .ok_or_else(|| unusable_id(context.parent))?
         .body(request_body(member.kind, body.clone()))
         .generated(routes.generated);
+    let call = secret_input::attach(member, call);
     let (write, batchable) = (Write::Create(body), method == Method::Post);
     let planned = Planned { write, call, batchable, why: Vec::new(), proof: Proof::NotNeeded };
     Ok(Step::Cloudflare(context.cred.clone(), vec![planned]))

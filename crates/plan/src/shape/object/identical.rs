@@ -10,6 +10,7 @@ use crate::model::context::{Context, Desired};
 use crate::model::difference::differences;
 use crate::model::policy::{self, Adoption};
 use crate::model::request::full_key;
+use crate::model::secret_input;
 use crate::model::step::{ApplyTask, Step};
 use crate::ownership::patches::adopt;
 use crate::shape::switches;
@@ -64,7 +65,8 @@ pub(crate) fn adopt_or(task: &ApplyTask<'_>, hold: Hold) -> Result<Step, Hold> {
     };
     let Some(live) = sub_resource::merged(member, live)? else { return Ok(Step::Reading) };
     let live = switches::compared(member.kind, desired, &live)?;
-    let diffs = differences(member.kind, &member.object, &[], desired, &live, &context.parents);
+    let mut diffs = differences(member.kind, &member.object, &[], desired, &live, &context.parents);
+    diffs.extend(secret_input::differences(member));
     if diffs.is_empty() {
         return Ok(adopt(member, member.kind.id_of(listed).unwrap_or_default()));
     }

@@ -15,6 +15,8 @@ mod predict;
 pub(super) mod read;
 pub(super) mod rejection;
 mod rename;
+pub(crate) mod renewal;
+mod rotation;
 pub(super) mod sub_resource;
 pub(super) mod update;
 
@@ -35,8 +37,8 @@ pub(super) const DRIVER: Driver = Driver {
     concurrent: sub_resource::one_operation,
     absorb: absorb::absorb,
     claimed: absorb::claimed,
-    record: |_, _| (),
-    remark: |_, _| None,
+    record: rotation::record,
+    remark: |_, member| renewal::remark(member).or_else(|| rotation::remark(member)),
     recheck: |_| None,
     predict: predict::predict,
     created: |result, _| Some(result),

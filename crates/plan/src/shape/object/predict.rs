@@ -5,6 +5,7 @@ use kinds::hooks::put;
 use kinds::table::IdFormat;
 use serde_json::{Map, Value};
 
+use super::rotation;
 use crate::model::act::Part;
 use crate::model::request::reading_context;
 use crate::shape::switches;
@@ -16,7 +17,7 @@ pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &st
         put(&mut object, member.kind.identity.wire, Value::String(external.to_owned()));
         object
     };
-    match &part.write {
+    let mut result = match &part.write {
         Write::Create(body) if member.kind.traits().is_part_of_parent => {
             let context = reading_context(member);
             with_id(made(member, body), context.map_or("", |context| context.parent))
@@ -42,7 +43,9 @@ pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &st
         }
         Write::Delete(external) => with_id(Value::Object(Map::new()), external),
         _ => call.body.clone().unwrap_or_default(),
-    }
+    };
+    rotation::predict(member, part, &mut result, new_id);
+    result
 }
 
 /// Predicts a newly created object. Fields that a create cannot set get Cloudflare's initial values.

@@ -7,13 +7,13 @@ use kinds::hooks::put;
 use kinds::table::{OwnCall, OwnMethod, Sent, Update};
 use serde_json::{Value, json};
 
-use super::{entries, sub_resource};
+use super::{entries, rotation, sub_resource};
 use crate::model::difference::{
     differences, ensure_update_applied, remove, replacement_body, request_body, update_body,
 };
-use crate::model::policy;
 use crate::model::request::request;
 use crate::model::step::{ApplyTask, Planned, Step};
+use crate::model::{policy, secret_input};
 use crate::ownership::claim::proof_of;
 use crate::ownership::{issued_secret, sharing};
 use crate::shape::{singleton, switches};
@@ -40,12 +40,18 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     let Some(live) = &sub_resource::merged(member, live)? else { return Ok(Step::Reading) };
     let compared = switches::compared(member.kind, desired, live)?;
     let applied = snapshot.memory.applied.get(id).map_or(&[][..], Vec::as_slice);
-    let diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
-    let secret = if policy::is_observed(member) { Ok(None) } else { issued_secret::step(member) };
+    let mut diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
+    diffs.extend(secret_input::differences(member));
+    let secret = match member.kind.once() {
+        _ if policy::is_observed(member) => Ok(None),
+        Some(_) => rotation::step(task, external),
+        None => issued_secret::step(member),
+    };
     // The Secret comes first, so that an update that keeps failing does not leave it missing or outdated.
-    if diffs.is_empty() || matches!(secret, Ok(Some(Step::Kubernetes(..)))) {
+    if diffs.is_empty() || matches!(secret, Ok(Some(Step::Kubernetes(..) | Step::Cloudflare(..)))) {
         return Ok(secret?.unwrap_or(Step::Done));
     }
+    secret_input::ensure_given(member, &desired.body, &diffs)?;
     sharing::ensure_specs_agree(id, member, &diffs)?;
     ensure_update_applied(member, &diffs)?;
     sub_resource::ensure_applied(member, &diffs)?;
@@ -128,6 +134,7 @@ fn together(task: &ApplyTask<'_>, live: &Value, external: &str, why: Vec<FieldDi
     if sent != json!({}) {
         call = call.body(request_body(kind, sent));
     }
+    let call = secret_input::attach(member, call);
     let write = Write::Update(external.to_owned(), body);
     Some(Planned { write, call, batchable: method == Method::Patch, why, proof: proof_of(member, external) })
 }

@@ -1,0 +1,30 @@
+//! Tests the plans for a secret that Cloudflare shows only once.
+
+use super::*;
+
+fn token(request: u8) -> String {
+    format!(
+        "apiVersion: kflare.dev/v1alpha1\nkind: AccessServiceToken\nmetadata: {{name: ci}}\n\
+         spec: {{accountRef: {{name: main}}, name: ci, rotation: {{request: {request}}}}}\n"
+    )
+}
+
+#[test]
+fn a_plan_announces_each_rotation_and_shows_no_secret() {
+    in_world(Options::default(), async |world| {
+        let mut shown = String::new();
+        for (request, is_lost) in [(1, false), (2, false), (2, true), (2, false)] {
+            if is_lost {
+                world.kubernetes.delete("Secret", None, "ci").unwrap();
+            }
+            let findings = ask(world, Ask::apply(&token(request))).await.unwrap();
+            shown += &text::changes(&findings, style::Style::default());
+            assert!(!json::render(&findings).to_string().contains("ThatNoOutputMayEverShow"));
+            let before = world.cloudflare.log().writes();
+            apply(world, &token(request));
+            run(world).await;
+            assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64, "{shown}");
+        }
+        expect_test::expect![[r#""#]].assert_eq(&shown);
+    });
+}

@@ -1,0 +1,10 @@
+//! The annotations for a credential that Cloudflare shows only once, such as a service token's secret.
+
+/// Annotation on a renamed resource, with the name of the Secret in which its predecessor kept the credential.
+pub const PREVIOUS_SECRET: &str = "kflare.dev/previous-secret";
+/// Annotation on the Secret, with the UID of its resource.
+pub const OWNER: &str = "kflare.dev/owner-uid";
+/// Annotation on the Secret, with Cloudflare's version number of the credential.
+pub const VERSION: &str = "kflare.dev/secret-version";
+/// Annotation on the Secret, with the `spec.rotation.request` that the credential satisfies.
+pub const REQUEST: &str = "kflare.dev/rotation-request";

@@ -1,0 +1,72 @@
+//! Selects the values of Secrets that a spec puts into a JSON body.
+
+use serde_json::Value;
+
+use crate::Resource;
+use crate::hooks::worker_script::short_hash;
+use crate::table::{Input, SpecError};
+use crate::upload::Inputs;
+
+/// One secret of a request. It has no `Debug`, so that it cannot be printed.
+pub struct SecretValue {
+    /// The spec field that selects it.
+    pub field: &'static str,
+    /// JSON pointer to its place in the body.
+    pub wire: String,
+    /// The secret.
+    pub value: String,
+    /// A hash for the status. It is keyed with the Secret's UID, so that a reader of the status cannot test guesses.
+    pub hash: String,
+}
+
+/// Returns the values of those inputs that have a place in the body.
+pub fn values(inputs: &[Input], resource: &Resource, data: &Inputs) -> Result<Vec<SecretValue>, SpecError> {
+    let mut values = Vec::new();
+    for (input, wire) in inputs.iter().filter_map(|input| Some((input, input.wire?))) {
+        for (place, secret) in input.targets(resource) {
+            let selector = format!("/{}", place.replace(['.', '['], "/").replace(']', ""));
+            let text = |at: String| resource.spec.pointer(&at).and_then(Value::as_str).unwrap_or_default();
+            let key = text(format!("{selector}/key"));
+            let data = data.get(&(input.source, secret.name.clone()));
+            let value = data.and_then(|data| std::str::from_utf8(data.entries.get(key)?).ok());
+            let Some((data, value)) = data.zip(value.filter(|value| !value.is_empty())) else {
+                let problem =
+                    format!("{key} of Secret {secret} is empty or not UTF-8 text; correct its value");
+                return Err(SpecError { field: place.into_owned(), problem });
+            };
+            let (item, _) = selector.rsplit_once('/').unwrap_or_default();
+            values.push(SecretValue {
+                field: input.field,
+                wire: wire.replace("{name}", text(format!("{item}/name"))),
+                value: value.to_owned(),
+                hash: short_hash([&data.uid, key, value].map(str::as_bytes)),
+            });
+        }
+    }
+    Ok(values)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::upload::Data;
+
+    #[test]
+    fn a_list_item_is_sent_under_its_name_and_hashed_with_the_uid_of_its_secret() {
+        let input = crate::kind("AccessIdentityProvider").unwrap().inputs[0];
+        let input = Input { field: "vars[].from", wire: Some("/vars/{name}/value"), ..input };
+        let spec = json!({"vars": [{"name": "A"}, {"name": "B", "from": {"name": "app", "key": "b"}}]});
+        let resource = Resource { spec, ..Resource::default() };
+        let [one, other] = ["1", "2"].map(|uid| {
+            let entries = [("b".to_owned(), b"hunter2"[..].into())].into();
+            let data = Data { uid: uid.to_owned(), entries, ..Data::default() };
+            values(&[input], &resource, &[((input.source, "app".to_owned()), data.into())].into())
+                .unwrap()
+                .remove(0)
+        });
+        assert_eq!((&*one.wire, &*one.value), ("/vars/B/value", "hunter2"));
+        assert_ne!(one.hash, other.hash);
+    }
+}

@@ -1,0 +1,72 @@
+//! Puts values of Secrets into the JSON body of a write. Cloudflare does not return them, so hashes in the status take the
+//! place of a comparison.
+
+use cf_api::request::{Form, Request};
+use kinds::Reason;
+use kinds::hooks::put;
+use kinds::secret_input::SecretValue;
+use serde_json::{Map, Value};
+
+use crate::model::act::{FieldDiff, HIDDEN};
+use crate::model::hold::Hold;
+use crate::model::snapshot::Member;
+use crate::model::{inputs, policy};
+
+/// The status field with the hash of each secret that Cloudflare has, by its place in the body.
+const APPLIED: &str = "appliedSecrets";
+
+/// Returns the secrets that the member's writes carry.
+pub(crate) fn values(member: &Member) -> Result<Vec<SecretValue>, Hold> {
+    let writes = || !member.object.is_deleting() && !policy::is_observed(member);
+    if !(member.kind.inputs.iter().any(|input| input.wire.is_some()) && writes()) {
+        return Ok(Vec::new());
+    }
+    kinds::secret_input::values(member.kind.inputs, &member.object, &inputs::resolve(member)?)
+        .map_err(|invalid| Hold::new(Reason::InvalidSpec, invalid.to_string()))
+}
+
+fn is_applied(member: &Member, secret: &SecretValue) -> bool {
+    member.progress.secret.inputs_sent
+        || member.recorded_id() == member.external_id()
+            && member.object.status[APPLIED][&secret.wire] == secret.hash
+}
+
+/// Returns a difference for each secret that Cloudflare may not have.
+pub(crate) fn differences(member: &Member) -> impl Iterator<Item = FieldDiff> {
+    let changed = values(member).into_iter().flatten().filter(|secret| !is_applied(member, secret));
+    changed.map(|secret| FieldDiff {
+        field: secret.field,
+        from: HIDDEN.into(),
+        to: "(from its Secret)".into(),
+    })
+}
+
+/// Fails if a write of this body needs a secret that the spec does not select.
+pub(crate) fn ensure_given(member: &Member, body: &Value, diffs: &[FieldDiff]) -> Result<(), Hold> {
+    let missing = member.kind.inputs.iter().find(|input| {
+        input.required_with.is_some_and(|pointer| body.pointer(pointer).is_some())
+            && input.targets(&member.object).next().is_none()
+    });
+    let Some(input) = missing.filter(|_| !policy::is_observed(member)) else { return Ok(()) };
+    let doing = diffs.first().map_or("create the object".to_owned(), |diff| {
+        format!("update {}, because a write without the secret could erase it", diff.field)
+    });
+    let message = format!("spec.{}: is required to {doing}; set it to a key of a Secret", input.field);
+    Err(Hold::new(Reason::InvalidSpec, message))
+}
+
+/// Adds the member's secrets to a request. Its body has placeholders for them until it is sent.
+pub(crate) fn attach(member: &Member, mut call: Request) -> Request {
+    let secrets = Vec::from_iter(values(member).into_iter().flatten().map(|it| (it.wire, it.value)));
+    for (wire, _) in &secrets {
+        put(call.body.get_or_insert_default(), wire, HIDDEN.into());
+    }
+    if secrets.is_empty() { call } else { call.form(Form::json(secrets)) }
+}
+
+/// Records the hashes. That of a changed secret is dropped until a write succeeds, as a failed one may have been applied.
+pub(crate) fn record(member: &Member, status: &mut Value) {
+    let Some(secrets) = values(member).ok().filter(|secrets| !secrets.is_empty()) else { return };
+    let applied = secrets.into_iter().filter(|secret| is_applied(member, secret));
+    status[APPLIED] = Map::from_iter(applied.map(|secret| (secret.wire, secret.hash.into()))).into();
+}

@@ -1,0 +1,74 @@
+//! Extends the life of an object that expires, such as a service token.
+
+use std::time::Duration;
+
+use cf_api::request::Method;
+use jiff::{SignedDuration, Timestamp};
+use serde_json::json;
+
+use crate::model::act::Part;
+use crate::model::difference::ensure_update_applied;
+use crate::model::policy;
+use crate::model::request::{request, unusable_id};
+use crate::model::step::{ApplyTask, Step};
+use crate::ownership::claim::proof_of;
+use crate::{FieldDiff, Hold, Member, Observed, Write, limits};
+
+/// The field under which plans and logs show a renewal.
+const FIELD: &str = "expiresAt";
+
+pub(super) fn duration(text: &str) -> Option<SignedDuration> {
+    kinds::duration::nanoseconds(text).ok().map(SignedDuration::from_nanos)
+}
+
+fn expiry(member: &Member) -> Option<Timestamp> {
+    member.live.seen()?.pointer(member.kind.once()?.expires)?.as_str()?.parse().ok()
+}
+
+/// Returns the time until the renewal is due, or `None` if the object is not renewed.
+fn due_in(member: &Member, now: Timestamp) -> Option<Duration> {
+    let lifetime = duration(member.live.seen()?.pointer(member.kind.once()?.lifetime)?.as_str()?)?;
+    // The response to a create may lack the expiry time.
+    let left = expiry(member).map_or(lifetime, |expiry| expiry.duration_since(now));
+    // Renewing would readmit whoever still has the secret of a token that was left to expire.
+    let is_retired = left.is_negative() && policy::is_adopted(member.kind, &member.object);
+    let renews = member.object.spec["renew"] != false
+        && lifetime.unsigned_abs() >= limits::RENEWED_LIFETIME_MIN
+        && !is_retired
+        && !policy::is_observed(member);
+    renews.then(|| (left - lifetime / limits::RENEWAL_SHARE).try_into().unwrap_or_default())
+}
+
+/// Plans the renewal if it is due.
+pub(super) fn step(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>, Hold> {
+    let ApplyTask { member, context, now, .. } = *task;
+    let is_due =
+        due_in(member, now) == Some(Duration::ZERO) && !member.progress.update.fields.contains(FIELD);
+    let Some((once, expiry)) = member.kind.once().zip(expiry(member)).filter(|_| is_due) else {
+        return Ok(None);
+    };
+    let why = vec![FieldDiff { field: FIELD, from: expiry.to_string().into(), to: "renewed".into() }];
+    ensure_update_applied(member, &why)?;
+    let call = request(Method::Post, once.renew, context, external).ok_or_else(|| unusable_id(external))?;
+    let write = Write::Update(external.to_owned(), json!({}));
+    Ok(Some(Step::call(context, write, call, why, proof_of(member, external))))
+}
+
+pub(crate) fn is_renewal(part: &Part) -> bool {
+    part.why.first().is_some_and(|diff| diff.field == FIELD)
+}
+
+/// Returns the delay until the next check of an object that is renewed, which must not depend on drift checks.
+pub(crate) fn next_check(member: &Member, now: Timestamp) -> Option<Duration> {
+    due_in(member, now).map(|left| match left.is_zero() {
+        true => limits::POLL_INTERVAL_MAX,
+        false => left.min(limits::RENEWAL_RECHECK_MAX),
+    })
+}
+
+/// Warns of an object that is in sync but has expired.
+pub(super) fn remark(member: &Member) -> Option<String> {
+    let Observed::Seen(_, read) = member.live else { return None };
+    let expiry = expiry(member).filter(|expiry| *expiry < read)?;
+    Some(format!("it expired at {expiry}: to use it again, refresh it in the dashboard"))
+}
