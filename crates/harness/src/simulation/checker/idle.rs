@@ -31,7 +31,7 @@ pub(super) struct Excused {
     pub(super) refused: BTreeSet<String>,
     /// One of them cannot be made, or made again, before something else is there: Cloudflare takes a DS only beside its NS.
     pub(super) awaits: bool,
-    /// Parts of the paths at which a write is retried until the Worker or storage that it names exists, or until its
+    /// Parts of the paths at which a write is retried until the Worker, storage or zone that it names exists, or until its
     /// phase has room.
     pub(super) retried: BTreeSet<&'static str>,
 }
@@ -81,7 +81,7 @@ impl Excused {
             let lacks_room = reason == "TerminalError" && message.contains(QUOTA_MESSAGE);
             let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason)
                 || super::is_undeletable(world, &object);
-            let is_retried = ["APIError", "WorkerNotFound"].contains(&reason);
+            let is_retried = ["APIError", "WorkerNotFound", "ApplicationRejected"].contains(&reason);
             if is_refused || lacks_room || is_retried {
                 self.uids.insert(text(&object, "/metadata/uid").to_owned());
             }

@@ -4,6 +4,7 @@
 //! field mappings, or they would share their bugs. To add a kind, describe it as a [`Model`] and list it in [`MODELS`].
 //! A rule kind gets a [`RuleModel`] instead.
 
+mod access;
 mod ip_list;
 mod managed_transform;
 mod model;
@@ -42,6 +43,11 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &ip_list::IP_LIST,
     &turnstile::TURNSTILE_WIDGET,
     &worker_route::WORKER_CUSTOM_DOMAIN,
+    &access::PROVIDER,
+    &access::TOKEN,
+    &access::GROUP,
+    &access::POLICY,
+    &access::APPLICATION,
 ];
 
 /// A resource that is being checked, and the state around it.

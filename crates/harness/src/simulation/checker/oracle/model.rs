@@ -35,6 +35,8 @@ pub(in crate::simulation) struct Model {
     pub(super) fields: &'static [Field],
     /// The keys of the Secret that is named after the resource, each with the object's member that it holds.
     pub(in crate::simulation) issued: &'static [(&'static str, &'static str)],
+    /// What follows `cf create PRODUCT KEY` for an object that a resource could adopt.
+    pub(super) created_with: &'static str,
     /// Edits in the dashboard, as the arguments of `cf set PRODUCT KEY`.
     pub(in crate::simulation) drift: &'static [&'static str],
     /// Draws the part of the spec that `fields` does not describe.
@@ -122,6 +124,7 @@ impl Model {
         conflict: "NameConflict",
         fields: &[],
         issued: &[],
+        created_with: "",
         drift: &[],
         draw: |_| json!({}),
         matches: |_, _| Ok(()),
@@ -135,6 +138,11 @@ impl Model {
 
     pub(in crate::simulation) fn of_product(product: &str) -> Option<&'static Self> {
         MODELS.iter().copied().find(|model| model.product == product)
+    }
+
+    /// The line that creates an object in the dashboard.
+    pub(in crate::simulation) fn create(&self, key: &str) -> String {
+        format!("cf create {} {key}{}", self.product, self.created_with)
     }
 
     /// Draws a spec without its key and parent.

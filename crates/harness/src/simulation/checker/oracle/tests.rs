@@ -141,6 +141,19 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
 }
 
 #[test]
+fn the_access_oracles_detect_wider_access_and_secrets_that_do_not_work() {
+    let lines = r#"cf set access-identity-provider github config.client_secret=other
+        cf set access-service-token ci client_secret_version=2
+        cf set access-group admins {"include": [{"everyone": {}}]}
+        cf set access-policy staff decision=bypass
+        cf set access-application login.example.com {"policies": ["@access-policy/staff"]}"#;
+    let lies = found(lines, ready::lies);
+    for lie in ["client secret", "Secret's credentials", "include", "decision", "policies"] {
+        assert!(lies.contains(&format!("but its {lie} ")), "{lie}: {lies}");
+    }
+}
+
+#[test]
 fn no_reason_is_accepted_for_a_resource_that_is_in_sync() {
     let reasons = kinds::Reason::ALL.iter().map(|reason| reason.name());
     let accepted = found("", |world, facts| {

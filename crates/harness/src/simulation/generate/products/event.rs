@@ -44,9 +44,9 @@ fn rename(products: &mut Products<'_>, index: usize) {
     edit(products, index);
 }
 
-/// A Worker's ConfigMap or Secret changes, loses its key or is deleted.
+/// The ConfigMap or Secret that resources read changes, loses its key or is deleted.
 fn change_input(products: &mut Products<'_>, _: usize) {
-    let Some(namespace) = products.random.pick(&products.worker_namespaces()).copied() else { return };
+    let Some(namespace) = products.random.pick(&products.input_namespaces()).copied() else { return };
     let version = products.random.below(INPUT_VERSIONS);
     let (kind, key, manifest) = match products.random.chance(50) {
         true => ("configmap", "index.js", config_map(namespace, version)),
@@ -107,7 +107,11 @@ fn drift(products: &mut Products<'_>, index: usize) {
 fn replace_object(products: &mut Products<'_>, index: usize) {
     let Planned { model, key, .. } = products.resources[index].clone();
     for verb in products.pick(&["delete", "delete", "create", "delete create"]).split(' ') {
-        products.lines.push(format!("cf {verb} {} {key}", model.product));
+        products.lines.push(if verb == "create" {
+            model.create(&key)
+        } else {
+            format!("cf delete {} {key}", model.product)
+        });
     }
     look(products, index);
 }

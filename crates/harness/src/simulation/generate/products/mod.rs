@@ -12,13 +12,21 @@ use super::weave::{Block, weave};
 use crate::random::Random;
 use crate::simulation::checker::{Draw, MODELS, Model, Planned, config_map, secret};
 
-/// Separates this stream from the others. With this value, none of the older regression seeds gets these kinds.
-const SALT: u64 = 0x7072_6f64_7563_0131;
+/// Kinds that are drawn together. Each family has a stream of its own, so that a world rarely has them all.
+struct Family {
+    /// Chosen so that none of the older regression seeds gets these kinds.
+    salt: u64,
+    /// In how many of 100 worlds they are drawn.
+    chance: usize,
+    includes: fn(&Model) -> bool,
+}
 
-/// In how many of 100 worlds these kinds are drawn.
-const WORLD_CHANCE: usize = 33;
+const FAMILIES: [Family; 2] = [
+    Family { salt: 0x7072_6f64_7563_0131, chance: 33, includes: |it| !it.kind.starts_with("Access") },
+    Family { salt: 0x6163_6365_7373_000a, chance: 15, includes: |it| it.kind.starts_with("Access") },
+];
 
-/// In how many of those a kind has resources, and in how many a type of event can happen.
+/// In how many of 100 such worlds a kind has resources, and in how many a type of event can happen.
 const KIND_CHANCE: usize = 65;
 const EVENT_CHANCE: usize = 45;
 
@@ -35,9 +43,18 @@ struct Products<'p> {
 }
 
 /// Adds the kinds to some worlds.
-pub(super) fn add(mut drawn: GeneratedWorld, accounts: &[Account], zones: &[Zone]) -> GeneratedWorld {
-    let mut random = Random::new(drawn.seed ^ SALT);
-    if !random.chance(WORLD_CHANCE) {
+pub(super) fn add(drawn: GeneratedWorld, accounts: &[Account], zones: &[Zone]) -> GeneratedWorld {
+    FAMILIES.iter().fold(drawn, |drawn, family| add_family(drawn, family, accounts, zones))
+}
+
+fn add_family(
+    mut drawn: GeneratedWorld,
+    family: &Family,
+    accounts: &[Account],
+    zones: &[Zone],
+) -> GeneratedWorld {
+    let mut random = Random::new(drawn.seed ^ family.salt);
+    if !random.chance(family.chance) {
         return drawn;
     }
     for switch in [" cf.route-lag=10s", " cf.list-operations-exclusive=on"] {
@@ -46,7 +63,7 @@ pub(super) fn add(mut drawn: GeneratedWorld, accounts: &[Account], zones: &[Zone
     let mut events: Vec<Event> = EVENTS.iter().copied().filter(|_| random.chance(EVENT_CHANCE)).collect();
     events.push(event::edit);
     let mut products = Products { random, zones, resources: Vec::new(), lines: Vec::new() };
-    for model in MODELS {
+    for model in MODELS.iter().filter(|model| (family.includes)(model)) {
         if products.random.chance(KIND_CHANCE) {
             products.draw_resources(model, accounts);
         }
@@ -102,10 +119,10 @@ impl Products<'_> {
         let mut blocks = Vec::new();
         for resource in &self.resources {
             let exists = self.random.chance(if resource.policy.is_some() { 60 } else { 8 });
-            let created = exists.then(|| format!("cf create {} {}", resource.model.product, resource.key));
+            let created = exists.then(|| resource.model.create(&resource.key));
             blocks.push(created.into_iter().chain([format!("apply {}", resource.manifest())]).collect());
         }
-        for namespace in self.worker_namespaces() {
+        for namespace in self.input_namespaces() {
             let inputs = [config_map(namespace, 0), secret(namespace, 0)];
             blocks.extend(inputs.map(|input| vec![format!("apply {input}")]));
         }
@@ -119,9 +136,12 @@ impl Products<'_> {
         blocks
     }
 
-    fn worker_namespaces(&self) -> Vec<&'static str> {
-        let workers = self.resources.iter().filter(|resource| resource.model.product == "worker");
-        let namespaces: std::collections::BTreeSet<_> = workers.map(|worker| worker.namespace).collect();
+    fn input_namespaces(&self) -> Vec<&'static str> {
+        let readers = self
+            .resources
+            .iter()
+            .filter(|it| ["worker", "access-identity-provider"].contains(&it.model.product));
+        let namespaces: std::collections::BTreeSet<_> = readers.map(|reader| reader.namespace).collect();
         namespaces.into_iter().collect()
     }
 

@@ -1,0 +1,261 @@
+//! The models of the Access kinds.
+
+use kinds::names;
+use sandbox::cloudflare::CloudObject;
+use serde_json::{Value, json};
+
+use super::model::{Draw, Field, Model, same};
+use super::{INPUT_NAME, Subject};
+use crate::simulation::checker::account::decoded;
+use crate::simulation::history::named_ids;
+use crate::simulation::object::{annotation, is_ready, items, key, path, text};
+use crate::world::credentials;
+
+const COMMON: Model = Model { renames: true, explains: explains_reference, undeletable, ..Model::PLAIN };
+
+pub(super) const PROVIDER: Model = Model {
+    kind: "AccessIdentityProvider",
+    product: "access-identity-provider",
+    path: "/access/identity_providers",
+    keys: &["github", "enterprise"],
+    created_with: " type=github config.client_id=one",
+    drift: &["config.client_id=theirs", "name=renamed", "scim_config.enabled=true"],
+    draw: |draw| {
+        let config = json!({ "clientID": draw.one_of(&json!(["one", "two"])) });
+        json!({ "type": "github", "config": config, "clientSecretRef": { "name": INPUT_NAME, "key": "key" } })
+    },
+    matches: provider_matches,
+    explains: |subject, reason| {
+        client_secret(subject).is_err_and(|cause| cause == reason) || explains_reference(subject, reason)
+    },
+    undeletable: Model::PLAIN.undeletable,
+    ..COMMON
+};
+
+pub(super) const TOKEN: Model = Model {
+    kind: "AccessServiceToken",
+    product: "access-service-token",
+    path: "/access/service_tokens",
+    keys: &["ci", "CI", "monitor"],
+    fields: &[Field { spec: "duration", live: "/duration", values: r#"[null, "720h", "forever"]"# }],
+    drift: &["enabled=false", "duration=2000h", "name=renamed", "client_secret_version=9"],
+    draw: |draw| json!({ "rotation": { "request": draw.random.below(3) } }),
+    matches: token_matches,
+    explains: |subject, reason| match reason {
+        "CredentialsSecretConflict" => {
+            issued(subject).is_some_and(|secret| !is_for_own_token(subject, &secret))
+        }
+        _ => explains_reference(subject, reason),
+    },
+    ..COMMON
+};
+
+pub(super) const GROUP: Model = Model {
+    kind: "AccessGroup",
+    product: "access-group",
+    path: "/access/groups",
+    keys: &["admins", "Admins", "partners"],
+    drift: &[r#"{"include": [{"everyone": {}}]}"#, "require=[]", "exclude=[]", "name=renamed"],
+    draw: draw_rules,
+    matches: rules_match,
+    ..COMMON
+};
+
+pub(super) const POLICY: Model = Model {
+    kind: "AccessPolicy",
+    product: "access-policy",
+    path: "/access/policies",
+    keys: &["staff", "Staff", "bots"],
+    fields: &[
+        Field { spec: "decision", live: "/decision", values: r#"["allow", "deny", "non_identity"]"# },
+        Field { spec: "sessionDuration", live: "/session_duration", values: r#"[null, "1h"]"# },
+    ],
+    drift: &[r#"{"include": [{"everyone": {}}]}"#, "require=[]", "decision=bypass", "name=renamed"],
+    ..GROUP
+};
+
+pub(super) const APPLICATION: Model = Model {
+    kind: "AccessApplication",
+    product: "access-application",
+    path: "/access/apps",
+    key_field: "domain",
+    keys: &["login.{domain}", "login.{domain}/admin", "*.wiki.{domain}"],
+    conflict: "HostnameConflict",
+    fields: &[Field { spec: "sessionDuration", live: "/session_duration", values: r#"[null, "8h"]"# }],
+    drift: &["policies=[]", r#"{"policies": ["@access-policy/staff"]}"#, "domain=moved.example.com"],
+    draw: |draw| {
+        let mut policies = Vec::from_iter((0..2).filter_map(|_| draw.reference(POLICY.kind)));
+        policies.dedup();
+        json!({ "policies": Value::from_iter(policies.iter().map(|it| json!({ "policyRef": it }))) })
+    },
+    matches: application_matches,
+    explains: explains_application,
+    ..COMMON
+};
+
+const LISTS: [&str; 3] = ["include", "exclude", "require"];
+
+/// The rules that refer to a resource: its kind, and where the spec has the reference and Cloudflare the ID.
+const REFERRING: [(&str, [&str; 2], [&str; 2]); 3] = [
+    ("AccessGroup", ["group", "groupRef"], ["group", "id"]),
+    ("AccessServiceToken", ["serviceToken", "tokenRef"], ["service_token", "token_id"]),
+    ("AccessIdentityProvider", ["loginMethod", "identityProviderRef"], ["login_method", "id"]),
+];
+
+/// The other rules that are drawn, each in the spec and in Cloudflare.
+fn plain_rules() -> Value {
+    json!([
+        [{ "emailDomain": { "domain": "example.com" } }, { "email_domain": { "domain": "example.com" } }],
+        [{ "ip": { "ip": "192.0.2.1" } }, { "ip": { "ip": "192.0.2.1/32" } }],
+        [{ "anyValidServiceToken": {} }, { "any_valid_service_token": {} }],
+    ])
+}
+
+fn draw_rules(draw: &mut Draw<'_>) -> Value {
+    let mut lists = [vec![draw.one_of(&plain_rules())[0].take()], Vec::new(), Vec::new()];
+    for (kind, [rule, field], _) in REFERRING {
+        // A group refers only to those before it, so that there is no cycle.
+        let target = draw
+            .reference(kind)
+            .filter(|it| kind != draw.resource.model.kind || text(it, "/name") < draw.resource.name.as_str());
+        if let Some(target) = target.filter(|_| draw.random.chance(50)) {
+            lists[draw.random.below(LISTS.len())].push(json!({ rule: { field: target } }));
+        }
+    }
+    LISTS.into_iter().zip(lists).filter(|(_, rules)| !rules.is_empty()).collect()
+}
+
+/// The references in a resource's spec, each with its kind.
+fn references(resource: &Value) -> Vec<(&'static str, &Value)> {
+    let rules = LISTS.iter().filter_map(|list| resource["spec"][*list].as_array()).flatten();
+    let in_rules = rules.flat_map(|it| REFERRING.map(|(kind, [rule, field], _)| (kind, &it[rule][field])));
+    let policies = items(resource, "/spec/policies").iter().map(|it| (POLICY.kind, &it["policyRef"]));
+    in_rules.chain(policies).filter(|(_, reference)| reference.is_object()).collect()
+}
+
+/// The ID that a reference stands for, or the reason why it is unknown.
+fn id_of(subject: &Subject<'_>, kind: &str, reference: &Value) -> Result<Value, String> {
+    Ok(named_ids(kind, &subject.dependency(kind, reference)?).pop().into())
+}
+
+fn same_set(field: &str, live: &[Value], wanted: &[Value]) -> Result<(), String> {
+    let [live, wanted] = [live, wanted].map(|list| {
+        let mut list = list.to_vec();
+        list.sort_by_key(Value::to_string);
+        Value::from(list)
+    });
+    same(field, &live, &wanted)
+}
+
+fn rules_match(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
+    let plain = plain_rules();
+    let sent = |it: &Value| match REFERRING.into_iter().find(|(_, [rule, _], _)| it[*rule].is_object()) {
+        Some((kind, [rule, field], [name, id])) => {
+            Ok(json!({ name: { id: id_of(subject, kind, &it[rule][field])? } }))
+        }
+        None => Ok(items(&plain, "").iter().find(|pair| pair[0] == *it).map_or(it, |pair| &pair[1]).clone()),
+    };
+    LISTS.into_iter().try_for_each(|list| {
+        let wanted: Result<Vec<_>, String> =
+            items(&subject.object["spec"][list], "").iter().map(sent).collect();
+        same_set(list, items(&live[list], ""), &wanted?)
+    })
+}
+
+fn explains_reference(subject: &Subject<'_>, reason: &str) -> bool {
+    let (namespace, name) = key(subject.object);
+    let refers = |other: &Value| {
+        key(other).0 == namespace
+            && references(other).iter().any(|(kind, it)| *kind == subject.kind && it["name"] == name)
+    };
+    let fails = |(kind, reference): (&str, &Value)| match id_of(subject, kind, reference) {
+        Err(cause) => cause == reason,
+        // A paused resource stays Ready after its object is deleted.
+        Ok(id) => {
+            ["ApplicationRejected", "TerminalError"].contains(&reason)
+                && subject.live.iter().all(|it| id != it.id)
+        }
+    };
+    reason == "InUse" && subject.world.resources().iter().any(|(_, other)| refers(other))
+        || references(subject.object).into_iter().any(fails)
+}
+
+fn undeletable(subject: &Subject<'_>, own: &CloudObject) -> Option<&'static str> {
+    let mut others = subject.live.iter().filter(|it| it.product.starts_with("access-") && it.id != own.id);
+    others.any(|it| it.json.to_string().contains(&own.id)).then_some("InUse")
+}
+
+fn addresses(application: &Value) -> Vec<Value> {
+    let more = items(application, "/spec/destinations").iter().map(|it| &it["uri"]);
+    more.chain([&application["spec"]["domain"]]).cloned().collect()
+}
+
+fn is_in_zone(subject: &Subject<'_>, domain: &str) -> bool {
+    let host = text(subject.object, "/spec/domain").split('/').next().unwrap_or_default();
+    format!(".{host}").ends_with(&format!(".{domain}"))
+}
+
+/// The Zones that hold the application's zone, unless its namespace has one of them.
+fn foreign_zones(subject: &Subject<'_>) -> Vec<Value> {
+    let mut zones = subject.world.kubernetes.list("Zone");
+    zones.retain(|zone| is_in_zone(subject, text(zone, "/spec/name")) && !named_ids("Zone", zone).is_empty());
+    if zones.iter().any(|zone| key(zone).0 == key(subject.object).0) { Vec::new() } else { zones }
+}
+
+fn application_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
+    if let Some(zone) = foreign_zones(subject).iter().find(|zone| is_ready(zone)) {
+        return Err(format!("its host is in the Zone {:?}", key(zone)));
+    }
+    let (status, addresses) = (&subject.object["status"]["cloudflareMetadata"], addresses(subject.object));
+    let public = Vec::from_iter(addresses.iter().map(|uri| json!({ "type": "public", "uri": uri })));
+    same_set("destinations", items(live, "/destinations"), &public)?;
+    same_set("domains", &addresses, items(status, "/domains"))?;
+    same("aud", &live["aud"], &status["aud"])?;
+    let wanted: Result<Value, _> =
+        references(subject.object).into_iter().map(|(kind, it)| id_of(subject, kind, it)).collect();
+    same("policies", &items(live, "/policies").iter().map(|it| it["id"].clone()).collect(), &wanted?)
+}
+
+fn explains_application(subject: &Subject<'_>, reason: &str) -> bool {
+    let has_zone = subject.live.iter().any(|it| it.product == "zone" && is_in_zone(subject, &it.key));
+    reason == "ApplicationRejected" && !has_zone
+        || reason == "ZoneReferenceNotAllowed" && !foreign_zones(subject).is_empty()
+        || explains_reference(subject, reason)
+}
+
+/// The provider's client secret, or the reason why it may not be sent.
+fn client_secret(subject: &Subject<'_>) -> Result<Value, &'static str> {
+    if subject.account_object().is_some_and(|it| path(&it, "/spec/allowedNamespaces").is_some()) {
+        return Err("AccountNotAllowed");
+    }
+    let reference = &subject.object["spec"]["clientSecretRef"];
+    let secret = subject.referenced("Secret", reference).ok_or("ClientSecretNotFound")?;
+    Ok(decoded(secret["data"][text(reference, "/key")].as_str().ok_or("ClientSecretKeyMissing")?).into())
+}
+
+fn provider_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
+    same("clientID", &live["config"]["client_id"], &subject.object["spec"]["config"]["clientID"])?;
+    same("client secret", &live["config"]["client_secret"], &client_secret(subject)?)
+}
+
+fn issued(subject: &Subject<'_>) -> Option<Value> {
+    subject.referenced("Secret", &subject.object["metadata"])
+}
+
+fn is_for_own_token(subject: &Subject<'_>, secret: &Value) -> bool {
+    TOKEN
+        .own(subject)
+        .is_some_and(|it| it.json["client_id"] == decoded(text(secret, "/data/CF_ACCESS_CLIENT_ID")))
+}
+
+/// Only a token that the resource created is rotated unasked, so only then must the Secret work.
+fn token_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
+    let life = subject.facts.lives.get(text(subject.object, "/metadata/uid"));
+    let is_creator = annotation(subject.object, names::ADOPTED).is_empty()
+        && !life.is_some_and(|it| it.was_tampered_with());
+    match credentials::state(&subject.world.cloudflare, &issued(subject).unwrap_or_default()) {
+        _ if items(live, "/accepted_versions").is_empty() => Err("it is disabled or expired".to_owned()),
+        state if is_creator && state != "current" => Err(format!("its Secret's credentials are {state}")),
+        _ => Ok(()),
+    }
+}
