@@ -1,5 +1,5 @@
-# Builds and runs the TypeScript tests in testing/workers or testing/rules. Sourced after sandbox.bash.
-# Both suites use the packages that testing/workers pins.
+# Builds and runs the TypeScript tests in testing/workers, testing/rules or testing/clients/access. Sourced after sandbox.bash.
+# All suites use the packages that testing/workers pins.
 # shellcheck shell=bash
 
 # A copy, so that nothing is installed among the sources.
