@@ -63,6 +63,12 @@ fn details(CloudObject { product, id, json, .. }: &CloudObject) -> String {
         }
         "worker-route" => format!("Worker: {}", json["script"].as_str().unwrap_or("none")),
         "worker-domain" => format!("Worker: {}", text("service")),
+        "access-application" => {
+            labelled("policies", entries("policies").iter().filter_map(|it| it["name"].as_str()))
+                .unwrap_or_default()
+        }
+        "access-policy" => text("decision").to_owned(),
+        "access-identity-provider" => text("type").to_owned(),
         "worker" => {
             let modules = json["modules"].as_object().into_iter().flatten().map(|(name, _)| name.as_str());
             let parts = [

@@ -22,6 +22,7 @@ impl End {
         match self {
             Self::Unasked(unasked) => unasked.status(),
             Self::Path(_) => 400,
+            Self::Protected => 403,
             Self::NoZone | Self::NoRecord | Self::NoAddress(_) | Self::DnsOnly | Self::Elsewhere => 404,
             Self::NoTunnel(_) | Self::Deleted | Self::Foreign | Self::NoConnection => TUNNEL_STATUS,
             Self::NoConfiguration | Self::Refused(_) => 503,
@@ -58,6 +59,7 @@ impl End {
             Self::Missing(_) => "no-service",
             Self::Outside => "outside",
             Self::Cloudflared => "cloudflared",
+            Self::Protected => "protected",
             Self::Reached => "reached",
         }
     }
@@ -110,6 +112,7 @@ impl Route {
             End::Missing(missing) => format!("{missing}: cloudflared cannot connect"),
             End::Outside => "a request would go to a host outside the cluster, which the sandbox does not check".to_owned(),
             End::Cloudflared => "cloudflared handles this service itself, or picks the destination for each request".to_owned(),
+            End::Protected => "the rule requires an Access token, and the sandbox simulates no login".to_owned(),
             End::Reached => match &self.service {
                 Some(service) => format!("a request would reach Service {service}"),
                 None => String::new(),

@@ -85,6 +85,8 @@ pub(super) enum End {
     Outside,
     /// cloudflared handles the request itself.
     Cloudflared,
+    /// The request would reach its origin only with an Access token.
+    Protected,
     /// The request reaches a Service.
     Reached,
 }
@@ -123,6 +125,11 @@ impl Route {
                 }
                 way.end = end;
             }
+        }
+        // cloudflared ignores `access` in the settings of the whole tunnel.
+        let access = way.rule.as_ref().map(|hit| member(member(&hit.rule, "originRequest"), "access"));
+        if way.end.status() == 200 && access.is_some_and(|access| *member(access, "required") == true) {
+            way.end = End::Protected;
         }
         way
     }

@@ -219,6 +219,16 @@ fn a_path_finds_its_rule_and_the_rule_its_service() {
 }
 
 #[test]
+fn a_protected_rule_refuses_the_request() {
+    let (edge, mut config) = (edge(), configuration());
+    config["ingress"][0]["originRequest"] =
+        json!({ "access": { "required": true, "teamName": "a", "audTag": ["b"] } });
+    let tunnel = facts(&edge, "/", "app.example.com")["tunnel"]["id"].take();
+    edge.cloudflare.configure_tunnel(tunnel.as_str().unwrap(), &config).unwrap();
+    assert_eq!(["/api", "/"].map(|path| ask(&edge, path, b"app.example.com").status()), [403, 200]);
+}
+
+#[test]
 fn the_closest_name_answers_however_it_is_written() {
     let hosts = [
         "APP.Example.COM",
