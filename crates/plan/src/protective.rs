@@ -170,7 +170,8 @@ fn recognized((field, key, value): (&'static str, &str, &str), holder: Option<(&
     // This runs many times in each reconcile, so the keys that nearly every resource has are skipped first.
     if key.ends_with("-id")
         || key.contains("kubernetes.io/")
-        || [names::CREATING, names::ADOPTED].contains(&key)
+        || [names::CREATING, names::ADOPTED, names::RECONCILE_AT].contains(&key)
+        || key == names::ADOPTION_POLICY && ["adopt", "adopt-or-create"].contains(&value)
     {
         return Vec::new();
     }
@@ -208,7 +209,13 @@ pub(crate) fn letters(text: &str) -> String {
 pub(crate) fn resembles(text: &str, words: &[&str]) -> bool {
     words.iter().any(|word| {
         let typos = word.len() / LETTERS_PER_TYPO;
-        word.len().abs_diff(text.len()) <= typos && strsim::osa_distance(text, word) <= typos
+        // Each letter that only one of them has takes a typo. That rules out most words, and the distance is slow.
+        let has_letters =
+            |of: &str, other: &str| of.chars().filter(|letter| !other.contains(*letter)).count() <= typos;
+        word.len().abs_diff(text.len()) <= typos
+            && has_letters(text, word)
+            && has_letters(word, text)
+            && strsim::osa_distance(text, word) <= typos
     })
 }
 
