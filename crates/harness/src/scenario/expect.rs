@@ -76,8 +76,9 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
             }
             if found == *rules { Ok(()) } else { Err(format!("the tunnel's rules are: {}", found.join(" "))) }
         }
-        Expectation::Url { tunnel, url, service } => {
-            tunnels::check_url(world.cloudflare(), tunnel, url, service)
+        Expectation::Url { tunnel, url, service, application, is_public } => {
+            let access = token_check(world, application.as_ref()).await?.or(is_public.then_some(Value::Null));
+            tunnels::check_url(world.cloudflare(), tunnel, url, service, access.as_ref())
         }
         Expectation::Order { phase, zone, rules } => {
             let api = world.cloudflare();
@@ -97,6 +98,20 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
         }
         Expectation::NoFinalizers => no_finalizers(world).await,
     }
+}
+
+/// The `access` setting of a rule that this AccessApplication protects.
+async fn token_check(
+    world: &impl Environment,
+    application: Option<&ObjectName>,
+) -> Result<Option<Value>, String> {
+    let Some(application) = application else { return Ok(None) };
+    let resource = world.find(application).await?.ok_or("the AccessApplication does not exist")?;
+    let status = &resource["status"]["cloudflareMetadata"];
+    let mut all = world.cloudflare().objects_of("access-application").into_iter();
+    let live =
+        all.find(|one| status["applicationID"] == one.id).ok_or("the application is not in Cloudflare")?;
+    Ok(Some(json!({ "required": true, "teamName": status["teamName"], "audTag": [live.json["aud"]] })))
 }
 
 fn calls(all: &BTreeMap<(String, String), u64>, method: &str, route: &str, count: u64) -> Result<(), String> {

@@ -15,6 +15,7 @@ use super::error::{Failure, ScriptError};
 use super::script::{Command, ObjectName, Script, Step};
 use super::transcript::{self, Transcript};
 use super::{expect, perform, switches};
+use crate::simulation::checker;
 use crate::world::{CrashPoint, Options, Settled, World, Writes, violations};
 
 /// Renders the text of `kflare plan` for one object. It is passed in because the command lives in the `cli` crate.
@@ -94,10 +95,12 @@ pub fn simulate<T>(future: impl Future<Output = T>) -> std::io::Result<T> {
 /// Reads and runs a scenario, as `kflare sandbox run FILE` does.
 pub fn run_file(path: &Path, mode: Mode) -> Result<Finished, RunError> {
     let script = Script::read(path)?;
+    let has_routes = script.setup.ingress.is_some();
     simulate(async {
-        let mut runner = Runner::new(script, mode)?;
+        let mut runner = Runner::new(script, Mode { history: mode.history || has_routes, ..mode })?;
         runner.run().await?;
-        Ok(runner.finish())
+        let open = if has_routes { checker::left_open(&runner.world) } else { Vec::new() };
+        if open.is_empty() { Ok(runner.finish()) } else { Err(RunError::Open(open.join("\n"))) }
     })
     .map_err(RunError::Runtime)?
 }
@@ -147,6 +150,9 @@ pub enum RunError {
     /// The world could not be made: our own CRDs are refused.
     #[error("the sandbox rejected the scenario's initial objects")]
     Scene(#[from] Status),
+    /// A write left a protected route open.
+    #[error("{0}")]
+    Open(String),
     /// No runtime.
     #[error("cannot start the async runtime")]
     Runtime(#[source] std::io::Error),

@@ -355,6 +355,10 @@ pub enum Expectation {
         url: String,
         /// The service of the first rule that matches.
         service: String,
+        /// The AccessApplication whose tokens that rule must require.
+        application: Option<ObjectName>,
+        /// The rule must require no token.
+        is_public: bool,
     },
     /// The rules of a phase's entry point, in order.
     Order {

@@ -87,13 +87,24 @@ pub(super) fn rules(api: &Cloudflare, name: &str) -> Vec<String> {
     rules.flatten().map(rule).collect()
 }
 
-/// Checks the service of the rule that cloudflared chooses for a URL.
-pub(super) fn check_url(api: &Cloudflare, name: &str, url: &str, service: &str) -> Result<(), String> {
+/// Checks the service of the rule that cloudflared chooses for a URL, and its `access` setting if one is given.
+pub(super) fn check_url(
+    api: &Cloudflare,
+    name: &str,
+    url: &str,
+    service: &str,
+    access: Option<&Value>,
+) -> Result<(), String> {
     let tunnel = found(api, name).pop().ok_or_else(|| format!("tunnel {name} not found in Cloudflare"))?;
     let config = &tunnel["configuration"]["config"];
     let configuration = Configuration::read(config).map_err(|error| error.to_string())?;
     let chosen = &config["ingress"][configuration.rule_for_url(url).map_err(|error| error.to_string())?];
-    if chosen["service"] == service { Ok(()) } else { Err(format!("the URL matches {}", rule(chosen))) }
+    let has_access = access.is_none_or(|access| chosen["originRequest"]["access"] == *access);
+    if chosen["service"] == service && has_access {
+        Ok(())
+    } else {
+        Err(format!("the URL matches {}", rule(chosen)))
+    }
 }
 
 /// Whether a rule rejects `..` or empty segments. Most scenarios are not about these rules, and leave them out.

@@ -169,6 +169,11 @@ impl History {
         self.others.values().filter(move |life| life.kind == kind)
     }
 
+    /// The object of another kind with this kind, namespace and name.
+    pub(super) fn other(&self, name: [&str; 3]) -> Option<&Versions> {
+        self.others.get(&name.map(str::to_owned).into())
+    }
+
     /// Objects of one of our kinds.
     pub(super) fn of_kind<'f>(&'f self, kind: &'f str) -> impl Iterator<Item = &'f Versions> {
         self.lives.values().filter(move |life| life.kind == kind)

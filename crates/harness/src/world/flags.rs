@@ -1,13 +1,23 @@
 //! Defines [`Flags`], the operator flags that a scenario sets with options of `world`.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
 use plan::model::settings::Settings;
 use serde_json::json;
+
+/// The kinds that routes and their applications read. Renewing the watches of all others is a third of a small simulation.
+static ROUTING_KINDS: LazyLock<Vec<&kinds::Kind>> = LazyLock::new(|| {
+    let names = ["CloudflareAccount", "Zone", "DNSRecord", "Tunnel", "TunnelConfiguration"];
+    kinds::KINDS
+        .iter()
+        .copied()
+        .filter(|kind| names.contains(&kind.name) || kind.name.starts_with("Access"))
+        .collect()
+});
 
 /// Flags of `kflare run`. Unlike there, tokens are checked periodically only if an interval is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,6 +30,8 @@ pub struct Flags {
     pub label: Option<(String, String)>,
     /// `--cloudflare-rate-limit`.
     pub rate_limit: Option<u64>,
+    /// In this process, only the kinds that routes read are served, as if the other CRDs were missing.
+    pub has_few_kinds: bool,
 }
 
 impl Flags {
@@ -29,6 +41,9 @@ impl Flags {
         config.scope.namespaces.clone_from(&self.watched);
         if let Some((key, value)) = &self.label {
             config.scope.selector = json!({ "matchLabels": { key: value } });
+        }
+        if self.has_few_kinds {
+            config.kinds = &ROUTING_KINDS;
         }
         if let Some(limit) = self.rate_limit {
             config.budgets = Arc::new(Budgets::new(limit));

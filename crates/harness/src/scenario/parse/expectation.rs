@@ -100,11 +100,7 @@ fn cloudflare(words: &mut Words) -> Result<Expectation, Problem> {
             Ok(Expectation::Tunnel { name, count, fields })
         }
         "rules" => Ok(Expectation::Rules { tunnel: name, rules: words.rest() }),
-        "url" => Ok(Expectation::Url {
-            tunnel: name,
-            url: words.need("the URL")?,
-            service: words.need("the service")?,
-        }),
+        "url" => url(name, words),
         "order" => {
             let mut rules = words.rest();
             let zone = rules.first().and_then(|word| word.strip_prefix("zone=")).map(str::to_owned);
@@ -115,6 +111,24 @@ fn cloudflare(words: &mut Words) -> Result<Expectation, Problem> {
             Err(Problem::unknown("object type", &what, PRODUCTS.into_iter().chain(["rules", "url", "order"])))
         }
     }
+}
+
+fn url(tunnel: String, words: &mut Words) -> Result<Expectation, Problem> {
+    let (url, service) = (words.need("the URL")?, words.need("the service")?);
+    let (mut application, mut is_public) = (None, false);
+    for word in words.rest() {
+        match word.strip_prefix("access=") {
+            _ if is_public || application.is_some() => return Err(words.surplus(word)),
+            Some(name) => {
+                let (namespace, name) = name.split_once('/').unwrap_or(("default", name));
+                application =
+                    Some(object_of(&format!("accessapplication/{name}"), Some(namespace.to_owned()))?);
+            }
+            None if word == "public" => is_public = true,
+            None => return Err(Problem::unknown("protection", &word, ["public", "access=NAME"])),
+        }
+    }
+    Ok(Expectation::Url { tunnel, url, service, application, is_public })
 }
 
 /// `absent`, `count=N` and fields.

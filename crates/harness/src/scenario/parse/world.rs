@@ -57,6 +57,7 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
             Some(("rate-limit", calls)) if calls.parse::<u64>().is_ok() => {
                 setup.operator.rate_limit = calls.parse().ok()
             }
+            Some(("resources", "routing")) => setup.operator.has_few_kinds = true,
             Some(("resources", state)) => setup.resources = is_on(state)?,
             Some(("sweep", state)) => setup.sweep = is_on(state)?,
             Some((name, value)) if name.starts_with("cf.") => {

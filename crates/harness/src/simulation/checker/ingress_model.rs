@@ -1,14 +1,17 @@
 //! A reference model of Ingress routing: which Ingresses kflare should serve, and which Service each URL should reach.
 //! It is derived from the manifests and the documentation of Kubernetes and kflare, and uses neither the planner nor
-//! Cloudflare's state.
+//! the tunnel's rules.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::Timestamp;
 use kinds::cloudflared::Configuration;
 use kinds::names::{self, ingress as key};
 use serde_json::{Value, json};
 
 use super::super::object::{annotation, is_going, items, key as key_of, text};
+use super::access::{self, CLOSED, PUBLIC};
+use super::access_model::{self, name_of};
 use super::gateway_model::{owners, tunnel_of};
 use crate::simulation::history::{History, Versions};
 use crate::world::World;
@@ -38,10 +41,29 @@ pub(super) struct Traffic {
     paths: Vec<Path>,
     /// The namespaces that name each host, even without paths.
     namespaces: BTreeMap<String, BTreeSet<String>>,
-    /// The oldest default backend of each host.
-    defaults: BTreeMap<String, String>,
-    /// The namespace and default backend of the oldest Ingress that names no host.
-    last: Option<(String, String)>,
+    /// The default backends of each host, oldest first. Those of Ingresses that name no host are under the empty one.
+    defaults: BTreeMap<String, Vec<Backend>>,
+}
+
+/// Where a path or default backend leads.
+#[derive(Clone, Debug)]
+struct Backend {
+    /// The namespace that it is served for.
+    namespace: String,
+    service: String,
+    /// The result of [`access::logins`].
+    logins: BTreeSet<String>,
+}
+
+impl Backend {
+    /// The possible outcomes if it is the first of these backends for the same requests.
+    fn outcomes<'b>(&self, mut all: impl Iterator<Item = &'b Self>) -> BTreeSet<String> {
+        let is_rival = |other: &Self| other.namespace == self.namespace && !other.logins.contains(PUBLIC);
+        if self.logins.contains(PUBLIC) && all.any(is_rival) {
+            return [CLOSED.to_owned()].into();
+        }
+        self.logins.iter().map(|login| access::behind(&self.service, login)).collect()
+    }
 }
 
 /// A path that is served.
@@ -52,7 +74,7 @@ struct Path {
     kind: String,
     /// Decides between equal paths: whether it is a dropped canary, its owner's age, and its rule's index in a route.
     tie: (bool, usize, Option<u64>),
-    leads_to: String,
+    leads_to: Backend,
 }
 
 /// Whether an Ingress is kflare's, given the class of that name.
@@ -151,9 +173,8 @@ impl Traffic {
         let versions = facts.others_of("HTTPRoute").flat_map(|life| &life.versions);
         let former = versions.flat_map(|version| hosts(&version.object)).collect();
         let (namespaces, defaults) = (BTreeMap::new(), BTreeMap::new());
-        let mut traffic =
-            Self { ingresses, kept, former, paths: Vec::new(), namespaces, defaults, last: None };
-        traffic.read(world);
+        let mut traffic = Self { ingresses, kept, former, paths: Vec::new(), namespaces, defaults };
+        traffic.read(world, facts);
         traffic
     }
 
@@ -167,16 +188,31 @@ impl Traffic {
         self.kept.iter().any(|kept| kept.is_empty() || kept == host || covers(kept, host))
     }
 
-    fn read(&mut self, world: &World) {
+    /// The owners of the paths that have no usable application.
+    pub(super) fn closed(&self) -> impl Iterator<Item = &Value> {
+        let closed = self.paths.iter().filter(|one| one.leads_to.logins.iter().eq([CLOSED]));
+        let owners: BTreeSet<usize> = closed.map(|one| one.tie.1).collect();
+        owners.into_iter().map(|owner| &self.ingresses[owner].0)
+    }
+
+    fn read(&mut self, world: &World, facts: &History) {
+        let routes = access_model::routes(facts).into_iter();
+        let present: Vec<_> =
+            routes.filter_map(|(route, [_, end])| (end == Timestamp::MAX).then_some(route)).collect();
         let served = self.ingresses.iter().enumerate();
         let served = served.filter(|(_, (_, standing))| *standing == OwnerState::Served);
         for (owner, (ingress, _)) in served {
+            let backend = |host: &str, backend| Backend {
+                namespace: access::home(&present, name_of(ingress), host).to_owned(),
+                service: target(world, ingress, backend),
+                logins: access::logins(world, &present, name_of(ingress), host),
+            };
             for rule in rules(ingress) {
                 for entry in rule["http"]["paths"].as_array().into_iter().flatten() {
                     let (path, kind) = (text(entry, "/path").to_owned(), text(entry, "/pathType").to_owned());
                     let path = Path {
                         host: text(rule, "/host").to_lowercase(),
-                        leads_to: target(world, ingress, &entry["backend"]),
+                        leads_to: backend(text(rule, "/host"), &entry["backend"]),
                         path,
                         kind,
                         tie: (entry["yields"] == true, owner, entry["index"].as_u64()),
@@ -184,27 +220,24 @@ impl Traffic {
                     self.paths.push(path);
                 }
             }
-            let (namespace, named, default) =
-                (key_of(ingress).0, named_hosts(ingress), &ingress["spec"]["defaultBackend"]);
-            let default = default.is_object().then(|| target(world, ingress, default));
+            let (named, default) = (named_hosts(ingress), &ingress["spec"]["defaultBackend"]);
             for host in &named {
-                self.namespaces.entry(host.clone()).or_default().insert(namespace.clone());
-                if let Some(default) = &default {
-                    self.defaults.entry(host.clone()).or_insert_with(|| default.clone());
-                }
+                self.namespaces.entry(host.clone()).or_default().insert(key_of(ingress).0);
             }
-            if self.last.is_none() && named.is_empty() {
-                self.last = default.map(|default| (namespace, default));
+            let every_host = named.is_empty().then(String::new);
+            for host in named.into_iter().chain(every_host).filter(|_| default.is_object()) {
+                self.defaults.entry(host.clone()).or_default().push(backend(&host, default));
             }
         }
     }
 
-    /// The backend for the unmatched paths of a named host, or of any other host if `host` is empty.
-    fn unmatched(&self, host: &str) -> String {
+    /// The outcomes for the unmatched paths of a named host, or of any other host if `host` is empty.
+    fn unmatched(&self, host: &str) -> BTreeSet<String> {
         let may_serve =
             |namespace| self.namespaces.get(host).is_none_or(|named_by| named_by.contains(namespace));
-        let last = self.last.as_ref().filter(|(namespace, _)| may_serve(namespace)).map(|(_, last)| last);
-        self.defaults.get(host).or(last).map_or(NOT_FOUND, String::as_str).to_owned()
+        let last = self.defaults.get("").filter(|all| may_serve(&all[0].namespace));
+        let defaults = self.defaults.get(host).or(last);
+        defaults.map_or_else(|| [NOT_FOUND.to_owned()].into(), |all| all[0].outcomes(all.iter()))
     }
 
     /// Where requests for a host and a path may lead: the precise host is chosen before paths are looked at, and of its paths
@@ -226,16 +259,20 @@ impl Traffic {
         }
         let order = |one: &Path| (usize::MAX - one.path.len(), one.path.clone(), one.rank(), one.tie);
         let Some(first) = self.paths.iter().filter(fits).min_by_key(|one| order(one)) else {
-            return BTreeSet::from([self.unmatched(closest)]);
+            return self.unmatched(closest);
         };
         let same = self.paths.iter().filter(fits).filter(|one| order(one) == order(first));
-        same.map(|one| one.leads_to.clone()).collect()
+        let rivals = || of_host().filter(|one| one.path == first.path && one.kind == first.kind);
+        // Closing one route of a published host gives it paths.
+        let may_reject = path.contains("/../") && of_host().any(|one| one.leads_to.logins.len() > 1);
+        let outcomes = same.flat_map(|one| one.leads_to.outcomes(rivals().map(|one| &one.leads_to)));
+        outcomes.chain(may_reject.then(|| "http_status:400".to_owned())).collect()
     }
 
     /// Hosts and paths to ask for: each that is named, one below it and one beside all.
     pub(super) fn samples(&self) -> BTreeSet<(String, String)> {
         let named = self.namespaces.keys().map(|host| host.replace('*', "w"));
-        let unknown = self.last.iter().map(|_| "any.example.net".to_owned());
+        let unknown = self.defaults.get("").map(|_| "any.example.net".to_owned());
         let mut samples: BTreeSet<_> =
             named.chain(unknown).map(|host| (host, "/elsewhere".to_owned())).collect();
         for host in &self.former {

@@ -1,6 +1,8 @@
 //! Invariant checkers for simulated runs. They read the change histories and request logs of both simulated APIs and
 //! the objects in Kubernetes, and are independent of the `plan` crate.
 
+mod access;
+mod access_model;
 mod account;
 mod backoff;
 mod deletions;
@@ -62,8 +64,14 @@ fn always_promised(world: &World, facts: &History) -> Vec<String> {
     broken.extend(status::regressed(facts));
     broken.extend(status::repeated_events(facts));
     broken.extend(traffic::refused(facts));
+    broken.extend(access::opened(world, facts));
     broken.extend(violations(&world.cloudflare));
     broken
+}
+
+/// The protected requests that any write left open. [`promises`] includes them.
+pub(crate) fn left_open(world: &World) -> Vec<String> {
+    access::opened(world, &History::of(world))
 }
 
 /// Objects that were made twice: an identical one beside another, or more at a place than were ever wanted there. Where

@@ -12,12 +12,13 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
 use super::super::object::{annotation, is_going, is_ready, key as key_of, ready, text};
+use super::access;
 use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
     NOT_FOUND, OwnerState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, manages_records,
 };
 use super::known_limits::KnownLimits;
-use crate::simulation::history::{History, before, named_ids};
+use crate::simulation::history::{History, Versions, before, named_ids};
 use crate::world::{ACCOUNT, DefaultTunnelFlags, GatewayApi, SECRET_NAMESPACE, TUNNEL, World};
 
 /// Everything about Ingresses that is not as it should be, once all is quiet and was looked at.
@@ -71,6 +72,8 @@ fn of_tunnel(
     let context = TrafficContext { tunnel: text(&tunnel, "/id"), ..context };
     if context.is_taken() {
         broken.extend(context.misrouted());
+        broken.extend(access::still_open(world, facts, context.tunnel));
+        broken.extend(context.closed_silently());
         broken.extend(context.unrecorded());
     } else if !context.is_others() && is_needed {
         broken.push("the tunnel is nobody's, and not taken".to_owned());
@@ -162,13 +165,28 @@ impl TrafficContext<'_> {
         let mut broken = Vec::new();
         for (host, path) in samples.iter().filter(|(host, _)| !self.traffic.may_be_kept(host)) {
             let rule = rules.get(config.rule_for(host, path.as_bytes()));
-            let leads_to = rule.map(|rule| text(rule, "/service")).unwrap_or_default();
+            let leads_to = rule.map(access::outcome).unwrap_or_default();
             let expected = self.traffic.expected(host, path);
-            if !expected.contains(leads_to) {
+            if !expected.contains(&leads_to) {
                 broken.push(format!("{host}{path} leads to {leads_to}, not to {expected:?}"));
             }
         }
         broken
+    }
+
+    /// Owners that answer 503 for lack of an application, and got no Warning.
+    fn closed_silently(&self) -> Vec<String> {
+        let is_warned = |one: &Value| {
+            self.facts.events().map(Versions::last).any(|event| {
+                event["involvedObject"]["uid"] == one["metadata"]["uid"]
+                    && event["type"] == "Warning"
+                    && event["reason"] == "AccessNotReady"
+            })
+        };
+        let silent = self.traffic.closed().filter(|one| !is_warned(one));
+        silent
+            .map(|one| format!("{} {} is closed without a Warning", text(one, "/kind"), key_of(one).1))
+            .collect()
     }
 
     /// Hosts without their records.
