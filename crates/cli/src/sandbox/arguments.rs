@@ -185,13 +185,17 @@ pub struct SeedArguments {
     #[arg(long, env = "KFLARE_SEEDS", value_name = "NUMBER", default_value_t = 50, value_parser = clap::value_parser!(u64).range(1..))]
     pub seeds: u64,
 
-    /// First seed
+    /// First seed. Those from 1000000000000 on are small scenarios about protected routes
     #[arg(long, env = "KFLARE_SEED", value_name = "NUMBER", default_value_t = 1)]
     pub seed: u64,
 
     /// Also list the seeds that pass
     #[arg(long, env = "KFLARE_EACH", value_parser = BoolishValueParser::new())]
     pub each: bool,
+
+    /// Print the whole scenario of a failing seed instead of shrinking it, which takes hundreds of runs
+    #[arg(long, env = "KFLARE_NO_SHRINK", value_parser = BoolishValueParser::new())]
+    pub no_shrink: bool,
 }
 
 /// The flags of `kflare sandbox load`.

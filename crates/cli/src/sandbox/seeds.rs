@@ -17,7 +17,7 @@ pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
     let colour = terminal::wants_colour(&io::stdout());
     let (mut failed, mut requests) = (Vec::new(), 0);
     let progress = Progress::begin("running simulations");
-    simulation::run_seeds(arguments.seed, arguments.seeds, |seed, outcome| {
+    simulation::run_seeds(arguments.seed, arguments.seeds, !arguments.no_shrink, |seed, outcome| {
         match &outcome {
             Ok(run) => requests += run.requests,
             Err(_) => failed.push(seed),

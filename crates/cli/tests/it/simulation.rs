@@ -4,13 +4,15 @@ use std::convert::Infallible;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use harness::simulation::{in_order, request_log, run_seed, sweep};
+use harness::simulation::{FIRST_ACCESS_SEED, in_order, request_log, run_seed, sweep};
 
 use crate::budget;
 
 /// Seeds that are run here, and their budget of about 20 core-seconds; `.ci/full seeds` runs 10,000 new ones.
 const SEEDS: u64 = 40;
 const SEEDS_BUDGET: u64 = 8;
+/// The budget of seeds about protected routes: about 2 core-seconds.
+const ACCESS_BUDGET: u64 = 3;
 /// The budget of seeds that once failed: about 20 core-seconds. `.ci/full tests` runs all.
 const KEPT_BUDGET: usize = 8;
 /// Seeds that are run twice to compare their requests, and the budget for them: about 10 core-seconds.
@@ -56,10 +58,12 @@ fn a_crash_at_a_write_changes_nothing_in_the_end() {
 fn seeds_converge_and_keep_every_promise() {
     let kept = kept_seeds();
     let seeds: Vec<u64> = (1..=budget::runs(SEEDS_BUDGET, SEEDS))
+        .chain(FIRST_ACCESS_SEED..FIRST_ACCESS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().copied())
         .collect();
-    let failures =
-        all(&seeds, |seed| run_seed(*seed).err().map(|failure| failure.to_string()).into_iter().collect());
+    let failures = all(&seeds, |seed| {
+        run_seed(*seed, true).err().map(|failure| failure.to_string()).into_iter().collect()
+    });
     assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
 }
 

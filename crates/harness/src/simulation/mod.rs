@@ -19,7 +19,7 @@ pub mod checker;
 pub use self::crash_sweep::{Sweep, sweep};
 pub use self::end_state::EndState;
 pub use self::fault_sweep::{Covered, FaultPlan, FaultSweep, InjectedFault, WATCHES, fault_plan, faults};
-pub use self::generate::{GeneratedWorld, draw};
+pub use self::generate::{FIRST_ACCESS_SEED, GeneratedWorld, draw};
 pub use self::load::{
     LoadError, LoadOptions, LoadProgress, LoadRun, RECORDS_MAX, RECORDS_MIN, Recovery, run_load,
 };

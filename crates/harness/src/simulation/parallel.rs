@@ -40,10 +40,11 @@ type Outcome = Result<SeedRun, Box<SeedFailure>>;
 pub fn run_seeds<E>(
     first: u64,
     count: u64,
+    shrinks: bool,
     mut tell: impl FnMut(u64, Outcome) -> Result<(), E>,
 ) -> Result<(), E> {
     let seed = |at: u64| first.saturating_add(at);
-    in_order(count, |at| caught(seed(at)), |at, outcome| tell(seed(at), outcome))
+    in_order(count, |at| caught(seed(at), shrinks), |at, outcome| tell(seed(at), outcome))
 }
 
 /// Does `work` for each number below `count` on all cores and tells what came of it, in order; ends early when `tell`
@@ -102,8 +103,8 @@ fn report_in_order<R, E>(
 }
 
 /// A run that panics is a failure with its seed's number.
-fn caught(seed: u64) -> Outcome {
-    catch_unwind(AssertUnwindSafe(|| run_seed(seed))).unwrap_or_else(|_| {
+fn caught(seed: u64, shrinks: bool) -> Outcome {
+    catch_unwind(AssertUnwindSafe(|| run_seed(seed, shrinks))).unwrap_or_else(|_| {
         let problems = vec!["the run panicked: its words stand above".to_owned()];
         Err(Box::new(SeedFailure { seed, problems, script: Vec::new(), is_repaired: false }))
     })
@@ -116,12 +117,12 @@ mod tests {
     #[test]
     fn seeds_are_told_in_order() {
         let mut told = Vec::new();
-        let done: Result<(), ()> = run_seeds(7, 5, |seed, _| {
+        let done: Result<(), ()> = run_seeds(7, 5, false, |seed, _| {
             told.push(seed);
             Ok(())
         });
         assert_eq!((told, done), (vec![7, 8, 9, 10, 11], Ok(())));
-        assert_eq!(run_seeds(1, 5, |_, _| Err("stop")), Err("stop"));
+        assert_eq!(run_seeds(1, 5, false, |_, _| Err("stop")), Err("stop"));
     }
 
     #[test]

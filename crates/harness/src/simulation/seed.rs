@@ -50,14 +50,18 @@ impl std::fmt::Display for SeedFailure {
     }
 }
 
-/// Runs a seed; a failure comes with as few steps as still fail.
-pub fn run_seed(seed: u64) -> Result<SeedRun, Box<SeedFailure>> {
+/// Runs a seed; with `shrinks`, a failure comes with as few steps as still fail.
+pub fn run_seed(seed: u64, shrinks: bool) -> Result<SeedRun, Box<SeedFailure>> {
     let drawn = draw(seed);
     let count = |world: &World| world.kubernetes.log().total() + world.cloudflare.log().total();
     match attempt(&drawn, count) {
         Ok((requests, KnownLimits(known_limits))) => Ok(SeedRun { seed, requests, known_limits }),
-        Err(_) => {
-            let (drawn, problems) = shrink::shrink(drawn, |drawn| attempt(drawn, |_| ()).err());
+        Err(problems) => {
+            let (drawn, problems) = if shrinks {
+                shrink::shrink(drawn, |drawn| attempt(drawn, |_| ()).err())
+            } else {
+                (drawn, problems)
+            };
             let is_repaired = drawn.is_repaired;
             let script = std::iter::once(drawn.world).chain(drawn.lines).collect();
             Err(Box::new(SeedFailure { seed, problems, script, is_repaired }))

@@ -26,7 +26,11 @@ fn the_plan_says_what_is_protected_closed_or_becomes_public() {
         let renamed = route("web", "edge").replace("web.example", "new.example");
         let public = ask(world, Ask::apply(&(renamed + &route("shop", "proxy")))).await.unwrap();
         let text = text::ingresses(&public, Default::default());
-        assert!(text.contains("new.example.com/ becomes public") && text.contains("shop.example.com/ becomes public"), "{text}");
+        assert!(
+            text.contains("new.example.com/ becomes public")
+                && text.contains("shop.example.com/ becomes public"),
+            "{text}"
+        );
 
         let elsewhere = APPLICATION.replace('*', "other");
         let closed = json::render(&ask(world, Ask::apply(&elsewhere)).await.unwrap())["ingresses"].clone();

@@ -1,6 +1,7 @@
 //! Generates a random scenario from a seed: initial objects, user edits, out-of-band changes in Cloudflare, and faults.
 //! The invariant checkers, rather than `expect` lines, verify the result.
 
+mod access;
 mod dashboard;
 mod edits;
 mod faults;
@@ -12,6 +13,7 @@ mod rules;
 mod value;
 mod weave;
 
+pub use self::access::FIRST_ACCESS_SEED;
 pub(super) use self::faults::JUMPS;
 use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
@@ -52,6 +54,9 @@ impl GeneratedWorld {
 /// Draws a world.
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
+    if seed >= FIRST_ACCESS_SEED {
+        return access::draw(seed);
+    }
     let mut drawing = Generator { random: Random::new(seed), ..Generator::default() };
     let mut world = drawing.world();
     if seed % SLOW_EVERY == 1 {

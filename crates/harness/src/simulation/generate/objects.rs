@@ -148,7 +148,7 @@ impl Generator {
     /// `apply` for everybody.
     pub(super) fn manifests(&self) -> Vec<String> {
         let mut lines = Vec::new();
-        for account in &self.accounts[1..] {
+        for account in self.accounts.iter().skip(1) {
             lines.push(format!("apply {}", secret_manifest(account.secret, &[(account.key, account.token)])));
             lines.push(format!("apply {}", account.manifest()));
         }

@@ -88,15 +88,22 @@ impl Traffic {
 
     /// The class that is served.
     pub(super) fn class(&self) -> Value {
-        let mut class = class(CLASSES[0], key::CONTROLLER);
         if self.is_by_class {
-            class["spec"]["parameters"] = json!({
-                "apiGroup": names::GROUP, "kind": names::routing::PARAMETERS_KIND, "name": TUNNEL, "namespace": "default",
-                "scope": "Namespace",
-            });
+            class_of_tunnel(CLASSES[0], TUNNEL)
+        } else {
+            class(CLASSES[0], key::CONTROLLER)
         }
-        class
     }
+}
+
+/// A class that names a Tunnel.
+pub(in super::super) fn class_of_tunnel(name: &str, tunnel: &str) -> Value {
+    let mut class = class(name, key::CONTROLLER);
+    class["spec"]["parameters"] = json!({
+        "apiGroup": names::GROUP, "kind": names::routing::PARAMETERS_KIND, "name": tunnel, "namespace": "default",
+        "scope": "Namespace",
+    });
+    class
 }
 
 /// The rules of somebody else, as a field of a tunnel.
