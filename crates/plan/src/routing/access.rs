@@ -3,7 +3,7 @@
 //! Cloudflare's edge shows the login only while an application covers the host. The check keeps the backend closed when
 //! that application is missing, shadowed or not yet in effect.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::names::{ACCESS, PAUSED};
@@ -52,8 +52,8 @@ pub(super) struct Access {
     pub(super) namespace: Option<String>,
     /// Whether the application is about to become usable, so that closing a new host would only waste a write.
     pub(super) is_awaited: bool,
-    /// The hosts of the protected routes of a published Gateway, including those that it does not publish.
-    pub(super) hosts: Vec<String>,
+    /// The protected paths of a published Gateway by host, including hosts that it does not publish.
+    pub(super) paths: BTreeMap<String, BTreeSet<Path>>,
     /// The Warnings for the routes of a published Gateway.
     pub(super) notices: Vec<(OwnerKey, Notice)>,
 }
@@ -80,7 +80,7 @@ impl Application {
     }
 
     fn covers(&self, host: &str, path: &Path) -> bool {
-        let start = path.literal_start();
+        let start = path.literal_start().to_ascii_lowercase();
         self.domains.iter().any(|domain| {
             let (name, own) = domain.split_at(domain.find('/').unwrap_or(domain.len()));
             let mut parents = start.match_indices('/').map(|(end, _)| &start[..end]).chain([&*start]);
@@ -152,12 +152,11 @@ impl Exposed {
     /// Protects all paths of an owner, whatever else is wrong with it.
     pub(super) fn protected(mut self, requirement: Option<Requirement>, inputs: &Inputs<'_>) -> Self {
         let Some(requirement) = requirement else { return self };
-        let (mut current, mut reasons) = (None, Vec::new());
+        let current = requirement.iter().find_map(|key| application(key, inputs)?.check.clone().ok());
+        let mut reasons = Vec::new();
         for exposure in &mut self.exposures {
             let check = resolve(&requirement, exposure.host.as_deref(), &exposure.path, inputs);
-            let check = check.map_err(|why| reasons.push(why)).ok();
-            current = current.or_else(|| check.clone());
-            exposure.protect(check);
+            exposure.protect(check.map_err(|why| reasons.push(why)).ok());
         }
         if let Some(last) = &mut self.catch_all {
             *last = DefaultBackend { service: UNAVAILABLE.to_owned(), origin: OriginSettings::default() };

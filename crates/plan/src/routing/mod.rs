@@ -30,6 +30,7 @@ mod mass_removal;
 pub mod notice;
 pub mod observation;
 pub mod options;
+mod overlap;
 pub(crate) mod parse;
 pub mod path;
 pub mod preview;

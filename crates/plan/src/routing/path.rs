@@ -39,7 +39,7 @@ pub struct Path {
     /// The literal path or the regular expression.
     pub text: String,
     /// Applies only to a regular expression.
-    matching: Matching,
+    pub(super) matching: Matching,
 }
 
 /// Expressions that are known to match every path.
@@ -101,22 +101,6 @@ impl Path {
             PathKind::Prefix => Some(format!("^{}(/|$)", escaped(text))),
             PathKind::Exact => Some(format!("^{}$", escaped(text))),
         }
-    }
-
-    /// The text that every matching request starts with, in lower case and without a final slash.
-    pub(super) fn literal_start(&self) -> String {
-        let start = match (self.kind, self.text.strip_prefix('^')) {
-            (PathKind::Exact | PathKind::Prefix, _) => self.text.clone(),
-            (_, None) if self.matching == Matching::Anywhere => String::new(),
-            _ if may_have_alternatives(&self.text) => String::new(),
-            (_, rest) => leading_literal(rest.unwrap_or(&self.text)),
-        };
-        start.trim_end_matches('/').to_ascii_lowercase()
-    }
-
-    /// Whether it may match all that another path matches.
-    pub(super) fn may_cover(&self, other: &Self) -> bool {
-        self.kind != PathKind::Exact && other.literal_start().starts_with(&self.literal_start())
     }
 
     /// Whether it is the regular expression of an HTTPRoute.
@@ -182,17 +166,6 @@ pub(super) fn covers(outer: Option<&str>, inner: Option<&str>) -> bool {
 pub(super) fn is_incomparable(old: Option<&str>, new: Option<&str>) -> bool {
     let is_written = |path| Path::of_expression(path).kind == PathKind::Expression;
     !covers(old, new) && (is_written(old) || is_written(new))
-}
-
-/// The start of an expression that matches itself. A dot counts, because users rarely escape the one in `/.well-known`.
-fn leading_literal(expression: &str) -> String {
-    let text = expression.replace(r"\.", ".");
-    let (literal, rest) = text.split_at(text.find(|c| c != '.' && SPECIAL.contains(c)).unwrap_or(text.len()));
-    let mut literal = literal.to_owned();
-    if rest.starts_with(['*', '?', '{']) {
-        literal.pop();
-    }
-    literal.trim_end_matches('.').to_owned()
 }
 
 /// Anchors every alternative of an expression at the start of the path.

@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::Reason;
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::names::{ACCESS, ALLOWED_NAMESPACES};
+use kinds::{Key, Reason};
 use serde_json::Value;
 
 use super::{Index, Resources, TunnelSource, Wakes, account_kind};
@@ -107,6 +107,17 @@ impl Index {
                 reported.queued.push(Notice::OfSource(Severity::Advisory, Reason::BecamePublic, text));
             }
         }
+    }
+
+    /// Whether a tunnel has a protected rule of this owner.
+    pub(super) fn closes(&self, kind: &str, key: &Key) -> bool {
+        let mut rules = self.served.values().filter_map(|one| one.rules.synced.as_deref()).flatten();
+        rules.any(|rule| {
+            rule.is_protected
+                && rule.owner().is_some_and(|one| {
+                    (one.kind, &one.name, &one.namespace) == (kind, &key.name, &key.namespace)
+                })
+        })
     }
 
     /// The Warnings about Access from the rules of all tunnels. Held and published routes get them too.

@@ -355,9 +355,11 @@ impl Index {
             Role::Owner => {
                 self.owners_changed = self.changes;
                 wakes.extend(RouteSource::of(kind).map(|from| from.member(key)));
-                if self.row(kind, key).is_some_and(|row| !row.is_prepared) {
+                if self.row(kind, key).is_some_and(|row| !row.is_prepared && row.application.is_none())
+                    && !self.closes(kind, key)
+                {
                     // An Ingress is not served until it has the finalizer. Adding it is another change, which queues
-                    // the rules.
+                    // the rules. The paths of a protected one are closed before that.
                     return;
                 }
             }

@@ -16,6 +16,7 @@ use crate::routing::exposure::{HoldReason, OwnerState};
 use crate::routing::host::covers;
 use crate::routing::host_ownership::{self, HostOwnership};
 use crate::routing::observation::{is_frozen, is_observed};
+use crate::routing::source::access::declared;
 use crate::routing::source::gateway::{GATEWAY, GATEWAYS, HTTP_ROUTE};
 use crate::routing::source::{Assignment, Inputs, RouteSource, Selection};
 use crate::routing::{Exposed, ExposureContext, Notice, parse, protection};
@@ -53,6 +54,8 @@ pub(crate) struct RoutingView {
     pub(crate) released: BTreeMap<OwnerKey, BTreeSet<String>>,
     /// The released Ingresses that are being deleted. Their rules are not retained on behalf of another, held Ingress.
     pub(crate) deleted: Vec<Exposed>,
+    /// The protected Ingresses whose class or Tunnel is missing. Their paths must not fall to a public rule.
+    unrouted: Vec<Exposed>,
     /// The hosts of released Ingresses that are being deleted but retain their CNAMEs.
     pub(crate) retained: BTreeSet<String>,
     /// The hosts that routes have lost by being detached. They are removed without delay or handover.
@@ -178,6 +181,14 @@ impl RoutingView {
             (from.is_prepared(object, &index.config.sources), selection == Selection::ClassMissing);
         let is_unsaid = index.is_unsaid() && selection == Selection::DefaultTunnel;
         let destination = index.follow(from, selection);
+        if (is_class_gone || !is_prepared && matches!(destination, Destination::Nowhere(_)))
+            && declared(object).is_some()
+        {
+            let exposed = Some((from.expose)(object, assignment, inputs)).filter(|one| !one.is_paused());
+            // Without hosts, it neither claims one nor confirms its removal.
+            self.unrouted
+                .extend(exposed.map(|one| Exposed { hosts: Some(BTreeSet::new()), ..one.elsewhere() }));
+        }
         // Unless the class selects kflare, only the finalizer shows that kflare manages the owner.
         if !is_prepared && !matches!(destination, Destination::To(_) | Destination::Nowhere(_)) {
             return;
@@ -324,7 +335,7 @@ impl RoutingView {
                 .then(|| exposed.named().iter().map(|path| path.host.clone()).filter(is_free).collect());
             Exposed { allowed_hosts: own.or_else(|| exposed.allowed_hosts.clone()), ..exposed.clone() }
         };
-        let its = its.iter().map(narrowed).chain(self.deleted.iter().cloned());
+        let its = its.iter().map(narrowed).chain(self.deleted.iter().chain(&self.unrouted).cloned());
         its.chain(others.map(|one| one.exposed.clone().elsewhere())).collect()
     }
 }

@@ -1,21 +1,21 @@
 //! Keeps protected paths closed where the rules of a tunnel would otherwise leave them open: through a rule that is
 //! kept from before the protection, a rule that is not written, or the rule of a public route.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::ACCESS;
-use serde_json::json;
+use serde_json::{Value, json};
 
-use super::order::{Candidate, Shadowed};
-use super::retained::LastRule;
+use super::order::{Candidate, Shadowed, SortKey};
+use super::retained::{LastRule, LiveRule};
+use super::rules::{Assembled, Source};
 use crate::OwnerKey;
 use crate::routing::Notice;
 use crate::routing::access::{forwards, warning};
 use crate::routing::backend::{FAILED, UNAVAILABLE};
-use crate::routing::exposure::{Exposed, Exposure, HoldReason, Owner, OwnerState};
+use crate::routing::exposure::{Exposed, HoldReason, Owner, OwnerState};
 use crate::routing::host_ownership::covering;
-use crate::routing::options::OriginSettings;
-use crate::routing::path::{Path, PathKind};
+use crate::routing::path::Path;
 
 /// The owners of a tunnel, of which at least one is protected.
 pub(super) struct Protection<'a> {
@@ -105,12 +105,12 @@ impl<'a> Protection<'a> {
                 .find_map(|name| by_host.get(&name))
                 .map_or(&[][..], Vec::as_slice)
         };
-        let (mut added, mut notices) = (Vec::new(), Vec::new());
+        let (mut added, mut copied, mut notices) = (Vec::new(), Vec::new(), Vec::new());
         for owner in self.owners.values().flatten().filter(|one| one.access.is_some()) {
-            for path in owner
-                .named()
-                .iter()
-                .filter(|path| path.is_protected && (owner.is_held() || owner.is_elsewhere))
+            let is_ignored =
+                owner.is_elsewhere || owner.owner.is_canary && owner.standing == OwnerState::Served;
+            for path in
+                owner.named().iter().filter(|path| path.is_protected && (owner.is_held() || is_ignored))
             {
                 let (rule, others) =
                     (Candidate::of(owner, path), nearest(path.host.as_deref().unwrap_or_default()));
@@ -119,8 +119,13 @@ impl<'a> Protection<'a> {
                 });
                 let is_open = match own {
                     Some(own) => own.is_public(),
-                    None if owner.is_elsewhere => {
-                        others.iter().any(|one| one.host == rule.host && self.yields(one, &rule))
+                    None if is_ignored => {
+                        let covering = others.iter().filter(|one| {
+                            one.host == rule.host && (one.path == rule.path || one.path.may_hide(&rule.path))
+                        });
+                        covering
+                            .min_by_key(|one| (&one.place, &one.owner))
+                            .is_some_and(|first| self.yields(first, &rule))
                     }
                     None => has_last || others.iter().any(|one| forwards(&one.service)),
                 };
@@ -134,22 +139,15 @@ impl<'a> Protection<'a> {
                 notices.extend(text.map(|text| (owner.owner.key.clone(), warning(text))));
                 added.extend((is_open && !owner.is_paused()).then_some(rule));
             }
-            // A published Gateway would get the requests for such a host through its wildcard.
-            for host in owner.access.iter().flat_map(|access| &access.hosts) {
+            for (host, paths) in owner.access.iter().flat_map(|access| &access.paths) {
                 if nearest(host).iter().any(|one| one.owner == owner.owner && one.host.as_ref() != Some(host))
                 {
-                    let whole = Exposure::new(
-                        Some(host.clone()),
-                        Path::new(PathKind::Prefix, "/"),
-                        String::new(),
-                        OriginSettings::default(),
-                    );
-                    added.push(Candidate::of(owner, &whole));
+                    copied.extend(below_wildcard(host, paths, nearest(host)));
                 }
             }
         }
         added.iter_mut().for_each(Candidate::close);
-        rules.append(&mut added);
+        rules.extend(added.into_iter().chain(copied));
         self.notices.append(&mut notices);
     }
 
@@ -170,18 +168,53 @@ impl<'a> Protection<'a> {
         }
     }
 
-    /// Moves each public rule behind the protected ones that it would hide. Rules are sorted by length, but a long
-    /// regular expression can match more than a short prefix.
+    /// Moves each protected rule, with the rules below its path, before the public ones that would hide it. Rules are
+    /// sorted by length, but a long regular expression can match more than a short prefix.
     pub(super) fn reorder(&self, winners: &mut [Candidate]) {
         for rules in winners.chunk_by_mut(|one, other| one.host == other.host) {
-            let protected: Vec<_> =
-                rules.iter().filter(|one| one.is_protected && !one.is_default).cloned().collect();
-            for rule in &mut *rules {
-                let hidden =
-                    protected.iter().filter(|one| rule.path.may_cover(&one.path) && self.yields(rule, one));
-                rule.place = hidden.map(|one| &one.place).fold(&rule.place, Ord::max).clone();
+            for at in 1..rules.len() {
+                let Some(rule) = rules.get(at).filter(|one| one.is_protected && !one.is_default).cloned()
+                else {
+                    continue;
+                };
+                let hides = |one: &Candidate| self.yields(one, &rule) && one.path.may_hide(&rule.path);
+                let Some(span) =
+                    rules.iter().take(at).position(hides).and_then(|first| rules.get_mut(first..=at))
+                else {
+                    continue;
+                };
+                let places: Vec<_> = span.iter().map(|one| one.place.clone()).collect();
+                span.sort_by_cached_key(|one| {
+                    !one.is_protected && (hides(one) || !rule.path.may_cover(&one.path))
+                });
+                span.iter_mut().zip(places).for_each(|(one, place)| one.place = place);
             }
-            rules.sort_by(|one, other| (&one.place, one.is_public()).cmp(&(&other.place, other.is_public())));
         }
     }
+}
+
+/// The rules for a host that a published Gateway gets only through its `wildcard`: the same, with these paths closed.
+fn below_wildcard(host: &str, closed: &BTreeSet<Path>, wildcard: &[&Candidate]) -> Vec<Candidate> {
+    let copy = |rule: &Candidate, path: &Path| {
+        let (place, host, expression) =
+            (SortKey::new(Some(host), path), Some(host.to_owned()), path.expression());
+        Candidate { place, host, path: path.clone(), expression, kept: None, ..rule.clone() }
+    };
+    let mut rules: Vec<_> = closed.iter().filter_map(|path| Some(copy(wildcard.first()?, path))).collect();
+    rules.iter_mut().for_each(Candidate::close);
+    let others = wildcard
+        .iter()
+        .filter(|one| !closed.iter().any(|path| *path == one.path || path.may_cover(&one.path)));
+    rules.extend(others.map(|one| copy(one, &one.path)));
+    rules
+}
+
+/// Returns a list without the 503s and guards that would make it longer than the `live` one, so that a full tunnel still
+/// accepts the rules that close or protect a path in place.
+pub(super) fn without_additions(mut list: Assembled, live: &[Value]) -> Assembled {
+    let live: BTreeSet<_> = live.iter().map(LiveRule::read).map(|rule| (rule.host, rule.path)).collect();
+    list.rules.retain(|rule| {
+        live.contains(&(rule.host.as_deref(), rule.path.as_deref())) || matches!(rule.source, Source::Last(_))
+    });
+    list
 }

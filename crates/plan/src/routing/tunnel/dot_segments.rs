@@ -51,7 +51,7 @@ pub(crate) fn guarded<'a>(
             let is_broader = |other: &Candidate| {
                 other != rule
                     && forwards(&other.service)
-                    && other.path.may_cover(&rule.path)
+                    && other.path.may_hide(&rule.path)
                     && (other.is_public() || other.owner != rule.owner || !forwards(&rule.service))
             };
             let can_be_missed =

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::dot_segments::is_guard;
+use super::dot_segments::{BAD_REQUEST, is_guard};
 use super::retained::LiveRule;
 use super::rules::Rule;
 use crate::OwnerKey;
 use crate::routing::access::forwards;
+use crate::routing::host;
 use crate::routing::host_ownership::covering;
 use crate::routing::path::{Path, covers, is_incomparable};
 
@@ -59,13 +60,17 @@ pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protecte
         let same = all().find(|rule| (rule.host, rule.path) == (Some(host), path));
         same.or_else(|| all().find(|rule| serves(rule.path, path)))
     };
-    let open = |rule: &Rule, path: Option<&str>| {
-        let url = format!("{}{}", rule.host.as_ref()?, Path::of_expression(path).text);
+    let open = |rule: &Rule, host: &str, path: Option<&str>| {
+        let url = format!("{host}{}", Path::of_expression(path).text);
         Some(Opened {
             url,
             owner: rule.owner().filter(|_| forwards(&rule.service) && !rule.is_protected)?.clone(),
         })
     };
+    let is_new =
+        |(host, path, _): &Protected| !before(host, path.as_deref()).is_some_and(LiveRule::has_check);
+    let protected_anew: BTreeSet<String> =
+        protected(wanted).filter(is_new).map(|(.., service)| service).collect();
     let mut all = BTreeSet::new();
     for rule in wanted {
         let (host, path) = (rule.host.as_deref().unwrap_or_default(), rule.path.as_deref());
@@ -73,18 +78,18 @@ pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protecte
         // The route may get another host, path or tunnel in the same edit.
         let is_moved = || {
             old.is_none_or(|old| old.service != rule.service)
+                && !protected_anew.contains(&rule.service)
                 && lifted.iter().any(|(.., service)| *service == rule.service)
         };
-        all.extend(open(rule, path).filter(|_| old.is_some_and(LiveRule::has_check) || is_moved()));
+        all.extend(open(rule, host, path).filter(|_| old.is_some_and(LiveRule::has_check) || is_moved()));
     }
-    for (host, path, _) in lifted {
-        let mut rules =
-            wanted.iter().filter(|rule| rule.host.as_ref() == Some(host) && rule.owner().is_some());
-        all.extend(
-            rules
-                .find(|rule| serves(rule.path.as_deref(), path.as_deref()))
-                .and_then(|rule| open(rule, path.as_deref())),
-        );
+    for (host, path, service) in lifted {
+        let is_for_it = |rule: &&Rule| {
+            host::covers(rule.host.as_deref(), host) && serves(rule.path.as_deref(), path.as_deref())
+        };
+        let first = wanted.iter().filter(|rule| rule.service != BAD_REQUEST).find(is_for_it);
+        let first = first.filter(|rule| rule.host.as_ref() == Some(host) || rule.service == *service);
+        all.extend(first.and_then(|rule| open(rule, host, path.as_deref())));
     }
     all
 }

@@ -7,7 +7,7 @@ use std::fmt;
 
 use serde_json::{Map, Value, json};
 
-use super::access::Protection;
+use super::access::{Protection, without_additions};
 use super::dot_segments;
 use super::fallback::{Guard, guards, whole_hosts};
 use super::handover::{RetainReason, RetainedRules, Routes};
@@ -222,11 +222,12 @@ pub fn assemble_without_suspects(
         assembled.notices.extend(suspects.into_iter().map(|one| (one.owner.key, why.clone())));
         Some(assembled)
     };
-    let mut lists: Vec<Assembled> =
-        [assemble_without_hostless(all, live, staying, cluster_domain, why), without(false), without(true)]
-            .into_iter()
-            .flatten()
-            .collect();
+    let least = without(true);
+    let in_place = all.iter().any(|one| one.access.is_some()).then(|| {
+        without_additions(least.clone().unwrap_or_else(|| assemble(all, live, staying, cluster_domain)), live)
+    });
+    let hostless = assemble_without_hostless(all, live, staying, cluster_domain, why);
+    let mut lists: Vec<_> = [hostless, without(false), least, in_place].into_iter().flatten().collect();
     lists
         .dedup_by(|one, other| one.rules.iter().map(Rule::to_json).eq(other.rules.iter().map(Rule::to_json)));
     lists

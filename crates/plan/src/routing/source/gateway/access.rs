@@ -87,8 +87,11 @@ pub(super) fn protect_published(
         return;
     }
     let (all, mut access) = (routes(gateway, inputs), Access::default());
-    let protected = all.iter().filter(|(_, routes)| routes.iter().any(|one| one.requirement.is_some()));
-    access.hosts = protected.filter_map(|(host, _)| host.clone()).collect();
+    for (host, routes) in &all {
+        let protected = routes.iter().filter(|one| one.requirement.is_some());
+        let paths: BTreeSet<_> = protected.flat_map(|one| &one.paths).map(|(path, _)| path.clone()).collect();
+        access.paths.extend(host.clone().filter(|_| !paths.is_empty()).zip(Some(paths)));
+    }
     for (mut whole, (host, listener)) in std::mem::take(&mut exposed.exposures).into_iter().zip(listeners) {
         let named = all.get(&whole.host).map_or(&[][..], Vec::as_slice);
         let is_usable = |one: &Requirement| resolve(one, Some(host), &whole.path, inputs).is_ok();
@@ -113,25 +116,25 @@ pub(super) fn protect_published(
             .filter(|(one, _)| one.listener.0["port"] == listener.0["port"]);
         let (apart, served): (Vec<_>, Vec<_>) =
             reachable.partition(|(one, _)| one.requirement.is_some() && one.requirement != chosen);
-        let served: Vec<&Route<'_>> =
-            served.into_iter().filter_map(|(one, names_host)| names_host.then_some(one)).collect();
-        let mut closed = BTreeSet::new();
+        let served: Vec<_> = served
+            .into_iter()
+            .filter_map(|(one, names_host)| (names_host && one.is_accepted).then_some(one))
+            .collect();
+        let mut closed = Vec::new();
         for (route, names_host) in apart.into_iter().filter(|_| chosen.as_ref().is_none_or(Result::is_ok)) {
-            let its: Vec<_> = route
-                .paths
-                .iter()
-                .map(|(path, _)| path)
-                .filter(|path| !is_taken(path, (route, names_host), &served))
-                .collect();
+            let paths = route.paths.iter().map(|(path, _)| (route, path));
+            let its: Vec<_> =
+                paths.filter(|(_, path)| !is_taken(path, (route, names_host), &served)).collect();
             let text = format!(
-                "the paths of HTTPRoute {} return 503 on host {host:?}, because its application does not protect that whole host; give it its own hostnames, or set annotation {ACCESS} only on HTTPRoute {}",
+                "the application of HTTPRoute {} does not protect all of host {host:?}, so its paths return 503, and those that the host's owner also serves are not protected; give it its own hostnames, or set annotation {ACCESS} only on HTTPRoute {}",
                 route.owner.key,
                 exposed.claimant(host).key
             );
             warnings.extend((!its.is_empty()).then_some((route, text)));
             closed.extend(its);
         }
-        exposed.exposures.extend(split(&whole, &closed, &served));
+        let parts = split(&whole, &closed, &served, &exposed.claimant(host).key.namespace);
+        exposed.exposures.extend(parts);
         for (route, text) in warnings.into_iter().filter(|_| !exposed.is_paused()) {
             access
                 .notices
@@ -164,20 +167,35 @@ fn choose(
 fn is_taken(path: &Path, (route, names_host): (&Route<'_>, bool), served: &[&Route<'_>]) -> bool {
     let is_plain = route.paths.iter().all(|(own, is_plain)| own != path || *is_plain);
     served.iter().any(|other| {
-        other.paths.iter().filter(|(_, is_plain)| *is_plain && other.is_accepted).any(|(its, _)| {
-            match names_host {
-                true => its == path && is_plain && other.owner < route.owner,
-                false => its == path || covers(its.expression().as_deref(), path.expression().as_deref()),
-            }
+        other.paths.iter().filter(|(_, is_plain)| *is_plain).any(|(its, _)| match names_host {
+            true => its == path && is_plain && other.owner < route.owner,
+            false => its == path || covers(its.expression().as_deref(), path.expression().as_deref()),
         })
     })
 }
 
 /// Splits the exposure of a whole host so that the `closed` paths return 503, but not the longer ones of `served` routes.
-fn split(whole: &Exposure, closed: &BTreeSet<&Path>, served: &[&Route<'_>]) -> Vec<Exposure> {
-    let kept = served.iter().filter(|one| one.is_accepted && !closed.is_empty()).flat_map(|one| &one.paths);
-    let kept =
-        kept.filter(|(path, is_plain)| *is_plain && path.kind != PathKind::Expression).map(|(path, _)| path);
+/// The paths of the namespace that owns the host are closed only for its own routes.
+fn split(
+    whole: &Exposure,
+    closed: &[(&Route<'_>, &Path)],
+    served: &[&Route<'_>],
+    owner: &str,
+) -> Vec<Exposure> {
+    let is_owners = |route: &Route<'_>| route.owner.key.namespace == owner;
+    let is_by_others = !closed.iter().any(|(route, _)| is_owners(route));
+    let served = served
+        .iter()
+        .filter(|_| !closed.is_empty())
+        .flat_map(|one| one.paths.iter().map(move |path| (*one, path)));
+    let reserved: BTreeSet<&Path> =
+        served.clone().filter(|(one, _)| is_owners(one)).map(|(_, (path, _))| path).collect();
+    let closed = closed.iter().filter(|(route, path)| is_owners(route) || !reserved.contains(path));
+    let closed: BTreeSet<&Path> = closed.map(|(_, path)| *path).collect();
+    let kept = served.filter(|(one, (path, is_plain))| {
+        *is_plain && path.kind != PathKind::Expression || is_by_others && is_owners(one)
+    });
+    let kept = kept.map(|(_, (path, _))| path);
     let paths: BTreeSet<&Path> = kept.chain(closed.iter().copied()).chain([&whole.path]).collect();
     let part = |path: &Path| {
         let mut part = Exposure { path: path.clone(), expression: path.expression(), ..whole.clone() };
