@@ -68,7 +68,7 @@ pub(super) fn host(number: usize) -> String {
     format!("h{number}.zone{}.example", u64::try_from(number).unwrap_or_default() % ZONES)
 }
 
-fn ingress(number: usize, path: &str) -> Value {
+pub(super) fn ingress(number: usize, path: &str) -> Value {
     let backend = json!({ "service": { "name": "web", "port": { "number": 80 } } });
     json!({
         "apiVersion": "networking.k8s.io/v1", "kind": "Ingress",

@@ -3,6 +3,7 @@
 //! The output compares each measurement with its target, and shows how each workload scales with the number of records.
 //! Benchmarks are not part of the test suite, because their timings depend on machine load.
 
+mod access;
 mod config_maps;
 mod counts;
 mod environment;
@@ -115,6 +116,10 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
     if is_sandbox && order.wants(&["route-new", "route-status"]) {
         tell("counting the calls of single changes among HTTPRoutes".to_owned());
         table.rows.extend(crate::scenario::simulate(routes::changes()).map_err(BenchError::Runtime)??);
+    }
+    if is_sandbox && order.wants(&access::ROWS) {
+        tell("counting the calls of Access applications and policies".to_owned());
+        table.rows.extend(crate::scenario::simulate(access::measure()).map_err(BenchError::Runtime)??);
     }
     runtime.block_on(measured(table, order, tell))
 }

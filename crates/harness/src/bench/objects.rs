@@ -115,11 +115,12 @@ async fn ip_list(name: &'static str) -> Result<Row, BenchError> {
 }
 
 /// Returns the requests for creating the resources, and those of one drift check. The account's own reads are excluded.
-async fn create_and_check(
+pub(super) async fn create_and_check(
     kind: &str,
     mut resources: impl Iterator<Item = Value>,
 ) -> Result<(Counts, Counts), BenchError> {
     let mut world = World::new(Options { drift_interval: Some(INTERVAL), ..Options::default() })?;
+    super::ingresses::add_zones(&world.cloudflare);
     let counts = |world: &World| {
         Counts::cloudflare(&world.cloudflare.log().counts()).and_sandbox(&world.kubernetes.log().counts())
     };

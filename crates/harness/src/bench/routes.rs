@@ -139,7 +139,7 @@ fn report_as_other(world: &World, message: &str) -> Result<(), BenchError> {
 }
 
 /// Returns the reads and writes to Cloudflare and the writes to Kubernetes that follow.
-async fn effects(world: &mut World) -> [u64; 3] {
+pub(super) async fn effects(world: &mut World) -> [u64; 3] {
     world.cloudflare.log().reset();
     let writes = world.advance(EFFECTS).await.writes;
     [world.cloudflare.log().total() - writes.cloudflare, writes.cloudflare, writes.kubernetes]

@@ -34,6 +34,8 @@ pub const ROWS: &[&str] = &[
     "drift-workers",
     "drift-r2",
     "ip-list",
+    "drift-access",
+    "access-new",
     "rules-create",
     "rules-idle",
     "rules-move",
