@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -12,6 +13,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/cloudflare/cloudflared/connection"
 	"github.com/cloudflare/cloudflared/ingress"
@@ -21,6 +23,9 @@ import (
 )
 
 const tunnelDomain = ".cfargotunnel.com"
+
+// normalizes selects a cloudflared that cleans paths before matching them, as with --disable-path-normalization=false.
+var normalizes atomic.Bool
 
 // edge stands in for Cloudflare's network. Each tunnel gets an address, whose port 80 leads to its own cloudflared.
 // Requests pass unchanged: the edge neither normalizes paths nor applies a zone's rules.
@@ -42,22 +47,23 @@ func (e *edge) resolve(name string) (string, error) {
 	e.lock.Lock()
 	defer e.lock.Unlock()
 	if e.addresses[id] == "" {
-		cloudflared, err := startCloudflared()
-		if err != nil {
+		plain, first := startCloudflared(false)
+		normalizing, second := startCloudflared(true)
+		if err := errors.Join(first, second); err != nil {
 			return "", err
 		}
 		e.addresses[id] = nthAddress(tunnelNetwork, len(e.addresses))
-		go http.Serve(listen(e.addresses[id], 80), tunnel{id, cloudflared})
+		go http.Serve(listen(e.addresses[id], 80), tunnel{id, plain, normalizing})
 	}
 	return e.addresses[id], nil
 }
 
 // startCloudflared runs cloudflared without rules, and returns the edge's end of its HTTP/2 connection.
-func startCloudflared() (http.RoundTripper, error) {
+func startCloudflared(normalizes bool) (http.RoundTripper, error) {
 	ctx := context.Background()
 	logger := zerolog.New(os.Stderr).Level(zerolog.InfoLevel)
 	dialer := ingress.NewOriginDialer(ingress.OriginConfig{DefaultDialer: ingress.NewDialer(ingress.WarpRoutingConfig{})}, &logger)
-	config := &orchestration.Config{Ingress: &ingress.Ingress{}, OriginDialerService: dialer}
+	config := &orchestration.Config{Ingress: &ingress.Ingress{}, OriginDialerService: dialer, DisablePathNormalization: !normalizes}
 	orchestrator, err := orchestration.NewOrchestrator(ctx, config, nil, nil, &logger)
 	if err != nil {
 		return nil, err
@@ -71,9 +77,13 @@ func startCloudflared() (http.RoundTripper, error) {
 type tunnel struct {
 	id          string
 	cloudflared http.RoundTripper
+	normalizing http.RoundTripper
 }
 
 func (t tunnel) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if normalizes.Load() {
+		t.cloudflared = t.normalizing
+	}
 	err := t.configure()
 	if err == nil {
 		err = t.forward(w, r)

@@ -4,6 +4,7 @@ go 1.27.3
 
 require (
 	github.com/cloudflare/cloudflared v0.0.0-20261020083048-002a5ccaf75a
+	github.com/go-jose/go-jose/v4 v4.1.4
 	github.com/miekg/dns v1.1.72
 	github.com/rs/zerolog v1.20.0
 	github.com/stretchr/testify v1.11.1
@@ -32,7 +33,6 @@ require (
 	github.com/getsentry/sentry-go v0.43.0 // indirect
 	github.com/go-chi/chi/v5 v5.3.1 // indirect
 	github.com/go-chi/cors v1.2.1 // indirect
-	github.com/go-jose/go-jose/v4 v4.1.4 // indirect
 	github.com/go-logr/logr v1.4.4 // indirect
 	github.com/go-logr/stdr v1.2.2 // indirect
 	github.com/go-logr/zapr v1.3.0 // indirect

@@ -46,10 +46,11 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-func kubectl(t *testing.T, arguments ...string) {
+func kubectl(t *testing.T, arguments ...string) string {
 	t.Helper()
 	output, err := exec.Command(os.Getenv("KUBECTL"), arguments...).CombinedOutput()
 	require.NoError(t, err, "kubectl %v: %s", arguments, output)
+	return string(output)
 }
 
 // runPod starts an echo server with the label app=NAME.

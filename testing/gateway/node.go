@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/net/websocket"
@@ -73,9 +74,13 @@ func (n *node) startPods(ctx context.Context) error {
 	return nil
 }
 
+// echoed counts the requests that have reached any Pod.
+var echoed atomic.Int64
+
 // echo responds like the conformance suite's backend: with the request as it arrived, or with each WebSocket message.
 func echo(namespace, pod string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
+		echoed.Add(1)
 		if r.URL.Path == "/ws" {
 			websocket.Handler(func(socket *websocket.Conn) { pour(socket, socket) }).ServeHTTP(w, r)
 			return
