@@ -55,7 +55,8 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
     if let Some(other) = equal.clone().find_map(claimant).filter(|_| !equal.any(is_named)) {
         return Err(conflict(snapshot, id, other));
     }
-    if let Some(other) = snapshot.memory.made.get(&desired.key).filter(|other| *other != id) {
+    let has_key = member.live.seen().is_some_and(|live| is_named(live) && key_of(live) == desired.key);
+    if let Some(other) = snapshot.memory.made.get(&desired.key).filter(|other| *other != id && !has_key) {
         return Err(conflict(snapshot, id, other));
     }
     if let Some(why) = candidates.iter().chain(member.live.seen()).find_map(member.kind.hooks.incompatible) {
