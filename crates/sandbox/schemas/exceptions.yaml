@@ -696,6 +696,12 @@
   flaw: unknown
   why: The API adds these members.
   source: Responses recorded in cloudflare/cf-terraforming
+- operation: "PUT */access/identity_providers/*"
+  side: request
+  at: [/body/config/azure_cloud, /body/scim_config/group_member_deprovision]
+  flaw: unknown
+  why: These settings are in every read, and an update repeats them so that they are not reset.
+  source: Responses recorded in cloudflare/cf-terraforming; that a PUT accepts them is assumed
 - operation: "*/access/groups*"
   side: answer
   at: [/result/is_default, /result/*/is_default]

@@ -177,7 +177,7 @@ fn lines(deed: &Action, object: &Finding, style: Style) -> Vec<String> {
             vec![format!("will write its credentials to Secret {}", harmless(secret))]
         }
         Action::Withdraw(secret) => {
-            vec![format!("will delete Secret {}, which it no longer refers to", harmless(secret))]
+            vec![format!("will delete Secret {}, which it no longer needs", harmless(secret))]
         }
         Action::Metadata(marks) => vec![format!("{} (Kubernetes only)", harmless(&noted(marks)))],
     }

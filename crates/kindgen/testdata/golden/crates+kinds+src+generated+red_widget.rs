@@ -22,6 +22,7 @@ pub(crate) static KIND: Kind = Kind {
         blocks_deletion: true,
         grants: None,
         by_name: None,
+        by_id: None,
         not_found: Reason::ShelfMissing,
         not_ready: Reason::ShelfMissing,
     }],
@@ -76,6 +77,8 @@ pub(crate) static KIND: Kind = Kind {
         create: Some(Permission { name: "Widgets: Edit", on: GrantedOn::Zone }),
         change: Some(Permission { name: "Widgets: Edit", on: GrantedOn::Zone }),
     },
+    hosts: None,
+    parent_read: None,
     fields: &[
         Field {
             name: "size",
@@ -175,5 +178,6 @@ pub(crate) static KIND: Kind = Kind {
     status: &[StatusField { status: "/widgetID", wire: "/id", json_type: JsonType::Text }],
     ready: Reason::Fine,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::derived::derived_hooks!(KIND),
 };

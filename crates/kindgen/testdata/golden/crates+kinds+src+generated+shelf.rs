@@ -65,9 +65,12 @@ pub(crate) static KIND: Kind = Kind {
         create: None,
         change: None,
     },
+    hosts: None,
+    parent_read: None,
     fields: &[],
     status: &[],
     ready: Reason::Fine,
     original_reasons: false,
+    restricted_to: None,
     hooks: crate::hooks::derived::derived_hooks!(KIND),
 };

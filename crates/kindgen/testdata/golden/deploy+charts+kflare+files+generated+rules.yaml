@@ -40,7 +40,7 @@ view:
   resources: [shelves, redwidgets]
   verbs: [get, list, watch]
 edit:
-# Let users with the edit role write namespaced kflare resources; accounts are for cluster admins
+# Let users with the edit role write these kflare resources; the other kinds are for cluster admins
 - apiGroups: [toys.example]
   resources: [redwidgets]
   verbs: [create, delete, deletecollection, patch, update]

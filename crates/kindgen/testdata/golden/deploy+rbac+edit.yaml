@@ -6,7 +6,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
   name: toys-edit
 rules:
-# Let users with the edit role write namespaced kflare resources; accounts are for cluster admins
+# Let users with the edit role write these kflare resources; the other kinds are for cluster admins
 - apiGroups: [toys.example]
   resources: [redwidgets]
   verbs: [create, delete, deletecollection, patch, update]

@@ -18,13 +18,34 @@ fn a_plan_announces_each_rotation_and_shows_no_secret() {
                 world.kubernetes.delete("Secret", None, "ci").unwrap();
             }
             let findings = ask(world, Ask::apply(&token(request))).await.unwrap();
-            shown += &text::changes(&findings, style::Style::default());
+            shown += &text::changes(&findings, Style::default());
             assert!(!json::render(&findings).to_string().contains("ThatNoOutputMayEverShow"));
             let before = world.cloudflare.log().writes();
             apply(world, &token(request));
             run(world).await;
             assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64, "{shown}");
         }
-        expect_test::expect![[r#""#]].assert_eq(&shown);
+        expect_test::expect![[r#"
+              CloudflareAccount main
+                  will protect Secret kflare-system/cloudflare-token from deletion
+            + AccessServiceToken default/ci  a.yaml:1
+                  will be created in Cloudflare
+                    name: "ci"
+                  will write its credentials to Secret default/ci
+
+            Plan: 1 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only.
+            ~ AccessServiceToken default/ci  a.yaml:1
+                  secret: "current" -> "rotated; the previous one works for 24h"
+                  will write its credentials to Secret default/ci
+
+            Plan: 0 to create, 1 to change, 0 to delete.
+            ~ AccessServiceToken default/ci  a.yaml:1
+                  secret: "missing" -> "rotated; the previous one works for 24h"
+                  will write its credentials to Secret default/ci
+
+            Plan: 0 to create, 1 to change, 0 to delete.
+            No changes.
+        "#]]
+        .assert_eq(&shown);
     });
 }

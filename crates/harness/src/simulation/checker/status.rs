@@ -72,6 +72,7 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::DriftCorrected.name(),
             Reason::FieldConflict.name(),
             Reason::HandedOff.name(),
+            Reason::SecretRotated.name(),
             Reason::TokenDisabled.name(),
             Reason::TokenExpired.name(),
             Reason::TokenExpiresSoon.name(),
@@ -97,8 +98,9 @@ fn turns(life: &Versions) -> usize {
     let turned = pairs.filter(|pair| {
         pair[1].author == Author::Client && condition(&pair[0].object) != condition(&pair[1].object)
     });
-    // A misspelled or misplaced protection gets one more Event when the message first mentions it.
-    let phrases = ["is misspelled or misplaced", "does not belong on"];
+    // A misspelled or misplaced protection, or an unusable token, gets one more Event when the message first mentions it.
+    let phrases =
+        ["is misspelled or misplaced", "does not belong on", "shows them only once", "it expired at"];
     let warns =
         |version: &Version| phrases.iter().flat_map(|it| ready(&version.object).2.matches(it)).count();
     turned.count() + life.versions.windows(2).filter(|pair| warns(&pair[0]) < warns(&pair[1])).count()

@@ -215,7 +215,12 @@ fn an_event_without_a_change_is_seen() {
     };
     assert_eq!(broken(vec![event("a")]), 0);
     assert_eq!(broken(vec![event("a"), event("b")]), 1);
-    for message in ["x is misspelled or misplaced", "x does not belong on account main"] {
+    for message in [
+        "x is misspelled or misplaced",
+        "x does not belong on account main",
+        "shows them only once",
+        "it expired at",
+    ] {
         let warned = |seconds| {
             let ready = json!({ "type": "Ready", "status": "True", "message": message });
             record(seconds, Author::Client, json!({ "status": { "conditions": [ready] } }))

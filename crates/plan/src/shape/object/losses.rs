@@ -1,11 +1,11 @@
 //! Finds what a deletion would destroy or break besides the resource's own object: the objects inside it, the parts
-//! that were added outside kflare, and the Workers that bind it.
+//! that were added outside kflare, and the objects that use it.
 //!
 //! A guarded deletion waits for these losses, and `kflare plan` prints them.
 
 use cf_api::error::Class as ErrorClass;
 use cf_api::request::{Method, Request};
-use kinds::table::Paging;
+use kinds::table::{Paging, Parents};
 use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
@@ -45,6 +45,8 @@ pub struct Losses {
     pub objects: Vec<Lost>,
     /// The names of the Workers that bind it.
     pub users: Vec<String>,
+    /// The kinds and names of the objects that have its ID in their settings.
+    referrers: Vec<String>,
     /// The failed reads, each with the name of the kind that is therefore unknown.
     pub unread: Vec<(&'static str, ReadFault)>,
     /// The reads that must be made before the result is complete.
@@ -96,6 +98,7 @@ fn find(
     search.add_followers();
     if with_users {
         search.add_users();
+        search.add_referrers();
     }
     search.losses.objects.sort();
     search.losses
@@ -184,6 +187,32 @@ impl Search<'_> {
         }
     }
 
+    /// Adds the objects that refer to this one by its ID, unless Cloudflare itself refuses to delete it while they do.
+    fn add_referrers(&mut self) {
+        let (kind, account) = (self.member.kind, self.context.account);
+        if kind.errors.iter().any(|rule| rule.reason == Reason::InUse) {
+            return;
+        }
+        let can_refer =
+            |other: &&&Kind| other.references.iter().any(|it| it.kind == kind.name && it.by_id.is_some());
+        for list in
+            kinds::KINDS.iter().filter(can_refer).flat_map(|other| ObjectList::all(other, account, account))
+        {
+            for other in self.list(&list) {
+                let id = list.kind.id_of(&other).unwrap_or_default();
+                let is_written = self.state.simulated.as_ref().is_some_and(|written| written.contains(id));
+                if !is_written
+                    && (list.kind.hooks.canonical)(&other, &Parents::new())
+                        .to_string()
+                        .contains(self.external)
+                {
+                    let name = format!("{} {}", list.kind.name, list.kind.title(&other));
+                    self.losses.referrers.push(shortened(&name, limits::LOST_NAME_BYTES_MAX));
+                }
+            }
+        }
+    }
+
     fn add_users(&mut self) {
         let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
         // Cloudflare refuses to delete a bound Worker, but by then its entries would be gone.
@@ -260,6 +289,9 @@ fn objection(losses: &Losses) -> Option<Hold> {
     }
     if !losses.users.is_empty() {
         return in_use(format!("the deletion would destroy data that is bound by {}", listed(&losses.users)));
+    }
+    if !losses.referrers.is_empty() {
+        return in_use(format!("the object is still used in Cloudflare by {}", listed(&losses.referrers)));
     }
     losses.unread.iter().find_map(|(name, fault)| {
         let doing = format!("check which {name} objects the deletion would affect");

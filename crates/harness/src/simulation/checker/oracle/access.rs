@@ -28,7 +28,11 @@ pub(super) const PROVIDER: Model = Model {
     explains: |subject, reason| {
         client_secret(subject).is_err_and(|cause| cause == reason) || explains_reference(subject, reason)
     },
-    undeletable: Model::PLAIN.undeletable,
+    // Only kflare's guard keeps a provider that is in use.
+    undeletable: |subject, own| {
+        undeletable(subject, own)
+            .filter(|_| subject.object["metadata"]["annotations"][names::DELETION_POLICY] != "delete")
+    },
     ..COMMON
 };
 

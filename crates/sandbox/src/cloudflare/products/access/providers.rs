@@ -52,7 +52,8 @@ pub(super) const PROVIDERS: &Collection = &Collection {
         "config": {"client_id": "app", "client_secret": "EntraThatNoOutputMayEverShow", "directory_id": "corp",
             "support_groups": true},
         "scim_config": {"enabled": true, "seat_deprovision": true, "user_deprovision": true}}"#,
-    edit: r#"{"name": "Company", "type": "azureAD", "config": {"client_id": "other", "directory_id": "corp"}}"#,
+    edit: r#"{"name": "Company", "type": "azureAD", "scim_config": {"group_member_deprovision": false},
+        "config": {"client_id": "other", "directory_id": "corp", "azure_cloud": "default"}}"#,
     ..COMMON
 };
 
