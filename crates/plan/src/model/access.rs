@@ -128,13 +128,11 @@ pub fn parent_namespace(member: &Member) -> Option<&str> {
     member.kind.parent()?.other_namespace(&member.object)
 }
 
-/// Returns true if the member's parent is in another namespace and does not admit it. Such a member neither blocks the
+/// Returns true if a Zone in another namespace does not admit the member's hostnames. Such a member neither blocks the
 /// parent's deletion nor claims an object.
 #[must_use]
 pub fn is_refused(member: &Member) -> bool {
-    // An edit that adds a refused hostname does not give up the object.
-    let has_object = member.kind.hosts.is_some() && member.recorded_id().is_some();
-    !has_object && ensure_granted(member).is_err_and(|hold| hold.reason == Reason::ZoneReferenceNotAllowed)
+    ensure_granted(member).is_err_and(|hold| hold.reason == Reason::ZoneReferenceNotAllowed)
 }
 
 /// Fails if a Zone in another namespace does not allow a hostname in the member's spec.

@@ -6,7 +6,7 @@ use super::*;
 use crate::plan::tests::planned;
 
 /// Exports the world's account, but answers the requests with these path endings or parameters itself. A null result is a refusal.
-async fn export_with(world: &World, answers: Value) -> Output {
+pub(super) async fn export_with(world: &World, answers: Value) -> Output {
     let (arguments, (_, transport, config)) = (arguments(""), world.ways());
     let transport = tower::service_fn(move |request: http::Request<bytes::Bytes>| {
         let found = answers.as_object().unwrap().iter().find(|(end, _)| {

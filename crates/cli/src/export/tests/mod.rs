@@ -1,5 +1,6 @@
 //! Tests of `kflare export` against the in-memory Cloudflare API, and their shared helpers.
 
+mod access;
 mod account;
 mod again;
 mod bind;

@@ -8,6 +8,7 @@ mod access;
 mod crd;
 mod inputs;
 mod name_claims;
+mod route_hosts;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,6 +35,7 @@ use tokio::time::Instant;
 pub use self::access::{Access, AccessSource, access, place};
 pub use self::crd::crd;
 pub use self::inputs::inputs;
+pub use self::route_hosts::route_hosts;
 use self::view::{CacheView, has_foreign_parent};
 use crate::cache::{Cache, object};
 use crate::credentials::{Credentials, SecretRead, Tokens, credential, kept as kept_as};
