@@ -146,30 +146,38 @@ spec:
                   minProperties: 1
                   properties:
                     anyValidServiceToken:
+                      description: Every service token of the account. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     authContext:
+                      description: A Microsoft Entra ID authentication context.
                       properties:
                         acID:
+                          description: Its ACID, such as `c1`.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         id:
+                          description: ID of the context.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -184,8 +192,10 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
+                      description: A method of authentication.
                       properties:
                         authMethod:
+                          description: Its name in RFC 8176, such as `mfa`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -193,22 +203,28 @@ spec:
                       - authMethod
                       type: object
                     azureAD:
+                      description: A Microsoft Entra ID group.
                       properties:
                         id:
+                          description: ID of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -222,20 +238,25 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
+                      description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     cloudflareAccountMember:
+                      description: The members of a Cloudflare account.
                       properties:
                         accountID:
+                          description: ID of the account.
                           maxLength: 32
                           minLength: 1
                           type: string
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     commonName:
+                      description: A client certificate.
                       properties:
                         commonName:
+                          description: Its common name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -243,12 +264,15 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
+                      description: A device that passes a posture check.
                       properties:
                         accountID:
+                          description: ID of the account that owns it.
                           maxLength: 32
                           minLength: 1
                           type: string
                         integrationUID:
+                          description: ID of the check.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -257,8 +281,10 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     email:
+                      description: One email address.
                       properties:
                         email:
+                          description: The address.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -266,8 +292,10 @@ spec:
                       - email
                       type: object
                     emailDomain:
+                      description: Every email address of a domain.
                       properties:
                         domain:
+                          description: The domain, such as `example.com`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -275,8 +303,10 @@ spec:
                       - domain
                       type: object
                     emailList:
+                      description: The email addresses in a Zero Trust list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -284,16 +314,20 @@ spec:
                       - id
                       type: object
                     everyone:
+                      description: Everyone. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     externalEvaluation:
+                      description: A decision of your own API.
                       properties:
                         evaluateURL:
+                          description: The endpoint that decides.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         keysURL:
+                          description: The endpoint with the keys that sign its responses.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -302,8 +336,10 @@ spec:
                       - keysURL
                       type: object
                     geo:
+                      description: A country.
                       properties:
                         countryCode:
+                          description: Its two-letter code, such as `DE`.
                           maxLength: 2
                           minLength: 1
                           type: string
@@ -311,18 +347,23 @@ spec:
                       - countryCode
                       type: object
                     githubOrganization:
+                      description: A GitHub organization, or one of its teams.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -330,10 +371,12 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the organization.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         team:
+                          description: Name of the team.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -345,14 +388,18 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
+                      description: The members of an Access group.
                       properties:
                         groupRef:
+                          description: The AccessGroup, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -360,6 +407,7 @@ spec:
                           - name
                           type: object
                         id:
+                          description: ID of the group.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
@@ -368,22 +416,28 @@ spec:
                       - message: "groupRef: set exactly one of groupRef and id"
                         rule: has(self.groupRef) != has(self.id)
                     gsuite:
+                      description: A Google Workspace group.
                       properties:
                         email:
+                          description: Email address of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -397,8 +451,10 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
+                      description: A range of IP addresses.
                       properties:
                         ip:
+                          description: An address or a CIDR range.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -406,8 +462,10 @@ spec:
                       - ip
                       type: object
                     ipList:
+                      description: The IP addresses in a list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -415,8 +473,10 @@ spec:
                       - id
                       type: object
                     linkedAppToken:
+                      description: The OAuth tokens of another Access application.
                       properties:
                         appUID:
+                          description: ID of the application.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -424,18 +484,23 @@ spec:
                       - appUID
                       type: object
                     loginMethod:
+                      description: Everyone who logs in through an identity provider.
                       properties:
                         id:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -447,26 +512,33 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and id"
                         rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
+                      description: An OIDC claim.
                       properties:
                         claimName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         claimValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -481,18 +553,23 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
+                      description: An Okta group.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -500,6 +577,7 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -510,26 +588,33 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
+                      description: A SAML attribute.
                       properties:
                         attributeName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         attributeValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -544,18 +629,23 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
+                      description: One service token. It needs the decision `non_identity`.
                       properties:
                         tokenID:
+                          description: ID of the token, which is not its client ID.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -567,8 +657,10 @@ spec:
                       - message: "tokenRef: set exactly one of tokenRef and tokenID"
                         rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
+                      description: A user with one of some risk scores.
                       properties:
                         userRiskScore:
+                          description: The scores.
                           items:
                             enum:
                             - low
@@ -1140,30 +1232,38 @@ spec:
                   minProperties: 1
                   properties:
                     anyValidServiceToken:
+                      description: Every service token of the account. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     authContext:
+                      description: A Microsoft Entra ID authentication context.
                       properties:
                         acID:
+                          description: Its ACID, such as `c1`.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         id:
+                          description: ID of the context.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1178,8 +1278,10 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
+                      description: A method of authentication.
                       properties:
                         authMethod:
+                          description: Its name in RFC 8176, such as `mfa`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1187,22 +1289,28 @@ spec:
                       - authMethod
                       type: object
                     azureAD:
+                      description: A Microsoft Entra ID group.
                       properties:
                         id:
+                          description: ID of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1216,20 +1324,25 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
+                      description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     cloudflareAccountMember:
+                      description: The members of a Cloudflare account.
                       properties:
                         accountID:
+                          description: ID of the account.
                           maxLength: 32
                           minLength: 1
                           type: string
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     commonName:
+                      description: A client certificate.
                       properties:
                         commonName:
+                          description: Its common name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1237,12 +1350,15 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
+                      description: A device that passes a posture check.
                       properties:
                         accountID:
+                          description: ID of the account that owns it.
                           maxLength: 32
                           minLength: 1
                           type: string
                         integrationUID:
+                          description: ID of the check.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1251,8 +1367,10 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     email:
+                      description: One email address.
                       properties:
                         email:
+                          description: The address.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1260,8 +1378,10 @@ spec:
                       - email
                       type: object
                     emailDomain:
+                      description: Every email address of a domain.
                       properties:
                         domain:
+                          description: The domain, such as `example.com`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1269,8 +1389,10 @@ spec:
                       - domain
                       type: object
                     emailList:
+                      description: The email addresses in a Zero Trust list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1278,16 +1400,20 @@ spec:
                       - id
                       type: object
                     everyone:
+                      description: Everyone. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     externalEvaluation:
+                      description: A decision of your own API.
                       properties:
                         evaluateURL:
+                          description: The endpoint that decides.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         keysURL:
+                          description: The endpoint with the keys that sign its responses.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1296,8 +1422,10 @@ spec:
                       - keysURL
                       type: object
                     geo:
+                      description: A country.
                       properties:
                         countryCode:
+                          description: Its two-letter code, such as `DE`.
                           maxLength: 2
                           minLength: 1
                           type: string
@@ -1305,18 +1433,23 @@ spec:
                       - countryCode
                       type: object
                     githubOrganization:
+                      description: A GitHub organization, or one of its teams.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1324,10 +1457,12 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the organization.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         team:
+                          description: Name of the team.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1339,14 +1474,18 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
+                      description: The members of an Access group.
                       properties:
                         groupRef:
+                          description: The AccessGroup, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1354,6 +1493,7 @@ spec:
                           - name
                           type: object
                         id:
+                          description: ID of the group.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
@@ -1362,22 +1502,28 @@ spec:
                       - message: "groupRef: set exactly one of groupRef and id"
                         rule: has(self.groupRef) != has(self.id)
                     gsuite:
+                      description: A Google Workspace group.
                       properties:
                         email:
+                          description: Email address of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1391,8 +1537,10 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
+                      description: A range of IP addresses.
                       properties:
                         ip:
+                          description: An address or a CIDR range.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -1400,8 +1548,10 @@ spec:
                       - ip
                       type: object
                     ipList:
+                      description: The IP addresses in a list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1409,8 +1559,10 @@ spec:
                       - id
                       type: object
                     linkedAppToken:
+                      description: The OAuth tokens of another Access application.
                       properties:
                         appUID:
+                          description: ID of the application.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1418,18 +1570,23 @@ spec:
                       - appUID
                       type: object
                     loginMethod:
+                      description: Everyone who logs in through an identity provider.
                       properties:
                         id:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1441,26 +1598,33 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and id"
                         rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
+                      description: An OIDC claim.
                       properties:
                         claimName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         claimValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1475,18 +1639,23 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
+                      description: An Okta group.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1494,6 +1663,7 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1504,26 +1674,33 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
+                      description: A SAML attribute.
                       properties:
                         attributeName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         attributeValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1538,18 +1715,23 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
+                      description: One service token. It needs the decision `non_identity`.
                       properties:
                         tokenID:
+                          description: ID of the token, which is not its client ID.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1561,8 +1743,10 @@ spec:
                       - message: "tokenRef: set exactly one of tokenRef and tokenID"
                         rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
+                      description: A user with one of some risk scores.
                       properties:
                         userRiskScore:
+                          description: The scores.
                           items:
                             enum:
                             - low

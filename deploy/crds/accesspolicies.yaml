@@ -1,10 +1,10 @@
-# Generated from kinds/access_policy.toml (sha256 8e5fadf4193a61b6a84b790581c0f1d290775369f9d59ad1076d6162be3a4074) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml (sha256 b9b6dc14d4829f7deb4839d661a07c09c0c75aacc62c5171d6a108a50555e7b5) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 8e5fadf4193a61b6a84b790581c0f1d290775369f9d59ad1076d6162be3a4074) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b9b6dc14d4829f7deb4839d661a07c09c0c75aacc62c5171d6a108a50555e7b5) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accesspolicies.kflare.dev
 spec:
@@ -148,7 +148,8 @@ spec:
                   properties:
                     approvalsNeeded:
                       description: The number of approvals.
-                      format: int64
+                      format: int32
+                      maximum: 1000
                       minimum: 0
                       type: integer
                     emailAddresses:
@@ -188,30 +189,38 @@ spec:
                   minProperties: 1
                   properties:
                     anyValidServiceToken:
+                      description: Every service token of the account. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     authContext:
+                      description: A Microsoft Entra ID authentication context.
                       properties:
                         acID:
+                          description: Its ACID, such as `c1`.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         id:
+                          description: ID of the context.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -226,8 +235,10 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
+                      description: A method of authentication.
                       properties:
                         authMethod:
+                          description: Its name in RFC 8176, such as `mfa`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -235,22 +246,28 @@ spec:
                       - authMethod
                       type: object
                     azureAD:
+                      description: A Microsoft Entra ID group.
                       properties:
                         id:
+                          description: ID of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -264,20 +281,25 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
+                      description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     cloudflareAccountMember:
+                      description: The members of a Cloudflare account.
                       properties:
                         accountID:
+                          description: ID of the account.
                           maxLength: 32
                           minLength: 1
                           type: string
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     commonName:
+                      description: A client certificate.
                       properties:
                         commonName:
+                          description: Its common name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -285,12 +307,15 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
+                      description: A device that passes a posture check.
                       properties:
                         accountID:
+                          description: ID of the account that owns it.
                           maxLength: 32
                           minLength: 1
                           type: string
                         integrationUID:
+                          description: ID of the check.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -299,8 +324,10 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     email:
+                      description: One email address.
                       properties:
                         email:
+                          description: The address.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -308,8 +335,10 @@ spec:
                       - email
                       type: object
                     emailDomain:
+                      description: Every email address of a domain.
                       properties:
                         domain:
+                          description: The domain, such as `example.com`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -317,8 +346,10 @@ spec:
                       - domain
                       type: object
                     emailList:
+                      description: The email addresses in a Zero Trust list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -326,16 +357,20 @@ spec:
                       - id
                       type: object
                     everyone:
+                      description: Everyone. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     externalEvaluation:
+                      description: A decision of your own API.
                       properties:
                         evaluateURL:
+                          description: The endpoint that decides.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         keysURL:
+                          description: The endpoint with the keys that sign its responses.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -344,8 +379,10 @@ spec:
                       - keysURL
                       type: object
                     geo:
+                      description: A country.
                       properties:
                         countryCode:
+                          description: Its two-letter code, such as `DE`.
                           maxLength: 2
                           minLength: 1
                           type: string
@@ -353,18 +390,23 @@ spec:
                       - countryCode
                       type: object
                     githubOrganization:
+                      description: A GitHub organization, or one of its teams.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -372,10 +414,12 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the organization.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         team:
+                          description: Name of the team.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -387,14 +431,18 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
+                      description: The members of an Access group.
                       properties:
                         groupRef:
+                          description: The AccessGroup, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -402,6 +450,7 @@ spec:
                           - name
                           type: object
                         id:
+                          description: ID of the group.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
@@ -410,22 +459,28 @@ spec:
                       - message: "groupRef: set exactly one of groupRef and id"
                         rule: has(self.groupRef) != has(self.id)
                     gsuite:
+                      description: A Google Workspace group.
                       properties:
                         email:
+                          description: Email address of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -439,8 +494,10 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
+                      description: A range of IP addresses.
                       properties:
                         ip:
+                          description: An address or a CIDR range.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -448,8 +505,10 @@ spec:
                       - ip
                       type: object
                     ipList:
+                      description: The IP addresses in a list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -457,8 +516,10 @@ spec:
                       - id
                       type: object
                     linkedAppToken:
+                      description: The OAuth tokens of another Access application.
                       properties:
                         appUID:
+                          description: ID of the application.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -466,18 +527,23 @@ spec:
                       - appUID
                       type: object
                     loginMethod:
+                      description: Everyone who logs in through an identity provider.
                       properties:
                         id:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -489,26 +555,33 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and id"
                         rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
+                      description: An OIDC claim.
                       properties:
                         claimName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         claimValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -523,18 +596,23 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
+                      description: An Okta group.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -542,6 +620,7 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -552,26 +631,33 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
+                      description: A SAML attribute.
                       properties:
                         attributeName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         attributeValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -586,18 +672,23 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
+                      description: One service token. It needs the decision `non_identity`.
                       properties:
                         tokenID:
+                          description: ID of the token, which is not its client ID.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -609,8 +700,10 @@ spec:
                       - message: "tokenRef: set exactly one of tokenRef and tokenID"
                         rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
+                      description: A user with one of some risk scores.
                       properties:
                         userRiskScore:
+                          description: The scores.
                           items:
                             enum:
                             - low
@@ -1193,30 +1286,38 @@ spec:
                   minProperties: 1
                   properties:
                     anyValidServiceToken:
+                      description: Every service token of the account. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     authContext:
+                      description: A Microsoft Entra ID authentication context.
                       properties:
                         acID:
+                          description: Its ACID, such as `c1`.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         id:
+                          description: ID of the context.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1231,8 +1332,10 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
+                      description: A method of authentication.
                       properties:
                         authMethod:
+                          description: Its name in RFC 8176, such as `mfa`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1240,22 +1343,28 @@ spec:
                       - authMethod
                       type: object
                     azureAD:
+                      description: A Microsoft Entra ID group.
                       properties:
                         id:
+                          description: ID of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1269,20 +1378,25 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
+                      description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     cloudflareAccountMember:
+                      description: The members of a Cloudflare account.
                       properties:
                         accountID:
+                          description: ID of the account.
                           maxLength: 32
                           minLength: 1
                           type: string
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     commonName:
+                      description: A client certificate.
                       properties:
                         commonName:
+                          description: Its common name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1290,12 +1404,15 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
+                      description: A device that passes a posture check.
                       properties:
                         accountID:
+                          description: ID of the account that owns it.
                           maxLength: 32
                           minLength: 1
                           type: string
                         integrationUID:
+                          description: ID of the check.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1304,8 +1421,10 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     email:
+                      description: One email address.
                       properties:
                         email:
+                          description: The address.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1313,8 +1432,10 @@ spec:
                       - email
                       type: object
                     emailDomain:
+                      description: Every email address of a domain.
                       properties:
                         domain:
+                          description: The domain, such as `example.com`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1322,8 +1443,10 @@ spec:
                       - domain
                       type: object
                     emailList:
+                      description: The email addresses in a Zero Trust list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1331,16 +1454,20 @@ spec:
                       - id
                       type: object
                     everyone:
+                      description: Everyone. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     externalEvaluation:
+                      description: A decision of your own API.
                       properties:
                         evaluateURL:
+                          description: The endpoint that decides.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         keysURL:
+                          description: The endpoint with the keys that sign its responses.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1349,8 +1476,10 @@ spec:
                       - keysURL
                       type: object
                     geo:
+                      description: A country.
                       properties:
                         countryCode:
+                          description: Its two-letter code, such as `DE`.
                           maxLength: 2
                           minLength: 1
                           type: string
@@ -1358,18 +1487,23 @@ spec:
                       - countryCode
                       type: object
                     githubOrganization:
+                      description: A GitHub organization, or one of its teams.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1377,10 +1511,12 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the organization.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         team:
+                          description: Name of the team.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1392,14 +1528,18 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
+                      description: The members of an Access group.
                       properties:
                         groupRef:
+                          description: The AccessGroup, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1407,6 +1547,7 @@ spec:
                           - name
                           type: object
                         id:
+                          description: ID of the group.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
@@ -1415,22 +1556,28 @@ spec:
                       - message: "groupRef: set exactly one of groupRef and id"
                         rule: has(self.groupRef) != has(self.id)
                     gsuite:
+                      description: A Google Workspace group.
                       properties:
                         email:
+                          description: Email address of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1444,8 +1591,10 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
+                      description: A range of IP addresses.
                       properties:
                         ip:
+                          description: An address or a CIDR range.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -1453,8 +1602,10 @@ spec:
                       - ip
                       type: object
                     ipList:
+                      description: The IP addresses in a list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1462,8 +1613,10 @@ spec:
                       - id
                       type: object
                     linkedAppToken:
+                      description: The OAuth tokens of another Access application.
                       properties:
                         appUID:
+                          description: ID of the application.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1471,18 +1624,23 @@ spec:
                       - appUID
                       type: object
                     loginMethod:
+                      description: Everyone who logs in through an identity provider.
                       properties:
                         id:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1494,26 +1652,33 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and id"
                         rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
+                      description: An OIDC claim.
                       properties:
                         claimName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         claimValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1528,18 +1693,23 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
+                      description: An Okta group.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1547,6 +1717,7 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1557,26 +1728,33 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
+                      description: A SAML attribute.
                       properties:
                         attributeName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         attributeValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1591,18 +1769,23 @@ spec:
                       - message: "identityProviderRef: set exactly one of identityProviderRef and identityProviderID"
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
+                      description: One service token. It needs the decision `non_identity`.
                       properties:
                         tokenID:
+                          description: ID of the token, which is not its client ID.
                           maxLength: 36
                           pattern: "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
                           type: string
                         tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1614,8 +1797,10 @@ spec:
                       - message: "tokenRef: set exactly one of tokenRef and tokenID"
                         rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
+                      description: A user with one of some risk scores.
                       properties:
                         userRiskScore:
+                          description: The scores.
                           items:
                             enum:
                             - low

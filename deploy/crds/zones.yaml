@@ -1,10 +1,10 @@
-# Generated from kinds/zone.toml (sha256 28c4524574f855698cdd6738d37545fa9fe46ff55c3317d7b4ba2adcf3ef1834) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 38d7d7642148b29bef12526df8fa2bc4cfad6137a5f0f56260f8b7b0b03a80c5) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 28c4524574f855698cdd6738d37545fa9fe46ff55c3317d7b4ba2adcf3ef1834) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 38d7d7642148b29bef12526df8fa2bc4cfad6137a5f0f56260f8b7b0b03a80c5) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zones.kflare.dev
 spec:
@@ -79,7 +79,7 @@ spec:
                 - name
                 type: object
               allowedReferences:
-                description: Lets DNSRecords, WorkerRoutes and WorkerCustomDomains in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. If unset, only the Zone's own namespace can use it.
+                description: Lets DNSRecords, WorkerRoutes and WorkerCustomDomains in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. The entries also admit the hostnames of AccessApplications. If unset, only the Zone's own namespace can use it.
                 items:
                   properties:
                     hostnames:

@@ -595,30 +595,38 @@ spec:
                   minProperties: 1
                   properties:
                     anyValidServiceToken:
+                      description: Every service token of the account. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     authContext:
+                      description: A Microsoft Entra ID authentication context.
                       properties:
                         acID:
+                          description: Its ACID, such as `c1`.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         id:
+                          description: ID of the context.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -634,8 +642,10 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
+                      description: A method of authentication.
                       properties:
                         authMethod:
+                          description: Its name in RFC 8176, such as `mfa`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -643,22 +653,28 @@ spec:
                       - authMethod
                       type: object
                     azureAD:
+                      description: A Microsoft Entra ID group.
                       properties:
                         id:
+                          description: ID of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -673,20 +689,25 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
+                      description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     cloudflareAccountMember:
+                      description: The members of a Cloudflare account.
                       properties:
                         accountID:
+                          description: ID of the account.
                           maxLength: 32
                           minLength: 1
                           type: string
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     commonName:
+                      description: A client certificate.
                       properties:
                         commonName:
+                          description: Its common name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -694,12 +715,15 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
+                      description: A device that passes a posture check.
                       properties:
                         accountID:
+                          description: ID of the account that owns it.
                           maxLength: 32
                           minLength: 1
                           type: string
                         integrationUID:
+                          description: ID of the check.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -708,8 +732,10 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     email:
+                      description: One email address.
                       properties:
                         email:
+                          description: The address.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -717,8 +743,10 @@ spec:
                       - email
                       type: object
                     emailDomain:
+                      description: Every email address of a domain.
                       properties:
                         domain:
+                          description: The domain, such as `example.com`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -726,8 +754,10 @@ spec:
                       - domain
                       type: object
                     emailList:
+                      description: The email addresses in a Zero Trust list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -735,16 +765,20 @@ spec:
                       - id
                       type: object
                     everyone:
+                      description: Everyone. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     externalEvaluation:
+                      description: A decision of your own API.
                       properties:
                         evaluateURL:
+                          description: The endpoint that decides.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         keysURL:
+                          description: The endpoint with the keys that sign its responses.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -753,8 +787,10 @@ spec:
                       - keysURL
                       type: object
                     geo:
+                      description: A country.
                       properties:
                         countryCode:
+                          description: Its two-letter code, such as `DE`.
                           maxLength: 2
                           minLength: 1
                           type: string
@@ -762,18 +798,23 @@ spec:
                       - countryCode
                       type: object
                     githubOrganization:
+                      description: A GitHub organization, or one of its teams.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -781,10 +822,12 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the organization.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         team:
+                          description: Name of the team.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -797,14 +840,18 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
+                      description: The members of an Access group.
                       properties:
                         groupRef:
+                          description: The AccessGroup, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -812,6 +859,7 @@ spec:
                           - name
                           type: object
                         id:
+                          description: ID of the group.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
@@ -820,22 +868,28 @@ spec:
                       - message: 'groupRef: set exactly one of groupRef and id'
                         rule: has(self.groupRef) != has(self.id)
                     gsuite:
+                      description: A Google Workspace group.
                       properties:
                         email:
+                          description: Email address of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -850,8 +904,10 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
+                      description: A range of IP addresses.
                       properties:
                         ip:
+                          description: An address or a CIDR range.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -859,8 +915,10 @@ spec:
                       - ip
                       type: object
                     ipList:
+                      description: The IP addresses in a list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -868,8 +926,10 @@ spec:
                       - id
                       type: object
                     linkedAppToken:
+                      description: The OAuth tokens of another Access application.
                       properties:
                         appUID:
+                          description: ID of the application.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -877,18 +937,23 @@ spec:
                       - appUID
                       type: object
                     loginMethod:
+                      description: Everyone who logs in through an identity provider.
                       properties:
                         id:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -901,26 +966,33 @@ spec:
                           and id'
                         rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
+                      description: An OIDC claim.
                       properties:
                         claimName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         claimValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -936,18 +1008,23 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
+                      description: An Okta group.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -955,6 +1032,7 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -966,26 +1044,33 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
+                      description: A SAML attribute.
                       properties:
                         attributeName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         attributeValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1001,18 +1086,23 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
+                      description: One service token. It needs the decision `non_identity`.
                       properties:
                         tokenID:
+                          description: ID of the token, which is not its client ID.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1024,8 +1114,10 @@ spec:
                       - message: 'tokenRef: set exactly one of tokenRef and tokenID'
                         rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
+                      description: A user with one of some risk scores.
                       properties:
                         userRiskScore:
+                          description: The scores.
                           items:
                             enum:
                             - low
@@ -1607,30 +1699,38 @@ spec:
                   minProperties: 1
                   properties:
                     anyValidServiceToken:
+                      description: Every service token of the account. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     authContext:
+                      description: A Microsoft Entra ID authentication context.
                       properties:
                         acID:
+                          description: Its ACID, such as `c1`.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         id:
+                          description: ID of the context.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1646,8 +1746,10 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
+                      description: A method of authentication.
                       properties:
                         authMethod:
+                          description: Its name in RFC 8176, such as `mfa`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1655,22 +1757,28 @@ spec:
                       - authMethod
                       type: object
                     azureAD:
+                      description: A Microsoft Entra ID group.
                       properties:
                         id:
+                          description: ID of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1685,20 +1793,25 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
+                      description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     cloudflareAccountMember:
+                      description: The members of a Cloudflare account.
                       properties:
                         accountID:
+                          description: ID of the account.
                           maxLength: 32
                           minLength: 1
                           type: string
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     commonName:
+                      description: A client certificate.
                       properties:
                         commonName:
+                          description: Its common name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1706,12 +1819,15 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
+                      description: A device that passes a posture check.
                       properties:
                         accountID:
+                          description: ID of the account that owns it.
                           maxLength: 32
                           minLength: 1
                           type: string
                         integrationUID:
+                          description: ID of the check.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1720,8 +1836,10 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     email:
+                      description: One email address.
                       properties:
                         email:
+                          description: The address.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1729,8 +1847,10 @@ spec:
                       - email
                       type: object
                     emailDomain:
+                      description: Every email address of a domain.
                       properties:
                         domain:
+                          description: The domain, such as `example.com`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1738,8 +1858,10 @@ spec:
                       - domain
                       type: object
                     emailList:
+                      description: The email addresses in a Zero Trust list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1747,16 +1869,20 @@ spec:
                       - id
                       type: object
                     everyone:
+                      description: Everyone. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     externalEvaluation:
+                      description: A decision of your own API.
                       properties:
                         evaluateURL:
+                          description: The endpoint that decides.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         keysURL:
+                          description: The endpoint with the keys that sign its responses.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1765,8 +1891,10 @@ spec:
                       - keysURL
                       type: object
                     geo:
+                      description: A country.
                       properties:
                         countryCode:
+                          description: Its two-letter code, such as `DE`.
                           maxLength: 2
                           minLength: 1
                           type: string
@@ -1774,18 +1902,23 @@ spec:
                       - countryCode
                       type: object
                     githubOrganization:
+                      description: A GitHub organization, or one of its teams.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1793,10 +1926,12 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the organization.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         team:
+                          description: Name of the team.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1809,14 +1944,18 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
+                      description: The members of an Access group.
                       properties:
                         groupRef:
+                          description: The AccessGroup, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1824,6 +1963,7 @@ spec:
                           - name
                           type: object
                         id:
+                          description: ID of the group.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
@@ -1832,22 +1972,28 @@ spec:
                       - message: 'groupRef: set exactly one of groupRef and id'
                         rule: has(self.groupRef) != has(self.id)
                     gsuite:
+                      description: A Google Workspace group.
                       properties:
                         email:
+                          description: Email address of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1862,8 +2008,10 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
+                      description: A range of IP addresses.
                       properties:
                         ip:
+                          description: An address or a CIDR range.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -1871,8 +2019,10 @@ spec:
                       - ip
                       type: object
                     ipList:
+                      description: The IP addresses in a list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1880,8 +2030,10 @@ spec:
                       - id
                       type: object
                     linkedAppToken:
+                      description: The OAuth tokens of another Access application.
                       properties:
                         appUID:
+                          description: ID of the application.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -1889,18 +2041,23 @@ spec:
                       - appUID
                       type: object
                     loginMethod:
+                      description: Everyone who logs in through an identity provider.
                       properties:
                         id:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1913,26 +2070,33 @@ spec:
                           and id'
                         rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
+                      description: An OIDC claim.
                       properties:
                         claimName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         claimValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1948,18 +2112,23 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
+                      description: An Okta group.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1967,6 +2136,7 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1978,26 +2148,33 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
+                      description: A SAML attribute.
                       properties:
                         attributeName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         attributeValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -2013,18 +2190,23 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
+                      description: One service token. It needs the decision `non_identity`.
                       properties:
                         tokenID:
+                          description: ID of the token, which is not its client ID.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -2036,8 +2218,10 @@ spec:
                       - message: 'tokenRef: set exactly one of tokenRef and tokenID'
                         rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
+                      description: A user with one of some risk scores.
                       properties:
                         userRiskScore:
+                          description: The scores.
                           items:
                             enum:
                             - low
@@ -2659,7 +2843,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 8e5fadf4193a61b6a84b790581c0f1d290775369f9d59ad1076d6162be3a4074)
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b9b6dc14d4829f7deb4839d661a07c09c0c75aacc62c5171d6a108a50555e7b5)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2829,7 +3013,8 @@ spec:
                   properties:
                     approvalsNeeded:
                       description: The number of approvals.
-                      format: int64
+                      format: int32
+                      maximum: 1000
                       minimum: 0
                       type: integer
                     emailAddresses:
@@ -2873,30 +3058,38 @@ spec:
                   minProperties: 1
                   properties:
                     anyValidServiceToken:
+                      description: Every service token of the account. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     authContext:
+                      description: A Microsoft Entra ID authentication context.
                       properties:
                         acID:
+                          description: Its ACID, such as `c1`.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         id:
+                          description: ID of the context.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -2912,8 +3105,10 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
+                      description: A method of authentication.
                       properties:
                         authMethod:
+                          description: Its name in RFC 8176, such as `mfa`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -2921,22 +3116,28 @@ spec:
                       - authMethod
                       type: object
                     azureAD:
+                      description: A Microsoft Entra ID group.
                       properties:
                         id:
+                          description: ID of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -2951,20 +3152,25 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
+                      description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     cloudflareAccountMember:
+                      description: The members of a Cloudflare account.
                       properties:
                         accountID:
+                          description: ID of the account.
                           maxLength: 32
                           minLength: 1
                           type: string
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     commonName:
+                      description: A client certificate.
                       properties:
                         commonName:
+                          description: Its common name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -2972,12 +3178,15 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
+                      description: A device that passes a posture check.
                       properties:
                         accountID:
+                          description: ID of the account that owns it.
                           maxLength: 32
                           minLength: 1
                           type: string
                         integrationUID:
+                          description: ID of the check.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -2986,8 +3195,10 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     email:
+                      description: One email address.
                       properties:
                         email:
+                          description: The address.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -2995,8 +3206,10 @@ spec:
                       - email
                       type: object
                     emailDomain:
+                      description: Every email address of a domain.
                       properties:
                         domain:
+                          description: The domain, such as `example.com`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -3004,8 +3217,10 @@ spec:
                       - domain
                       type: object
                     emailList:
+                      description: The email addresses in a Zero Trust list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -3013,16 +3228,20 @@ spec:
                       - id
                       type: object
                     everyone:
+                      description: Everyone. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     externalEvaluation:
+                      description: A decision of your own API.
                       properties:
                         evaluateURL:
+                          description: The endpoint that decides.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         keysURL:
+                          description: The endpoint with the keys that sign its responses.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -3031,8 +3250,10 @@ spec:
                       - keysURL
                       type: object
                     geo:
+                      description: A country.
                       properties:
                         countryCode:
+                          description: Its two-letter code, such as `DE`.
                           maxLength: 2
                           minLength: 1
                           type: string
@@ -3040,18 +3261,23 @@ spec:
                       - countryCode
                       type: object
                     githubOrganization:
+                      description: A GitHub organization, or one of its teams.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3059,10 +3285,12 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the organization.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         team:
+                          description: Name of the team.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -3075,14 +3303,18 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
+                      description: The members of an Access group.
                       properties:
                         groupRef:
+                          description: The AccessGroup, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3090,6 +3322,7 @@ spec:
                           - name
                           type: object
                         id:
+                          description: ID of the group.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
@@ -3098,22 +3331,28 @@ spec:
                       - message: 'groupRef: set exactly one of groupRef and id'
                         rule: has(self.groupRef) != has(self.id)
                     gsuite:
+                      description: A Google Workspace group.
                       properties:
                         email:
+                          description: Email address of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3128,8 +3367,10 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
+                      description: A range of IP addresses.
                       properties:
                         ip:
+                          description: An address or a CIDR range.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -3137,8 +3378,10 @@ spec:
                       - ip
                       type: object
                     ipList:
+                      description: The IP addresses in a list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -3146,8 +3389,10 @@ spec:
                       - id
                       type: object
                     linkedAppToken:
+                      description: The OAuth tokens of another Access application.
                       properties:
                         appUID:
+                          description: ID of the application.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -3155,18 +3400,23 @@ spec:
                       - appUID
                       type: object
                     loginMethod:
+                      description: Everyone who logs in through an identity provider.
                       properties:
                         id:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3179,26 +3429,33 @@ spec:
                           and id'
                         rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
+                      description: An OIDC claim.
                       properties:
                         claimName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         claimValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3214,18 +3471,23 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
+                      description: An Okta group.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3233,6 +3495,7 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -3244,26 +3507,33 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
+                      description: A SAML attribute.
                       properties:
                         attributeName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         attributeValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3279,18 +3549,23 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
+                      description: One service token. It needs the decision `non_identity`.
                       properties:
                         tokenID:
+                          description: ID of the token, which is not its client ID.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3302,8 +3577,10 @@ spec:
                       - message: 'tokenRef: set exactly one of tokenRef and tokenID'
                         rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
+                      description: A user with one of some risk scores.
                       properties:
                         userRiskScore:
+                          description: The scores.
                           items:
                             enum:
                             - low
@@ -3896,30 +4173,38 @@ spec:
                   minProperties: 1
                   properties:
                     anyValidServiceToken:
+                      description: Every service token of the account. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     authContext:
+                      description: A Microsoft Entra ID authentication context.
                       properties:
                         acID:
+                          description: Its ACID, such as `c1`.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         id:
+                          description: ID of the context.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3935,8 +4220,10 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     authMethod:
+                      description: A method of authentication.
                       properties:
                         authMethod:
+                          description: Its name in RFC 8176, such as `mfa`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -3944,22 +4231,28 @@ spec:
                       - authMethod
                       type: object
                     azureAD:
+                      description: A Microsoft Entra ID group.
                       properties:
                         id:
+                          description: ID of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3974,20 +4267,25 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     certificate:
+                      description: Every valid client certificate. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     cloudflareAccountMember:
+                      description: The members of a Cloudflare account.
                       properties:
                         accountID:
+                          description: ID of the account.
                           maxLength: 32
                           minLength: 1
                           type: string
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     commonName:
+                      description: A client certificate.
                       properties:
                         commonName:
+                          description: Its common name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -3995,12 +4293,15 @@ spec:
                       - commonName
                       type: object
                     devicePosture:
+                      description: A device that passes a posture check.
                       properties:
                         accountID:
+                          description: ID of the account that owns it.
                           maxLength: 32
                           minLength: 1
                           type: string
                         integrationUID:
+                          description: ID of the check.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -4009,8 +4310,10 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     email:
+                      description: One email address.
                       properties:
                         email:
+                          description: The address.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -4018,8 +4321,10 @@ spec:
                       - email
                       type: object
                     emailDomain:
+                      description: Every email address of a domain.
                       properties:
                         domain:
+                          description: The domain, such as `example.com`.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -4027,8 +4332,10 @@ spec:
                       - domain
                       type: object
                     emailList:
+                      description: The email addresses in a Zero Trust list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -4036,16 +4343,20 @@ spec:
                       - id
                       type: object
                     everyone:
+                      description: Everyone. Write `{}`.
                       maxProperties: 0
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     externalEvaluation:
+                      description: A decision of your own API.
                       properties:
                         evaluateURL:
+                          description: The endpoint that decides.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         keysURL:
+                          description: The endpoint with the keys that sign its responses.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -4054,8 +4365,10 @@ spec:
                       - keysURL
                       type: object
                     geo:
+                      description: A country.
                       properties:
                         countryCode:
+                          description: Its two-letter code, such as `DE`.
                           maxLength: 2
                           minLength: 1
                           type: string
@@ -4063,18 +4376,23 @@ spec:
                       - countryCode
                       type: object
                     githubOrganization:
+                      description: A GitHub organization, or one of its teams.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4082,10 +4400,12 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the organization.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         team:
+                          description: Name of the team.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -4098,14 +4418,18 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     group:
+                      description: The members of an Access group.
                       properties:
                         groupRef:
+                          description: The AccessGroup, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4113,6 +4437,7 @@ spec:
                           - name
                           type: object
                         id:
+                          description: ID of the group.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
@@ -4121,22 +4446,28 @@ spec:
                       - message: 'groupRef: set exactly one of groupRef and id'
                         rule: has(self.groupRef) != has(self.id)
                     gsuite:
+                      description: A Google Workspace group.
                       properties:
                         email:
+                          description: Email address of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4151,8 +4482,10 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     ip:
+                      description: A range of IP addresses.
                       properties:
                         ip:
+                          description: An address or a CIDR range.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -4160,8 +4493,10 @@ spec:
                       - ip
                       type: object
                     ipList:
+                      description: The IP addresses in a list.
                       properties:
                         id:
+                          description: ID of the list.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -4169,8 +4504,10 @@ spec:
                       - id
                       type: object
                     linkedAppToken:
+                      description: The OAuth tokens of another Access application.
                       properties:
                         appUID:
+                          description: ID of the application.
                           maxLength: 36
                           minLength: 1
                           type: string
@@ -4178,18 +4515,23 @@ spec:
                       - appUID
                       type: object
                     loginMethod:
+                      description: Everyone who logs in through an identity provider.
                       properties:
                         id:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `id`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4202,26 +4544,33 @@ spec:
                           and id'
                         rule: has(self.identityProviderRef) != has(self.id)
                     oidc:
+                      description: An OIDC claim.
                       properties:
                         claimName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         claimValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4237,18 +4586,23 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     okta:
+                      description: An Okta group.
                       properties:
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4256,6 +4610,7 @@ spec:
                           - name
                           type: object
                         name:
+                          description: Name of the group.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -4267,26 +4622,33 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     saml:
+                      description: A SAML attribute.
                       properties:
                         attributeName:
+                          description: Its name.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         attributeValue:
+                          description: Its value.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         identityProviderID:
+                          description: ID of the identity provider.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         identityProviderRef:
+                          description: The AccessIdentityProvider, instead of `identityProviderID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4302,18 +4664,23 @@ spec:
                           and identityProviderID'
                         rule: has(self.identityProviderRef) != has(self.identityProviderID)
                     serviceToken:
+                      description: One service token. It needs the decision `non_identity`.
                       properties:
                         tokenID:
+                          description: ID of the token, which is not its client ID.
                           maxLength: 36
                           pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
                           type: string
                         tokenRef:
+                          description: The AccessServiceToken, instead of `tokenID`.
                           properties:
                             name:
+                              description: Its name.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
+                              description: Its namespace, if it is another one.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4325,8 +4692,10 @@ spec:
                       - message: 'tokenRef: set exactly one of tokenRef and tokenID'
                         rule: has(self.tokenRef) != has(self.tokenID)
                     userRiskScore:
+                      description: A user with one of some risk scores.
                       properties:
                         userRiskScore:
+                          description: The scores.
                           items:
                             enum:
                             - low
@@ -13848,7 +14217,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 28c4524574f855698cdd6738d37545fa9fe46ff55c3317d7b4ba2adcf3ef1834)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 38d7d7642148b29bef12526df8fa2bc4cfad6137a5f0f56260f8b7b0b03a80c5)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13939,8 +14308,9 @@ spec:
               allowedReferences:
                 description: Lets DNSRecords, WorkerRoutes and WorkerCustomDomains
                   in other namespaces use this Zone through `zoneRef.namespace`. One
-                  entry must allow both their namespace and their hostname. If unset,
-                  only the Zone's own namespace can use it.
+                  entry must allow both their namespace and their hostname. The entries
+                  also admit the hostnames of AccessApplications. If unset, only the
+                  Zone's own namespace can use it.
                 items:
                   properties:
                     hostnames:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 f910a5cb2350b78cb8eaee143b2e3c409af52497d6e0e39bcb9a0cf42d8fac1a) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 7c918370bc956e6ba1b850da4067c4db700ba0e0c2d1d11c0feef3c535745853) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/access_policy.toml (sha256 8e5fadf4193a61b6a84b790581c0f1d290775369f9d59ad1076d6162be3a4074) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml (sha256 b9b6dc14d4829f7deb4839d661a07c09c0c75aacc62c5171d6a108a50555e7b5) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessPolicy
 metadata:

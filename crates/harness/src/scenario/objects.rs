@@ -113,7 +113,7 @@ pub(super) fn with_ids(api: &Cloudflare, value: &Value) -> Result<Value, String>
     match value {
         Value::String(text) => match text.strip_prefix('@').and_then(|rest| rest.split_once('/')) {
             Some((product, key)) if PRODUCTS.contains(&product) => match key.split_once('#') {
-                Some((key, field)) => first(api, product, key).map(|object| object.json[field].clone()),
+                Some((key, field)) => first(api, product, key).map(|object| at(&object.json, field).clone()),
                 None => id_of(api, product, key).map(Value::from),
             },
             _ => Ok(value.clone()),

@@ -180,7 +180,7 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
     set("format", format.map(|format| json!(format)));
     match field.type_ {
         Type::List => {
-            set("items", Some(if field.like.is_some() { undescribed(item()) } else { item() }));
+            set("items", Some(item()));
             let list = match field.list {
                 Some(ListType::Set) => "set",
                 Some(ListType::Map) => "map",
@@ -205,15 +205,6 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
     }
     rules(&mut schema, &field.rules);
     Value::Object(schema)
-}
-
-/// Removes the descriptions of a repeated schema, which would only make the CRD larger.
-fn undescribed(mut schema: Value) -> Value {
-    if let Value::Object(members) = &mut schema {
-        members.retain(|name, value| name != "description" || !value.is_string());
-        members.values_mut().for_each(|value| *value = undescribed(value.take()));
-    }
-    schema
 }
 
 fn type_name(type_: Type) -> Option<&'static str> {

@@ -58,6 +58,7 @@ fn schemas_are_structural() {
         "maxLength",
         "minItems",
         "maxItems",
+        "minProperties",
         "maxProperties",
         "required",
         "properties",

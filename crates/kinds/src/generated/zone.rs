@@ -1,4 +1,4 @@
-// Generated from kinds/zone.toml (sha256 28c4524574f855698cdd6738d37545fa9fe46ff55c3317d7b4ba2adcf3ef1834) by kindgen, do not edit.
+// Generated from kinds/zone.toml (sha256 38d7d7642148b29bef12526df8fa2bc4cfad6137a5f0f56260f8b7b0b03a80c5) by kindgen, do not edit.
 //! The metadata of Zone.
 
 use crate::Reason;

@@ -6,14 +6,14 @@ use crate::plan::tests::{apply, planned, run};
 
 const ID: &str = "0a1b2c3d-0a1b-4c2d-8a1b-0a1b2c3d4e5f";
 
-fn every_rule(group: &str, token: &str, provider: &str) -> Value {
+fn every_rule(group: &str, token: &str, provider: &str, linked: &str) -> Value {
     json!([
         {"everyone": {}}, {"certificate": {}}, {"any_valid_service_token": {}}, {"group": {"id": group}},
         {"email": {"email": "Ann@example.com"}}, {"email_domain": {"domain": "example.com"}},
         {"email_list": {"id": ID}}, {"ip": {"ip": "2001:db8::/32"}}, {"ip_list": {"id": ID}},
         {"geo": {"country_code": "NO"}}, {"common_name": {"common_name": "ci"}},
         {"auth_method": {"auth_method": "mfa"}}, {"service_token": {"token_id": token}},
-        {"login_method": {"id": provider}}, {"linked_app_token": {"app_uid": ID}},
+        {"login_method": {"id": provider}}, {"linked_app_token": {"app_uid": linked}},
         {"device_posture": {"integration_uid": ID}}, {"cloudflare_account_member": {"account_id": ACCOUNT_ID}},
         {"user_risk_score": {"user_risk_score": ["low", "high"]}},
         {"external_evaluation": {"evaluate_url": "https://example.com/a", "keys_url": "https://example.com/b"}},
@@ -29,15 +29,20 @@ fn every_rule(group: &str, token: &str, provider: &str) -> Value {
 
 #[test]
 fn every_rule_is_adopted_without_a_write_and_can_be_created_elsewhere() {
-    let mut text = String::new();
-    in_world(Options::default(), async |world| {
+    let (mut text, mut linked) = (String::new(), String::new());
+    let prepare = |world: &World| {
         add_zone(world, "example.com");
+        put(world, "access-application", ACCOUNT_ID, json!({"type": "saas", "domain": "crm.example.net"}))
+    };
+    in_world(Options::default(), async |world| {
+        linked = prepare(world);
         let add = |product: &str, object| put(world, &format!("access-{product}"), ACCOUNT_ID, object);
         let [token, provider, outer] =
             ["service-token", "identity-provider", "group"].map(|it| add(it, json!({"name": "first"})));
         let nested = json!({"include": [{"group": {"id": add("group", json!({"name": "inner"}))}}]});
         world.cloudflare.set_object("access-group", "first", &nested).unwrap();
-        let all = add("policy", json!({"name": "twin", "exclude": every_rule(&outer, &token, &provider)}));
+        let all =
+            add("policy", json!({"name": "twin", "exclude": every_rule(&outer, &token, &provider, &linked)}));
         let application = json!({
             "domain": "wiki.example.com", "policies": [add("policy", json!({"name": "open"})), all],
             "destinations": [{"uri": "*.example.com/Wiki"}, {"uri": "wiki.example.com"}], "allowed_idps": [provider],
@@ -54,7 +59,7 @@ fn every_rule_is_adopted_without_a_write_and_can_be_created_elsewhere() {
         assert_eq!(world.cloudflare.log().writes(), 0);
     });
     in_world(Options::default(), async |world| {
-        add_zone(world, "example.com");
+        let text = text.replace(&linked, &prepare(world));
         let plan = planned(world, &text).await;
         assert_eq!([&plan["summary"]["calls"], &plan["summary"]["held"]], [7, 0], "{plan:#}");
         apply(world, &text);

@@ -60,7 +60,7 @@ fn a_zone_is_exported_with_what_it_uses() {
 
             Not covered by kflare, and not read:
               In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum
-              In the account: Access and the rest of Zero Trust, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members
+              In the account: Zero Trust other than Access, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members
               In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported
               The CORS, lifecycle and domains of buckets, all stored data, and any other product that has no kind
 
