@@ -56,6 +56,7 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
         (!routes.read_by_list).then_some(("GET", routes.item)),
         Some(kind.content_routes().map_or((create, routes.collection), |upload| ("GET", upload.settings))),
         kind.content_routes().map(|upload| ("GET", upload.build)),
+        kind.parent_read.map(|read| ("GET", read.path)),
         update.map(|method| (method, updated)),
         Some(("DELETE", routes.item)),
     ];

@@ -16,13 +16,14 @@ use crate::repository::root;
 
 /// The scenarios in `scenarios/faults` that are swept, each with the routes to hit, with or without a method. An empty
 /// list means all. Together with the stock scenarios and those of `rule_plans`, they make every request that kflare makes.
-const SCENARIOS: [(&str, &[&str]); 12] = [
+const SCENARIOS: [(&str, &[&str]); 13] = [
     ("life.txt", &[]),
     ("tunnel.txt", &TUNNELS),
     ("tunnel_configuration.txt", &CONFIGURATIONS),
     ("ingress.txt", &INGRESSES),
     ("workers.txt", &[]),
     ("triggers.txt", &TRIGGERS),
+    ("service_token.txt", &CREDENTIALS),
     ("tunnel_taken.txt", &["PATCH /apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}"]),
     ("account_token.txt", &["/accounts/{account_id}/tokens/verify"]),
     // Nothing older can be shown to who reads but once.
@@ -35,6 +36,12 @@ const TRIGGERS: [&str; 3] = [
     "/accounts/{account_id}/queues/{queue_id}/consumers",
     "/accounts/{account_id}/queues/{queue_id}/consumers/{consumer_id}",
     "/accounts/{account_id}/workers/scripts/{script_name}/subdomain",
+];
+const CREDENTIALS: [&str; 4] = [
+    "/accounts/{account_id}/access/service_tokens/{service_token_id}/rotate",
+    "/accounts/{account_id}/access/service_tokens/{service_token_id}/refresh",
+    "/api/v1/namespaces/{namespace}/secrets",
+    "/api/v1/namespaces/{namespace}/secrets/{name}",
 ];
 const TUNNELS: [&str; 8] = [
     "/accounts/{account_id}/cfd_tunnel",
