@@ -41,7 +41,11 @@ pub(super) const TOKEN: Model = Model {
     product: "access-service-token",
     path: "/access/service_tokens",
     keys: &["ci", "CI", "monitor"],
-    fields: &[Field { spec: "duration", live: "/duration", values: r#"[null, "720h", "forever"]"# }],
+    fields: &[
+        Field { spec: "duration", live: "/duration", values: r#"[null, "720h", "forever"]"# },
+        Field { spec: "enabled", live: "/enabled", values: "[null, true, true, false]" },
+    ],
+    holds_data: true,
     drift: &["enabled=false", "duration=2000h", "name=renamed", "client_secret_version=9"],
     draw: |draw| json!({ "rotation": { "request": draw.random.below(3) } }),
     matches: token_matches,
@@ -258,8 +262,9 @@ fn token_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     let is_creator = annotation(subject.object, names::ADOPTED).is_empty()
         && !life.is_some_and(|it| it.was_tampered_with());
     match credentials::state(&subject.world.cloudflare, &issued(subject).unwrap_or_default()) {
-        _ if items(live, "/accepted_versions").is_empty() => Err("it is disabled or expired".to_owned()),
-        state if is_creator && state != "current" => Err(format!("its Secret's credentials are {state}")),
+        state if is_creator && live["enabled"] != false && state != "current" => {
+            Err(format!("its Secret's credentials are {state}"))
+        }
         _ => Ok(()),
     }
 }
