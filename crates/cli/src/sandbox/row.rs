@@ -3,6 +3,8 @@
 //! An Ingress has no Ready condition. It counts as Ready once it has an address, and shows its latest Warning until then.
 //! An object of Gateway API counts as Ready unless one of its conditions reports a problem.
 
+use std::collections::BTreeSet;
+
 use harness::world::{World, gateway};
 use kinds::Resource;
 use kinds::names::gateway::CONTROLLER;
@@ -19,6 +21,20 @@ const INGRESS: &str = "Ingress";
 const NO_CONDITION: &str = "";
 
 const HEADING: [&str; 5] = ["KIND", "NAME", "READY", "REASON", "MESSAGE"];
+
+/// The kinds that a short table prefers among Ready objects, so that the first screen shows what kflare is for.
+const PROMINENT: [&str; 10] = [
+    "CloudflareAccount",
+    "Zone",
+    "DNSRecord",
+    "Tunnel",
+    INGRESS,
+    "HTTPRoute",
+    "AccessApplication",
+    "WorkerScript",
+    "R2Bucket",
+    "WAFCustomRule",
+];
 
 /// An object and its Ready condition.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -198,14 +214,19 @@ pub(crate) fn table(rows: &[Row], look: TableStyle) -> Vec<String> {
     lines(HEADING, &brief, look)
 }
 
-/// Formats a table of at most `most` lines. If not all rows fit, those that are not Ready come first.
+/// Formats a table of at most `most` lines. If not all rows fit, those that are not Ready come first, and then
+/// one of each kind.
 pub(crate) fn short_table(rows: &[Row], most: usize, look: TableStyle) -> Vec<String> {
     let room = most.saturating_sub(1);
     if rows.len() <= room {
         return table(rows, look);
     }
-    let mut sorted: Vec<Row> = rows.to_vec();
-    sorted.sort_by_key(Row::is_ready);
+    let mut seen = BTreeSet::new();
+    let place = |kind| PROMINENT.iter().position(|it| *it == kind).unwrap_or(PROMINENT.len());
+    let mut rank = |row: &Row| row.is_ready().then(|| (!seen.insert(row.kind), place(row.kind)));
+    let mut ranked = Vec::from_iter(rows.iter().map(|row| (rank(row), row)));
+    ranked.sort_by_key(|(rank, _)| *rank);
+    let mut sorted = Vec::from_iter(ranked.into_iter().map(|(_, row)| row.clone()));
     let shown = room.saturating_sub(1);
     let rest = sorted.split_off(shown.min(sorted.len()));
     let ready = rest.iter().filter(|row| row.is_ready()).count();
@@ -305,5 +326,11 @@ mod tests {
             and 7 more, 7 of them Ready"#]]
         .assert_eq(&short_table(&rows, 4, look).join("\n"));
         assert_eq!(short_table(&rows, 10, look).len(), 10);
+        rows.extend(["Queue", "Zone"].map(|kind| Row { kind, ..row("other", "True", "Synced", "") }));
+        let lines = short_table(&rows, 6, look);
+        assert_eq!(
+            Vec::from_iter(lines[2..5].iter().filter_map(|it| it.split(' ').next())),
+            ["Zone", "DNSRecord", "Queue"]
+        );
     }
 }
