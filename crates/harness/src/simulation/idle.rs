@@ -12,10 +12,10 @@ pub(super) const CALM: Duration = Duration::from_secs(16 * 60);
 const IDLE: Duration = Duration::from_secs(3_600);
 
 /// The same where an election runs: its Lease is renewed every two seconds, which took most of the time of all seeds. A whole
-/// hour of it is the scenario `dns_record/idle_hour.txt`.
+/// hour of it is the scenario `dns_record/idle_hour.txt`. The small seeds about protected routes use it too.
 const IDLE_ELECTION: Duration = Duration::from_secs(600);
 
 /// How long a converged world is watched.
 pub(super) fn idle(world: &World) -> Duration {
-    if world.options().election { IDLE_ELECTION } else { IDLE }
+    if world.options().election || world.options().operator.has_few_kinds { IDLE_ELECTION } else { IDLE }
 }

@@ -16,6 +16,9 @@ use super::{checker, log_watch, shrink};
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::world::{ACCOUNT_ID, SECRET_NAME, Settled, TOKEN, TOKEN_KEY, World};
 
+/// One in this many small scenarios ends by deleting everything, which is slow and says little about protection.
+const DELETED_EVERY: u64 = 4;
+
 /// The result of a seed whose simulation passed all checks.
 #[derive(Clone, Debug)]
 pub struct SeedRun {
@@ -90,7 +93,7 @@ fn attempt<R>(
         runner.run().await.map_err(|failure| vec![failure.to_string()])?;
         let (world, mut limits) = (&mut runner.world, KnownLimits::default());
         let mut problems = quiet_phase(world, drawn.is_repaired, &mut limits).await;
-        if problems.is_empty() {
+        if problems.is_empty() && (!drawn.is_small() || drawn.seed.is_multiple_of(DELETED_EVERY)) {
             problems = end_phase(world, drawn, &mut limits).await;
         }
         problems.extend(checker::drawn_promises(world, drawn));

@@ -121,7 +121,7 @@ impl<'f> Window<'f> {
     fn judge(&self, routes: &'f [(Route<'f>, [Timestamp; 2])], tunnel: &str) -> Vec<Judged<'f>> {
         let tunnel =
             self.world.cloudflare.tunnels().into_iter().find(|one| one["id"] == tunnel).unwrap_or_default();
-        let known = || routes.iter().filter(|(_, [start, _])| *start <= self.to);
+        let known = || routes.iter().filter(|(route, [start, _])| *start <= self.to && !route.is_pending);
         let present = known().filter(|(_, [_, end])| *end > self.from);
         let present: Vec<_> = present.map(|(route, _)| (route.chain[0], self.protects(route))).collect();
         let judged = known().map(|(route, [start, end])| {
@@ -183,14 +183,14 @@ impl<'f> Window<'f> {
         if protected.is_published() && public.owner == protected.owner {
             let is_first = is_tenant && public.created <= protected.created;
             let rank = |route: &Route<'_>| (precision(route.host), route.narrowness());
-            // A route protects its whole host, unless that is a tenant's. It always protects what the Gateway sends to it.
+            // A route protects its whole host, unless that is a tenant's. Then it protects the paths that only it serves.
             return match (protected.path, public.path) {
                 ("", _) => {
                     precision(public.host) > precision(protected.host)
                         || public.host == protected.host && is_first
                 }
                 (_, "") => false,
-                _ => rank(public) > rank(protected) || rank(public) == rank(protected) && is_first,
+                _ => rank(public) > rank(protected) || rank(public) == rank(protected) && is_tenant,
             };
         }
         // A published host competes with other routes as the prefix `/`.
@@ -211,12 +211,14 @@ pub(super) fn logins(world: &World, present: &[Route<'_>], owner: Name<'_>, host
     let mut reached: Vec<_> = present.iter().filter(|route| route.owner == owner).collect();
     reached.retain(|route| route.host == host || route.is_published() && includes(route.host, host));
     reached.dedup_by_key(|route| (&route.chain, route.host));
+    let asking = |[kind, namespace, name]: &Name<'_>| {
+        world.kubernetes.get(kind, Some(namespace), name).filter(|one| access_keys(one).next().is_some())
+    };
+    // The class of a published Gateway requires an application for each host, not for each route.
+    let is_required = reached.iter().any(|route| route.chain.last().and_then(asking).is_some());
     let of_route = |route: &&Route<'_>| {
-        let mut objects = route
-            .chain
-            .iter()
-            .filter_map(|[kind, namespace, name]| world.kubernetes.get(kind, Some(namespace), name));
-        let nearest = objects.find(|one| access_keys(one).next().is_some())?;
+        let nearest =
+            route.chain[..route.chain.len() - usize::from(route.is_published())].iter().find_map(asking)?;
         Some(login(world, &nearest, host).unwrap_or_else(|| CLOSED.to_owned()))
     };
     let naming = || reached.iter().filter(|route| route.host == host);
@@ -232,14 +234,15 @@ pub(super) fn logins(world: &World, present: &[Route<'_>], owner: Name<'_>, host
         of_route(route).map_or(!route.is_published() && !logins.is_empty(), |own| !logins.iter().eq([&own]))
     };
     let is_disputed = reached.iter().any(disagrees);
-    logins.extend(logins.is_empty().then(|| PUBLIC.to_owned()));
+    logins.extend(logins.is_empty().then(|| if is_required { CLOSED } else { PUBLIC }.to_owned()));
     logins.extend(is_disputed.then(|| CLOSED.to_owned()));
     logins
 }
 
 /// The namespace of an owner's host. A published host belongs to that of its oldest route.
 pub(super) fn home<'f>(present: &[Route<'f>], owner: Name<'f>, host: &str) -> &'f str {
-    let naming = present.iter().filter(|route| route.owner == owner && route.host == host);
+    let naming =
+        present.iter().filter(|route| route.owner == owner && route.host == host && !route.is_pending);
     naming.map(|route| (route.created, route.chain[0][1])).min().map_or(owner[1], |(_, namespace)| namespace)
 }
 
@@ -253,8 +256,7 @@ fn login(world: &World, object: &Value, host: &str) -> Option<String> {
     let wildcard = format!("*.{}", host.split_once('.')?.1);
     let is_covered =
         items(&live, "/destinations").iter().any(|one| one["uri"] == host || one["uri"] == wildcard);
-    (is_covered && !is_going(&resource) && access_keys(object).eq([ACCESS]))
-        .then(|| format!("{TEAM}/{}", text(&live, "/aud")))
+    (is_covered && !is_going(&resource)).then(|| format!("{TEAM}/{}", text(&live, "/aud")))
 }
 
 #[cfg(test)]

@@ -47,6 +47,8 @@ pub(super) struct Route<'f> {
     /// The creation times of the object and of the owner.
     pub(super) created: [&'f str; 2],
     pub(super) tunnel: String,
+    /// A published Gateway has not accepted it. It protects its host already, because it could be served at any moment.
+    pub(super) is_pending: bool,
     /// Empty for every host.
     pub(super) host: &'f str,
     /// Empty for a default backend, and for the whole host of a published route.
@@ -220,16 +222,16 @@ impl<'f> Cluster<'f> {
         let mut paths: Vec<_> =
             items(route, "/spec/rules").iter().flat_map(|rule| self.of_rule(&base, rule)).collect();
         if through.is_some() {
-            if !items(route, "/status/parents").iter().any(accepts) {
-                return Vec::new();
-            }
             let mut backends = self.addresses(base.owner[1], annotation(parent, gateway::ORIGIN_SERVICE));
             backends.push(text(parent, "/status/addresses/0/value").to_owned());
             paths.push(base);
             paths.iter_mut().for_each(|path| path.backends.clone_from(&backends));
         }
+        let is_pending = through.is_some() && !items(route, "/status/parents").iter().any(accepts);
         let hosts = hosts(route, parent).into_iter();
-        hosts.flat_map(|host| paths.iter().map(move |path| Route { host, ..path.clone() })).collect()
+        hosts
+            .flat_map(|host| paths.iter().map(move |path| Route { host, is_pending, ..path.clone() }))
+            .collect()
     }
 
     fn of_rule(&self, base: &Route<'f>, rule: &'f Value) -> Vec<Route<'f>> {

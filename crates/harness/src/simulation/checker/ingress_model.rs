@@ -60,9 +60,11 @@ impl Backend {
     fn outcomes<'b>(&self, mut all: impl Iterator<Item = &'b Self>) -> BTreeSet<String> {
         let is_rival = |other: &Self| other.namespace == self.namespace && !other.logins.contains(PUBLIC);
         if self.logins.contains(PUBLIC) && all.any(is_rival) {
-            return [CLOSED.to_owned()].into();
+            return [CLOSED.to_owned(), access::behind(&self.service, CLOSED)].into();
         }
-        self.logins.iter().map(|login| access::behind(&self.service, login)).collect()
+        // A closed route that has no backend either may answer with each error.
+        let outcomes = self.logins.iter().map(|login| access::behind(&self.service, login));
+        outcomes.chain(self.logins.get(CLOSED).cloned()).collect()
     }
 }
 

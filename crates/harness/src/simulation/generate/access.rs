@@ -13,7 +13,7 @@ use crate::simulation::object::{key as key_of, text};
 pub const FIRST_ACCESS_SEED: u64 = 1_000_000_000_000;
 
 /// The faults, crashes and waits of a scenario, and the most changes to its protection.
-const EVENTS: usize = 8;
+const EVENTS: usize = 6;
 const DOMAIN: &str = "example.com";
 const MISSPELLED: &str = "kflare.dev/acess";
 /// Merges the hosts of the other generators, so that public and protected routes meet more often.
@@ -46,7 +46,9 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
         lines,
         is_repaired: random.chance(60),
     };
-    let mut drawn = gateway::add(ingress::add(drawn, vec![DOMAIN]), &[]);
+    let drawn = ingress::add(drawn, vec![DOMAIN]);
+    // Fewer scenarios get Gateways than usual, because those take longest.
+    let mut drawn = if random.chance(70) { gateway::add(drawn, &[]) } else { drawn };
 
     // These lines affect only DNS records.
     drawn.lines.retain(|line| !line.ends_with("=retain") && !line.contains(key::DISABLE_DNS_MANAGEMENT));

@@ -52,7 +52,7 @@ pub(super) fn add(mut drawn: GeneratedWorld, zones: &[Zone]) -> GeneratedWorld {
     first.extend(GATEWAYS.map(|gateway| routes.gateway(gateway)));
     first.extend(ROUTES.map(|route| routes.route(route, None)));
     first.sort_by_cached_key(|_| routes.random.below(100));
-    let events = (0..routes.random.below(EVENTS_MAX)).map(|_| routes.event()).collect();
+    let events = (0..routes.random.below(drawn.events_max(EVENTS_MAX))).map(|_| routes.event()).collect();
     drawn.world.push_str(" gateway=on");
     weave(&mut routes.random, &mut drawn.lines, first, events);
     drawn

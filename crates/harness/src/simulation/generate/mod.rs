@@ -44,6 +44,16 @@ pub struct GeneratedWorld {
 }
 
 impl GeneratedWorld {
+    /// Whether it is one of the small scenarios about protected routes.
+    pub(super) fn is_small(&self) -> bool {
+        self.seed >= FIRST_ACCESS_SEED
+    }
+
+    /// The most events that a generator may add, of those that it adds to other scenarios.
+    fn events_max(&self, usual: usize) -> usize {
+        if self.is_small() { usual / 3 } else { usual }
+    }
+
     /// True when a line, or the world's, has this in it.
     #[must_use]
     pub fn has(&self, what: &str) -> bool {

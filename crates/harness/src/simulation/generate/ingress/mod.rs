@@ -6,8 +6,8 @@ mod objects;
 
 use self::objects::Ingress;
 pub(super) use self::objects::class_of_tunnel;
+use super::GeneratedWorld;
 use super::weave::weave;
-use super::{FIRST_ACCESS_SEED, GeneratedWorld};
 use crate::random::Random;
 
 /// Sets the numbers apart from those of the rest of the world.
@@ -89,24 +89,23 @@ struct Traffic {
 /// Has Ingresses served in some worlds.
 pub(super) fn add(mut drawn: GeneratedWorld, domains: Vec<&'static str>) -> GeneratedWorld {
     let mut random = Random::new(drawn.seed ^ SALT);
-    let is_about_access = drawn.seed >= FIRST_ACCESS_SEED;
-    if !random.chance(INGRESS_CHANCE) && !is_about_access {
+    if !random.chance(INGRESS_CHANCE) && !drawn.is_small() {
         return drawn;
     }
     let is_by_class = random.chance(BY_CLASS_CHANCE);
-    let has_connector = random.chance(CONNECTOR_CHANCE) && !is_about_access;
+    let has_connector = random.chance(CONNECTOR_CHANCE) && !drawn.is_small();
     let groups = vec![Group::Edits];
     let backends = Random::new(drawn.seed ^ BACKENDS_SALT);
     let mut traffic =
         Traffic { random, backends, is_by_class, groups, domains, ingresses: vec![], blocks: vec![] };
     traffic.draw_groups();
-    if is_about_access {
+    if drawn.is_small() {
         traffic.groups.retain(|group| ![Group::Desk, Group::Records, Group::Configurations].contains(group));
         traffic.groups.push(Group::Edits);
     }
     traffic.generate_objects();
     let cast = std::mem::take(&mut traffic.blocks);
-    for _ in 0..2 + traffic.random.below(EVENTS_MAX) {
+    for _ in 0..2 + traffic.random.below(drawn.events_max(EVENTS_MAX)) {
         traffic.event();
     }
     drawn.world.push_str(if is_by_class { " ingress=classes" } else { " ingress=on" });
