@@ -6,14 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::names::ACCESS;
 use serde_json::{Value, json};
 
+use super::dot_segments::BAD_REQUEST;
 use super::order::{Candidate, Shadowed, SortKey};
 use super::retained::{LastRule, LiveRule};
-use super::rules::{Assembled, Source};
+use super::rules::{Assembled, Rule, Source};
 use crate::OwnerKey;
 use crate::routing::Notice;
 use crate::routing::access::{forwards, warning};
 use crate::routing::backend::{FAILED, UNAVAILABLE};
-use crate::routing::exposure::{Exposed, HoldReason, Owner, OwnerState};
+use crate::routing::exposure::{Exposed, ExternalTargets, HoldReason, Owner, OwnerState};
+use crate::routing::host::covers;
 use crate::routing::host_ownership::covering;
 use crate::routing::path::Path;
 
@@ -74,10 +76,34 @@ impl<'a> Protection<'a> {
         public.is_public() && (theirs == ours || public.service.contains(&format!(".{ours}.svc.")))
     }
 
+    /// Whether a kept rule may be the former one of a protected route. A held owner keeps all that lead to its namespace.
+    fn may_be_protected(&self, rule: &Candidate, holder: &Exposed) -> bool {
+        let is_named = rule
+            .kept
+            .iter()
+            .map(LiveRule::read)
+            .any(|live| holder.named().iter().any(|path| live.is_of(path)));
+        let leads_there = |one: &Exposed| matches!(&one.outside, ExternalTargets::Names(all) if all.iter().any(|name| rule.service.contains(&format!("//{name}:"))));
+        let mut neighbours = self
+            .owners
+            .values()
+            .flatten()
+            .filter(|one| one.owner.key.namespace == holder.owner.key.namespace);
+        !is_named
+            && neighbours.any(|one| {
+                !one.is_paused()
+                    && one.access.iter().any(|access| access.checks.contains_key(&None))
+                    && leads_there(one)
+            })
+    }
+
     /// Closes the kept rules that lack their owner's current check. Those of a paused owner stay.
     pub(super) fn close_kept(&self, rules: &mut [Candidate], last: Option<&mut (Owner, LastRule)>) {
         for rule in rules.iter_mut().filter(|rule| rule.kept.is_some()) {
             let Some(owner) = self.owner(&rule.owner.key, rule.host.as_deref()) else { continue };
+            if rule.is_public() && owner.is_held() && self.may_be_protected(rule, owner) {
+                rule.close();
+            }
             let Some(access) = &owner.access else { continue };
             let Some(check) = access.checks.get(&rule.host).or(access.checks.get(&None)) else { continue };
             let is_current = rule.origin.as_ref().is_some_and(|origin| origin["access"] == json!(check));
@@ -217,4 +243,34 @@ pub(super) fn without_additions(mut list: Assembled, live: &[Value]) -> Assemble
         live.contains(&(rule.host.as_deref(), rule.path.as_deref())) || matches!(rule.source, Source::Last(_))
     });
     list
+}
+
+/// Closes the public rules that would serve a protected path of their namespace, because a shortened list lacks its rule.
+pub(super) fn close_in_place(list: &mut Assembled, all: &[Exposed]) {
+    for owner in
+        all.iter().filter(|one| !one.is_paused() && (one.standing != OwnerState::Going || one.is_elsewhere))
+    {
+        for path in owner.named().iter().filter(|path| path.is_protected) {
+            let host = path.host.as_deref().unwrap_or_default();
+            let is_for_it = |rule: &&mut Rule| {
+                covers(rule.host.as_deref(), host)
+                    && rule.service != BAD_REQUEST
+                    && (rule.path == path.expression
+                        || Path::of_expression(rule.path.as_deref()).may_cover(&path.path))
+            };
+            let Some(rule) = list.rules.iter_mut().find(is_for_it) else { continue };
+            let is_near = rule.host == path.host || rule.service == path.service && !owner.is_elsewhere;
+            let public = rule.owner().filter(|_| is_near && forwards(&rule.service) && !rule.is_protected);
+            if let Some(public) = public.filter(|key| key.namespace == owner.owner.key.namespace).cloned() {
+                (rule.service, rule.origin, rule.kept) = (UNAVAILABLE.to_owned(), None, None);
+                let text = format!(
+                    "{} returns 503 on host {host:?}, because Cloudflare refused the rule for the protected path {:?} of {}; make room in the tunnel, or remove that path",
+                    public.member(),
+                    path.path.text,
+                    owner.owner.key.member()
+                );
+                list.notices.extend([public, owner.owner.key.clone()].map(|to| (to, warning(text.clone()))));
+            }
+        }
+    }
 }

@@ -7,7 +7,7 @@ use std::fmt;
 
 use serde_json::{Map, Value, json};
 
-use super::access::{Protection, without_additions};
+use super::access::{Protection, close_in_place, without_additions};
 use super::dot_segments;
 use super::fallback::{Guard, guards, whole_hosts};
 use super::handover::{RetainReason, RetainedRules, Routes};
@@ -40,7 +40,7 @@ pub struct Rule {
     pub source: Source,
     /// Whether it requires an Access token, or is closed because it cannot.
     pub is_protected: bool,
-    kept: Option<Value>,
+    pub(super) kept: Option<Value>,
 }
 
 /// The reason why a rule is in the list.
@@ -228,6 +228,7 @@ pub fn assemble_without_suspects(
     });
     let hostless = assemble_without_hostless(all, live, staying, cluster_domain, why);
     let mut lists: Vec<_> = [hostless, without(false), least, in_place].into_iter().flatten().collect();
+    lists.iter_mut().for_each(|list| close_in_place(list, all));
     lists
         .dedup_by(|one, other| one.rules.iter().map(Rule::to_json).eq(other.rules.iter().map(Rule::to_json)));
     lists
