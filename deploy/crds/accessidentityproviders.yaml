@@ -1,10 +1,10 @@
-# Generated from kinds/access_identity_provider.toml (sha256 e35efbfb11838b5aa418e37043615bd2a0f9e3803d0246530dd495f2195b07f8) by kindgen, do not edit.
+# Generated from kinds/access_identity_provider.toml (sha256 48e07c5e35ceae6e3b1564222c043bd836894763034a7e2f38f603fd85f28d72) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml (sha256 e35efbfb11838b5aa418e37043615bd2a0f9e3803d0246530dd495f2195b07f8) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml (sha256 48e07c5e35ceae6e3b1564222c043bd836894763034a7e2f38f603fd85f28d72) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessidentityproviders.kflare.dev
 spec:
@@ -314,6 +314,7 @@ spec:
                     description: "`google-apps`: suggests the address of an earlier login."
                     type: boolean
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               name:
                 default: ""
                 description: Name on the login page. Only `onetimepin` may omit it. An account has one provider of that type, whatever its name.

@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      a9ac9d1cfb4782e52694432f1a062b368b18eb1315b53691a3d069c08ae17c98) by kindgen,
+      476f1db106f477e4dc0820aa4b02c7957b18c90b5898282fc92b45aa1ec7fe37) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -319,6 +319,7 @@ spec:
             - accountRef
             - domain
             type: object
+            x-kubernetes-preserve-unknown-fields: true
           status:
             default:
               observedGeneration: -1
@@ -2341,7 +2342,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 e35efbfb11838b5aa418e37043615bd2a0f9e3803d0246530dd495f2195b07f8) by
+      (sha256 48e07c5e35ceae6e3b1564222c043bd836894763034a7e2f38f603fd85f28d72) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2692,6 +2693,7 @@ spec:
                       login.'
                     type: boolean
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               name:
                 default: ""
                 description: Name on the login page. Only `onetimepin` may omit it.

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 7c918370bc956e6ba1b850da4067c4db700ba0e0c2d1d11c0feef3c535745853) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

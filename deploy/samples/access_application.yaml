@@ -1,4 +1,4 @@
-# Generated from kinds/access_application.toml (sha256 a9ac9d1cfb4782e52694432f1a062b368b18eb1315b53691a3d069c08ae17c98) by kindgen, do not edit.
+# Generated from kinds/access_application.toml (sha256 476f1db106f477e4dc0820aa4b02c7957b18c90b5898282fc92b45aa1ec7fe37) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessApplication
 metadata:

@@ -2,7 +2,10 @@
 
 /// The paragraphs of a text as one line each: tables break lines where it suits their reader.
 pub(crate) fn paragraphs(text: &str) -> String {
-    let joined = |paragraph: &str| paragraph.lines().map(str::trim).collect::<Vec<_>>().join(" ");
+    let joined = |paragraph: &str| {
+        let is_table = paragraph.starts_with('|');
+        paragraph.lines().map(str::trim).collect::<Vec<_>>().join(if is_table { "\n" } else { " " })
+    };
     text.trim().split("\n\n").map(joined).collect::<Vec<_>>().join("\n\n")
 }
 

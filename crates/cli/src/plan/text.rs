@@ -279,6 +279,11 @@ pub(super) fn summary(findings: &Findings) -> String {
     if counts.paused > 0 {
         let _ = write!(text, ", {} paused", counts.paused);
     }
+    match findings.served.as_ref().map_or(0, |served| served.routes.opened.len()) {
+        0 => {}
+        1 => text.push_str("; 1 path becomes public"),
+        count => _ = write!(text, "; {count} paths become public"),
+    }
     if findings.lacks_ingresses {
         text.push_str(if findings.served.is_some() { "; Gateways" } else { "; Ingresses" });
         text.push_str(" could not be read");

@@ -1,4 +1,4 @@
-// Generated from kinds/access_identity_provider.toml (sha256 e35efbfb11838b5aa418e37043615bd2a0f9e3803d0246530dd495f2195b07f8) by kindgen, do not edit.
+// Generated from kinds/access_identity_provider.toml (sha256 48e07c5e35ceae6e3b1564222c043bd836894763034a7e2f38f603fd85f28d72) by kindgen, do not edit.
 //! The metadata of AccessIdentityProvider.
 
 use crate::Reason;

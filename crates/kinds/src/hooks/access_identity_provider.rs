@@ -6,16 +6,16 @@ use serde_json::{Map, Value, json};
 
 use super::derived::{self, derived_hooks, put};
 use super::json_field::text;
-use super::rule;
+use super::{nested, rule};
 use crate::generated::access_identity_provider::KIND;
-use crate::table::{Form, Hooks};
+use crate::table::{Form, Hooks, SpecError};
 
 /// The nested members that Cloudflare sets or redacts, and that an update must therefore not repeat.
 const NOT_REPEATED: [(&str, [&str; 2]); 2] =
     [("config", ["client_secret", "redirect_url"]), ("scim_config", ["secret", "scim_base_url"])];
 
 pub(crate) const HOOKS: Hooks = Hooks {
-    body: |spec, _| Ok(body(spec)),
+    body: |spec, _| body(spec),
     canonical: |wire, _| canonical(wire),
     key,
     loose_key: key,
@@ -24,12 +24,15 @@ pub(crate) const HOOKS: Hooks = Hooks {
     ..derived_hooks!(KIND)
 };
 
-fn body(spec: &Value) -> Value {
+fn body(spec: &Value) -> Result<Value, SpecError> {
+    KIND.fields
+        .iter()
+        .try_for_each(|field| nested::ensure_convertible(field.form, &spec[field.name], field.name))?;
     let mut body = rule::body(&KIND, spec);
     if body["config"].is_null() {
         body["config"] = json!({});
     }
-    body
+    Ok(body)
 }
 
 fn config(wire: &Value) -> impl Iterator<Item = (&String, &Value)> {

@@ -13,15 +13,7 @@ use crate::table::{Parents, SpecError};
 
 const LISTS: [&str; 3] = ["include", "exclude", "require"];
 
-/// The spec fields that are not sent.
-const UNSENT: [&str; 2] = ["accountRef", "allowedNamespaces"];
-
 pub(super) fn body(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
-    let known = || kind.fields.iter().map(|field| field.name).chain(UNSENT);
-    let mut given = spec.as_object().into_iter().flat_map(|it| it.keys());
-    if let Some(name) = given.find(|name| !known().any(|known| known == *name)) {
-        return Err(nested::unknown(name, name, known()));
-    }
     let mut body = nested::body(kind, spec, parents)?;
     if let Some(place) = untyped(&body) {
         return Err(invalid(&place, "must have exactly one type of rule, such as email; check its spelling"));

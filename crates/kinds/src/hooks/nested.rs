@@ -8,9 +8,17 @@ use crate::Kind;
 use crate::export::Export;
 use crate::table::{Form, Parents, Reference, SpecError};
 
+/// The spec fields that are not sent.
+const UNSENT: [&str; 2] = ["accountRef", "allowedNamespaces"];
+
 /// Builds a request. A reference whose target is not given gets an empty ID, because a deletion or a rename needs only the
 /// key. Nothing is written until every target is Ready.
 pub(super) fn body(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
+    let known = || kind.fields.iter().map(|field| field.name).chain(UNSENT);
+    let mut given = spec.as_object().into_iter().flat_map(|it| it.keys());
+    if let Some(name) = given.find(|name| !known().any(|known| known == *name)) {
+        return Err(unknown(name, name, known()));
+    }
     let mut resolved = spec.clone();
     for reference in kind.references {
         let (name, id) = names(reference);
@@ -30,7 +38,7 @@ pub(super) fn body(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<V
 }
 
 /// Fails if the conversion would drop a field.
-fn ensure_convertible(form: Form, value: &Value, path: &str) -> Result<(), SpecError> {
+pub(super) fn ensure_convertible(form: Form, value: &Value, path: &str) -> Result<(), SpecError> {
     match (form, value) {
         (Form::List(members), Value::Array(items)) => items.iter().enumerate().try_for_each(|(at, item)| {
             ensure_convertible(Form::Object(members), item, &format!("{path}[{at}]"))
@@ -45,7 +53,7 @@ fn ensure_convertible(form: Form, value: &Value, path: &str) -> Result<(), SpecE
 }
 
 /// Builds the error for a field that the table lacks.
-pub(super) fn unknown(path: &str, name: &str, known: impl Iterator<Item = &'static str>) -> SpecError {
+fn unknown(path: &str, name: &str, known: impl Iterator<Item = &'static str>) -> SpecError {
     match crate::spelling::nearest(name, known) {
         Some(meant) => invalid(path, format!("is not a known field; did you mean {meant}?")),
         None => invalid(path, "is not a known field; correct or remove it"),

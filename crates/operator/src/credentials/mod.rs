@@ -36,6 +36,7 @@ pub fn flag_token() -> CredId {
 
 /// The parsed content of a Secret.
 pub struct Content {
+    is_immutable: bool,
     /// The Secret's metadata. Spec and status are null.
     pub secret: Resource,
     /// The UIDs in its owner references.
@@ -160,12 +161,13 @@ async fn fetch(client: &Client, key: &Key) -> SecretRead {
     let api: Api<k8s_openapi::api::core::v1::Secret> = Api::namespaced(client.clone(), &key.namespace);
     match api.get_opt(&key.name).await {
         Ok(Some(secret)) => {
+            let is_immutable = secret.immutable == Some(true);
             let entries = secret.data.unwrap_or_default();
             let entries = entries.into_iter().map(|(name, value)| (name, Secret::parse(&value.0))).collect();
             let owners =
                 secret.metadata.owner_references.iter().flatten().map(|owner| owner.uid.clone()).collect();
             let secret = Resource { metadata: object::meta(secret.metadata), ..Resource::default() };
-            SecretRead::Found(Arc::new(Content { secret, owners, entries }))
+            SecretRead::Found(Arc::new(Content { secret, owners, entries, is_immutable }))
         }
         Ok(None) => SecretRead::Missing,
         // Pass on only the API server's message, because a decoding error could quote Secret data.
@@ -183,6 +185,7 @@ pub fn kept(issued: &kinds::table::IssuedSecret, read: &SecretRead) -> Lookup<Ex
         SecretRead::Found(content) => Lookup::Found(ExistingSecret {
             secret: content.secret.clone(),
             owners: content.owners.clone(),
+            is_immutable: content.is_immutable,
             value: content.entries.get(issued.key).and_then(|value| value.as_ref().ok()).cloned(),
             id: issued
                 .id_key

@@ -9,7 +9,7 @@ use kinds::{Reason, Resource};
 use serde_json::Value;
 
 use crate::model::hold::Hold;
-use crate::model::snapshot::{Lookup, Member};
+use crate::model::snapshot::{Lookup, Member, has_managed};
 use crate::model::{hosts, policy};
 
 /// The account's spec field that selects the namespaces that may use it.
@@ -132,7 +132,11 @@ pub fn parent_namespace(member: &Member) -> Option<&str> {
 /// parent's deletion nor claims an object.
 #[must_use]
 pub fn is_refused(member: &Member) -> bool {
-    ensure_granted(member).is_err_and(|hold| hold.reason == Reason::ZoneReferenceNotAllowed)
+    // An object that belongs to the account does not pass to whoever adopts its zone later.
+    let is_peer = member.kind.hosts.is_some()
+        && member.account.found().is_some_and(|account| ensure_listed(member, account).is_ok());
+    !(is_peer && has_managed(member.kind, &member.object))
+        && ensure_granted(member).is_err_and(|hold| hold.reason == Reason::ZoneReferenceNotAllowed)
 }
 
 /// Fails if a Zone in another namespace does not allow a hostname in the member's spec.

@@ -19,7 +19,7 @@ use crate::model::access::{self, allowed};
 use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
-use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, holder};
+use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
 use crate::model::{grants, inputs, namesakes, policy, secret_input};
 
 /// The values that every Cloudflare request for a member needs.
@@ -109,6 +109,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     for (reference, place, key) in &given {
         let (place, resource) = named(member, reference, place, key)?;
         let serves = resource.ready() == Some("True")
+            || lacks_only_its_secret(reference, resource)
             || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
         if !serves || external_id(reference, resource).is_none() {
             let state = if resource.is_deleting() {
@@ -130,6 +131,16 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     access::ensure_secrets_allowed(member, account)?;
     namesakes::ensure_not_foreign(member, account)?;
     Ok(Context::new(member, usable(&member.credential)?, account, parents))
+}
+
+/// Whether a referenced object works, although its Secret has a problem. That must not hold up a revocation of access.
+fn lacks_only_its_secret(reference: &Reference, resource: &Resource) -> bool {
+    let Some(kind) = kinds::kind(reference.kind).filter(|_| !resource.is_deleting()) else { return false };
+    let inputs = kind.inputs.iter().filter(|input| input.wire.is_some());
+    let mut reasons = inputs
+        .flat_map(|input| [input.not_found, input.key_missing])
+        .chain(kind.once().and(kind.issued).map(|row| row.conflict));
+    has_managed(kind, resource) && reasons.any(|reason| resource.has_reason(reason))
 }
 
 /// Fails if another namespace manages the object of a referenced resource. One that observed the object earlier stays

@@ -8,10 +8,10 @@ use kinds::hooks::domain_name::canonical;
 use kinds::{Reason, Resource};
 use serde_json::Value;
 
-use crate::model::access;
 use crate::model::context::{account_id, account_of};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Lookup, Member, has_managed};
+use crate::model::{access, policy};
 
 /// Knows which namespace's routes a host belongs to.
 pub trait RouteHosts: Debug + Send + Sync {
@@ -36,6 +36,7 @@ pub struct HostZone {
     /// The domain, after a dot.
     suffix: String,
     is_held: bool,
+    is_observed: bool,
 }
 
 impl HostZone {
@@ -50,7 +51,13 @@ impl HostZone {
             && zone.account.found()?.ready() == Some("True")
             && !zone.object.is_deleting();
         let suffix = format!(".{}", canonical(zone.object.spec[zone.kind.identity.key.first()?].as_str()?));
-        (is_held || is_due).then_some(Self { resource: zone.object, account, suffix, is_held })
+        (is_held || is_due).then_some(Self {
+            is_observed: policy::is_observed(&zone),
+            resource: zone.object,
+            account,
+            suffix,
+            is_held,
+        })
     }
 
     fn contains(&self, host: &str) -> bool {
@@ -85,6 +92,8 @@ pub(crate) fn outside_zones(member: &Member, object: &Value) -> Result<Option<St
 fn admit(member: &Member, host: &str, mut zones: Vec<&HostZone>) -> Result<bool, Hold> {
     let is_held = zones.iter().any(|zone| zone.is_held);
     zones.retain(|zone| zone.is_held == is_held);
+    let are_observed = zones.iter().all(|zone| zone.is_observed);
+    zones.retain(|zone| zone.is_observed == are_observed);
     let Some((first, hosts)) = zones.first().zip(member.kind.hosts) else { return Ok(false) };
     if !is_held {
         let message =

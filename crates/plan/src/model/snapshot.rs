@@ -187,6 +187,8 @@ pub struct ExistingSecret {
     pub value: Option<Secret>,
     /// The value under the kind's key for the object's ID.
     pub id: Option<String>,
+    /// Whether its data cannot be changed.
+    pub is_immutable: bool,
 }
 
 /// One Kubernetes resource within a unit, together with the related Kubernetes and Cloudflare state.

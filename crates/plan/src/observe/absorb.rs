@@ -78,6 +78,7 @@ fn issued_secret_written(member: &mut Member, part: &Part, patch: &Patch, outcom
             let kept = ExistingSecret {
                 secret: Resource::clone(object),
                 owners,
+                is_immutable: false,
                 value: patch.value.clone(),
                 id: issued_secret::id(member).map(str::to_owned),
             };

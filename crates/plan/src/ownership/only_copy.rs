@@ -78,7 +78,15 @@ fn empty(key: &Key) -> Value {
 pub(crate) fn check(member: &Member) -> Result<Option<Step>, Hold> {
     issued_secret::is_free(member)?;
     let Some(key) = wanted(member).filter(|_| !member.progress.secret.checked) else { return Ok(None) };
-    let is_missing = secret(member, &key)?.is_none();
+    let existing = secret(member, &key)?;
+    if let Some(row) = member.kind.issued.filter(|_| existing.is_some_and(|it| it.is_immutable)) {
+        let message = format!(
+            "Secret {key} is immutable, so new credentials would be lost; set spec.{} to another name",
+            row.field
+        );
+        return Err(Hold::new(row.conflict, message));
+    }
+    let is_missing = existing.is_none();
     let patch =
         Patch { verb: Verb::DryRunCreate, target: Target::Secret, body: empty(&key), key, value: None };
     Ok(is_missing.then_some(Step::Kubernetes(Write::CheckSecret, patch)))

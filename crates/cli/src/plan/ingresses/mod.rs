@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use operator::ingress::{LiveState, Routes, TunnelRoutes};
 use plan::model::request::is_placeholder_id;
+use plan::routing::backend::UNAVAILABLE;
 use plan::routing::exposure::PathOutcome;
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::source::ingress::migration::{RoutingChange, routing_changes};
@@ -108,9 +109,20 @@ impl IngressPlan {
         })
     }
 
-    /// The Events that each selected Ingress would get.
+    /// The Events that each selected Ingress would get, and those of any that a change to its application closes.
     pub(super) fn told(&self) -> impl Iterator<Item = (&OwnerKey, &Vec<Notice>)> {
-        self.routes.notices.iter().filter(|(key, told)| self.is_shown(key) && !told.is_empty())
+        let closed = self.routes.tunnels.iter().flat_map(|tunnel| {
+            tunnel.rules.iter().filter(|rule| {
+                rule.is_protected
+                    && rule.service == UNAVAILABLE
+                    && difference(tunnel, rule) == Difference::New
+            })
+        });
+        let closed: BTreeSet<&OwnerKey> = closed.filter_map(Rule::owner).collect();
+        self.routes
+            .notices
+            .iter()
+            .filter(move |(key, told)| (self.is_shown(key) || closed.contains(key)) && !told.is_empty())
     }
 
     /// Notes for the selected Ingresses whose class kflare does not serve.

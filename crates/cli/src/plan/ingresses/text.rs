@@ -29,7 +29,7 @@ pub(in crate::plan) fn render(served: &IngressPlan, style: Style) -> String {
         return out;
     }
     for Opened { url, owner } in &served.routes.opened {
-        let text = format!("! {url} becomes public: {} serves it without Access", owner.member());
+        let text = format!("{url} becomes public: {} serves it without Access", owner.member());
         let _ = writeln!(out, "{}", Tone::Bad.paint(&harmless(&text), style.colour));
     }
     for tunnel in served.tunnels().filter(|tunnel| style.verbose || !is_unchanged(served, tunnel)) {
@@ -117,6 +117,11 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
             rule[name].as_str().filter(|text| !text.is_empty()).unwrap_or(other).to_owned()
         };
         let (host, path, service) = (text("hostname", "*"), text("path", ""), text("service", ""));
+        let service = if rule["originRequest"]["access"]["required"] == true {
+            format!("{service}, behind Access")
+        } else {
+            service
+        };
         rows.push([sign("-", Tone::Bad), "".into(), host.into(), path.into(), "".into(), service.into()]);
     }
     let owner = if served.has_gateways() { "OWNER" } else { "INGRESS" };

@@ -35,6 +35,7 @@ fn the_plan_says_what_is_protected_closed_or_becomes_public() {
         let elsewhere = APPLICATION.replace('*', "other");
         let closed = json::render(&ask(world, Ask::apply(&elsewhere)).await.unwrap())["ingresses"].clone();
         assert_eq!(closed["tunnels"][0]["rules"][1]["rule"]["service"], "http_status:503");
+        assert_eq!(closed["told"][0]["notices"][0]["reason"], "AccessNotReady");
         assert_eq!(closed["becomesPublic"], json!([]));
     });
 }

@@ -15,10 +15,13 @@ use crate::routing::host::is_dns_name;
 pub(super) const MISTAKE: &str = "access mistake";
 
 /// Whether a key was meant to be one of kflare's for Access. Other tools have longer names below Cloudflare's domains.
-fn is_attempt(key: &str) -> bool {
+pub(super) fn is_attempt(key: &str) -> bool {
     let has = |word| key.split(['.', '/', '-', '_']).any(|one| resembles(&letters(one), &[word]));
     let is_ours = || has("kflare") || has("kflaredev") || has("strrl");
-    (has("access") || ["acces", "acess"].iter().any(|part| letters(key).contains(part)))
+    (has("access")
+        || has("login")
+        || key.ends_with("/auth")
+        || ["acces", "acess"].iter().any(|part| letters(key).contains(part)))
         && (is_ours()
             || name_of(key).is_some_and(|(name, has_prefix)| has_prefix && resembles(&name, &["access"])))
 }

@@ -254,8 +254,12 @@ pub(super) fn keep_protective(kind: &str, class: &mut Meta) {
 /// Warns of the annotations that look like kflare's, but are neither [`known`] nor among the kind's `own`.
 pub(super) fn warn_of_unknown(exposed: &mut Exposed, metadata: &Meta, own: &[&'static str]) {
     let check = |key: &String| UnknownAnnotation::check(key, known().chain(own.iter().copied()));
-    for unknown in metadata.annotations.keys().filter_map(check) {
-        exposed.notice(Severity::Blocking, Reason::UnknownAnnotation, unknown);
+    for (key, unknown) in metadata.annotations.keys().filter_map(|key| Some((key, check(key)?))) {
+        let text = match access::is_attempt(key) {
+            true => format!("annotation {key} is unknown here; replace it with {}", key::ACCESS),
+            false => unknown.to_string(),
+        };
+        exposed.notice(Severity::Blocking, Reason::UnknownAnnotation, text);
     }
 }
 

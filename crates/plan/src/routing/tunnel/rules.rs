@@ -348,7 +348,8 @@ fn list(
 
 impl Rule {
     /// The owner that the rule exists for, if any.
-    pub(crate) const fn owner(&self) -> Option<&OwnerKey> {
+    #[must_use]
+    pub const fn owner(&self) -> Option<&OwnerKey> {
         match &self.source {
             Source::Declared(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
             Source::Guard | Source::Last(None) => None,

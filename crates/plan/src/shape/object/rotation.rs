@@ -61,19 +61,24 @@ fn requested(member: &Member) -> u64 {
     member.object.spec["rotation"]["request"].as_u64().unwrap_or_default()
 }
 
-/// Without any record, the manifest may come from another namespace or cluster, where its request was already served.
+/// Without any record, the manifest may come from another namespace or cluster, where its request was already served. An
+/// outdated Secret may come from an older backup, so it is no record by itself.
 fn last_request(member: &Member) -> u64 {
     let stored = only_copy::stored(member).and_then(|(_, stored)| stored.request);
-    stored.max(member.object.status[LAST_REQUEST].as_u64()).unwrap_or_else(|| requested(member))
+    let recorded = member.object.status[LAST_REQUEST].as_u64();
+    let stored = stored.filter(|_| recorded.is_some() || Stored::of(member) == Stored::Current);
+    stored.max(recorded).unwrap_or_else(|| requested(member))
 }
 
 /// Whether this resource once had the credential of an object that kflare created. An ID label alone does not show that:
 /// it may have been restored or copied ahead of the Secret.
 fn is_lost(member: &Member, stored: Stored) -> bool {
     let Member { kind, object, .. } = member;
+    let mut ids = member.kept.values().filter_map(|secret| secret.found()?.id.as_deref());
+    let had_another = ids.any(|id| Some(id) != issued_secret::id(member));
     let had_it = stored == Stored::Outdated
         || CreateIntent::of(object).is_some()
-        || kind.issued.is_some_and(|row| object.status.get(row.status).is_some());
+        || !had_another && kind.issued.is_some_and(|row| object.status.get(row.status).is_some());
     let is_adopted = member.external_id().is_none_or(|external| policy::adopted_object(object, external));
     stored != Stored::Current && had_it && !is_adopted
 }

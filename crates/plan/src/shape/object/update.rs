@@ -47,8 +47,12 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
         Some(_) => rotation::step(task, external),
         None => issued_secret::step(member),
     };
-    // The Secret comes first, so that an update that keeps failing does not leave it missing or outdated.
-    if diffs.is_empty() || matches!(secret, Ok(Some(Step::Kubernetes(..) | Step::Cloudflare(..)))) {
+    // The Secret comes first, so that an update that keeps failing does not leave it missing or outdated. Its dry run
+    // can keep failing too, and the update may disable the credential.
+    let is_dry_run = matches!(secret, Ok(Some(Step::Kubernetes(Write::CheckSecret, _))));
+    if diffs.is_empty()
+        || !is_dry_run && matches!(secret, Ok(Some(Step::Kubernetes(..) | Step::Cloudflare(..))))
+    {
         return Ok(secret?.unwrap_or(Step::Done));
     }
     secret_input::ensure_given(member, &desired.body, &diffs)?;

@@ -42,6 +42,7 @@ impl World {
                 secret,
                 owners,
                 id: None,
+                is_immutable: false,
                 value: Secret::parse(kept.value.as_bytes()).ok(),
             })
         })

@@ -16,6 +16,7 @@ const COMMON: Model = Model { renames: true, explains: explains_reference, undel
 pub(super) const PROVIDER: Model = Model {
     kind: "AccessIdentityProvider",
     product: "access-identity-provider",
+    holds_data: true,
     path: "/access/identity_providers",
     keys: &["github", "enterprise"],
     created_with: " type=github config.client_id=one",
@@ -85,6 +86,7 @@ pub(super) const POLICY: Model = Model {
 pub(super) const APPLICATION: Model = Model {
     kind: "AccessApplication",
     product: "access-application",
+    holds_data: true,
     path: "/access/apps",
     key_field: "domain",
     keys: &["login.{domain}", "login.{domain}/admin", "*.wiki.{domain}"],
@@ -143,7 +145,13 @@ fn references(resource: &Value) -> Vec<(&'static str, &Value)> {
 
 /// The ID that a reference stands for, or the reason why it is unknown.
 fn id_of(subject: &Subject<'_>, kind: &str, reference: &Value) -> Result<Value, String> {
-    Ok(named_ids(kind, &subject.dependency(kind, reference)?).pop().into())
+    let lacks_only_its_secret = |it: &Value| {
+        let reasons = ["ClientSecretNotFound", "ClientSecretKeyMissing", "CredentialsSecretConflict"];
+        reasons.contains(&text(&it["status"]["conditions"][0], "/reason"))
+            && it["status"]["syncedHash"].is_string()
+    };
+    let target = subject.referenced(kind, reference).filter(lacks_only_its_secret);
+    Ok(named_ids(kind, &target.map_or_else(|| subject.dependency(kind, reference), Ok)?).pop().into())
 }
 
 fn same_set(field: &str, live: &[Value], wanted: &[Value]) -> Result<(), String> {
