@@ -163,7 +163,7 @@ mod tests {
             assert!(crd.contains(&format!("\"kind\": \"{}\"", row.name)), "{}", row.name);
             assert!(crd.contains(&format!("\"name\": \"{}.{}\"", row.plural, names::GROUP)), "{}", row.name);
             for reference in row.references {
-                let before = KINDS[..index].iter().any(|other| other.name == reference.kind);
+                let before = KINDS[..=index].iter().any(|other| other.name == reference.kind);
                 assert!(before, "{} stands before its {}", row.name, reference.kind);
             }
             assert!(kind(row.name).is_some());

@@ -70,6 +70,9 @@ fn as_planned(body: &[u8]) -> Value {
     if let Some(secret) = body.get_mut("tunnel_secret") {
         *secret = GENERATED.into();
     }
+    if let Some(secret) = body.pointer_mut("/config/client_secret") {
+        *secret = HIDDEN.into();
+    }
     let bindings = body.get_mut("bindings").and_then(Value::as_array_mut).into_iter().flatten();
     for binding in bindings.filter(|binding| binding["type"] == "secret_text") {
         binding["text"] = HIDDEN.into();

@@ -58,7 +58,11 @@ struct Backend {
 impl Backend {
     /// The possible outcomes if it is the first of these backends for the same requests.
     fn outcomes<'b>(&self, mut all: impl Iterator<Item = &'b Self>) -> BTreeSet<String> {
-        let is_rival = |other: &Self| other.namespace == self.namespace && !other.logins.contains(PUBLIC);
+        let is_rival = |other: &Self| {
+            (other.namespace == self.namespace
+                || self.service.contains(&format!(".{}.svc.", other.namespace)))
+                && !other.logins.contains(PUBLIC)
+        };
         if self.logins.contains(PUBLIC) && all.any(is_rival) {
             return [CLOSED.to_owned(), access::behind(&self.service, CLOSED)].into();
         }

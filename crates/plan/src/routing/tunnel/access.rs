@@ -181,7 +181,10 @@ impl<'a> Protection<'a> {
     pub(super) fn close_contested(&mut self, winners: &mut [Candidate], beaten: &[Shadowed]) {
         for Shadowed { candidate, by } in beaten.iter().filter(|one| one.candidate.is_protected) {
             if self.yields(by, candidate) && (by.is_default || !candidate.is_default) {
-                winners.iter_mut().filter(|one| *one == by).for_each(Candidate::close);
+                winners
+                    .iter_mut()
+                    .filter(|one| (&one.host, &one.expression) == (&by.host, &by.expression))
+                    .for_each(Candidate::close);
                 let [protected, public] = [candidate, by].map(|rule| &rule.owner.key);
                 let text = format!(
                     "{} returns 503, because {} protects it but {} does not; remove the path from one, or give both annotation {ACCESS}",

@@ -135,9 +135,10 @@ pub(crate) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
     // In Gateway API an exact path always wins, but a regular expression that matches it can be longer.
     let hosts: BTreeSet<_> =
         winners.iter().filter(|one| one.path.is_whole_expression()).map(|one| one.host.clone()).collect();
-    for exact in
-        winners.iter_mut().filter(|one| one.path.kind == PathKind::Exact && hosts.contains(&one.host))
-    {
+    // The rule that closes an invalid expression only sorts like an exact path.
+    let is_exact =
+        |one: &Candidate| one.path.kind == PathKind::Exact && one.expression == one.path.expression();
+    for exact in winners.iter_mut().filter(|one| hosts.contains(&one.host) && is_exact(one)) {
         exact.place.length = Reverse(usize::MAX - 1);
     }
     winners.sort_by(|one, other| {
