@@ -201,7 +201,7 @@ impl<'f> Window<'f> {
         order.is_gt()
             || order.is_eq()
                 && (is_tenant || protected.is_published())
-                && public.created[1] <= protected.created[1]
+                && (public.created[1] <= protected.created[1] || protected.is_canary && is_tenant)
     }
 }
 

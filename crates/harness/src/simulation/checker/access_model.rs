@@ -54,6 +54,8 @@ pub(super) struct Route<'f> {
     /// Empty for a default backend, and for the whole host of a published route.
     pub(super) path: &'f str,
     path_type: &'f str,
+    /// It also matches on headers, so it loses its path to a younger route.
+    pub(super) is_canary: bool,
     /// The names and addresses that its backend can have in a rule.
     backends: Vec<String>,
 }
@@ -241,6 +243,7 @@ impl<'f> Cluster<'f> {
         let route = |matched: &'f Value| Route {
             path: matched["path"]["value"].as_str().unwrap_or("/"),
             path_type: matched["path"]["type"].as_str().unwrap_or("Prefix").trim_start_matches("Path"),
+            is_canary: matched["headers"].is_array(),
             backends: items(rule, "/backendRefs").iter().flat_map(addresses).collect(),
             ..base.clone()
         };

@@ -71,6 +71,10 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
     drawn.lines = drawn.lines.iter().map(|line| protection.rewrite(line)).collect();
     let events = (0..=protection.random.below(EVENTS)).map(|_| protection.event()).collect();
     weave(&mut protection.random, &mut drawn.lines, manifests, events);
+    // An Ingress could not return to a tunnel that has somebody else's rules.
+    if drawn.lines.iter().any(|line| line.starts_with("cf create tunnel") && line.contains(" config=")) {
+        drawn.lines.retain(|line| !line.contains(r#""ingressClassName":"next""#));
+    }
     drawn.lines.insert(0, format!("cf create zone {DOMAIN} status=active"));
     drawn
 }

@@ -7,17 +7,18 @@ use kinds::names::ACCESS;
 use serde_json::{Value, json};
 
 use super::dot_segments::BAD_REQUEST;
-use super::order::{Candidate, Shadowed, SortKey};
+use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::{LastRule, LiveRule};
 use super::rules::{Assembled, Rule, Source};
 use crate::OwnerKey;
 use crate::routing::Notice;
 use crate::routing::access::{forwards, warning};
 use crate::routing::backend::{FAILED, UNAVAILABLE};
-use crate::routing::exposure::{Exposed, ExternalTargets, HoldReason, Owner, OwnerState};
+use crate::routing::exposure::{Exposed, ExternalTargets, HoldReason, OwnerState, Precedence};
 use crate::routing::host::covers;
 use crate::routing::host_ownership::covering;
-use crate::routing::path::Path;
+use crate::routing::path::{self, Path, matches_all};
+use crate::routing::source::gateway::GATEWAY;
 
 /// The owners of a tunnel, of which at least one is protected.
 pub(super) struct Protection<'a> {
@@ -98,7 +99,7 @@ impl<'a> Protection<'a> {
     }
 
     /// Closes the kept rules that lack their owner's current check. Those of a paused owner stay.
-    pub(super) fn close_kept(&self, rules: &mut [Candidate], last: Option<&mut (Owner, LastRule)>) {
+    pub(super) fn close_kept(&self, rules: &mut [Candidate]) {
         for rule in rules.iter_mut().filter(|rule| rule.kept.is_some()) {
             let Some(owner) = self.owner(&rule.owner.key, rule.host.as_deref()) else { continue };
             if rule.is_public() && owner.is_held() && self.may_be_protected(rule, owner) {
@@ -112,11 +113,6 @@ impl<'a> Protection<'a> {
             {
                 rule.close();
             }
-        }
-        if let Some((owner, last)) = last
-            && self.owner(&owner.key, None).is_some_and(|one| one.access.is_some() && !one.is_paused())
-        {
-            *last = LastRule { service: UNAVAILABLE.to_owned(), origin: None };
         }
     }
 
@@ -168,13 +164,39 @@ impl<'a> Protection<'a> {
             for (host, paths) in owner.access.iter().flat_map(|access| &access.paths) {
                 if nearest(host).iter().any(|one| one.owner == owner.owner && one.host.as_ref() != Some(host))
                 {
-                    copied.extend(below_wildcard(host, paths, nearest(host)));
+                    copied.extend(below_wildcard(&owner.owner.key, host, paths, nearest(host)));
                 }
             }
         }
         added.iter_mut().for_each(Candidate::close);
         rules.extend(added.into_iter().chain(copied));
         self.notices.append(&mut notices);
+    }
+
+    /// Drops the parts of a published host whose requests go to another owner. They only divide what the Gateway gets.
+    pub(super) fn drop_foreign_parts(&self, rules: &mut Vec<Candidate>) {
+        let is_root = |rule: &Candidate| matches_all(rule.expression.as_deref());
+        let takes = |other: &Candidate, part: &Candidate| {
+            let (wide, narrow) = (other.expression.as_deref(), part.expression.as_deref());
+            match other.precedence {
+                _ if !is_root(other) => {
+                    wide == narrow
+                        || path::covers(wide, narrow)
+                        || forwards(&part.service) && Path::of_expression(wide).may_cover(&part.path)
+                }
+                _ if other.is_protected && !other.is_default && self.yields(part, other) => true,
+                Precedence::Closing => true,
+                Precedence::Yielding => false,
+                _ => wide.is_some() && other.owner < part.owner,
+            }
+        };
+        let is_part = |rule: &Candidate| rule.owner.key.kind == GATEWAY.kind && !is_root(rule);
+        let is_foreign = |part: &&Candidate| {
+            is_part(part)
+                && rules.iter().any(|one| one.host == part.host && !is_part(one) && takes(one, part))
+        };
+        let foreign: Vec<Candidate> = rules.iter().filter(is_foreign).cloned().collect();
+        rules.retain(|rule| !foreign.contains(rule));
     }
 
     /// Closes each path that a public rule has won from a protected one.
@@ -222,19 +244,54 @@ impl<'a> Protection<'a> {
     }
 }
 
+/// Closes the last rule if it is a protected owner's, or a protected owner of the same namespace asks for it too.
+pub(super) fn close_last(
+    last: &mut LastRule,
+    winner: &OwnerKey,
+    all: &[Exposed],
+) -> Option<(OwnerKey, Notice)> {
+    let protected = all
+        .iter()
+        .filter(|one| one.access.is_some() && !one.is_paused() && one.standing != OwnerState::Going);
+    let mut asking =
+        protected.filter(|one| one.owner.key == *winner || one.catch_all.is_some()).map(|one| &one.owner.key);
+    let key = asking.find(|key| key.namespace == winner.namespace).filter(|_| forwards(&last.service))?;
+    *last = LastRule { service: UNAVAILABLE.to_owned(), origin: None };
+    let text = format!(
+        "the default backend returns 503, because {} protects it without a host; give that one a host",
+        key.member()
+    );
+    Some((winner.clone(), warning(text)))
+}
+
 /// The rules for a host that a published Gateway gets only through its `wildcard`: the same, with these paths closed.
-fn below_wildcard(host: &str, closed: &BTreeSet<Path>, wildcard: &[&Candidate]) -> Vec<Candidate> {
+fn below_wildcard(
+    gateway: &OwnerKey,
+    host: &str,
+    closed: &BTreeSet<Path>,
+    wildcard: &[&Candidate],
+) -> Vec<Candidate> {
     let copy = |rule: &Candidate, path: &Path| {
         let (place, host, expression) =
             (SortKey::new(Some(host), path), Some(host.to_owned()), path.expression());
         Candidate { place, host, path: path.clone(), expression, kept: None, ..rule.clone() }
     };
-    let mut rules: Vec<_> = closed.iter().filter_map(|path| Some(copy(wildcard.first()?, path))).collect();
+    let (wildcard, _) = settle(wildcard.iter().copied().cloned().collect());
+    let its = |path: &Path| {
+        let first = wildcard.iter().find(|one| {
+            one.path == *path || path::covers(one.expression.as_deref(), path.expression().as_deref())
+        });
+        first.filter(|one| one.owner.key == *gateway).map(|one| copy(one, path))
+    };
+    let mut rules: Vec<_> = closed.iter().filter_map(its).collect();
+    if rules.is_empty() {
+        return rules;
+    }
     rules.iter_mut().for_each(Candidate::close);
-    let others = wildcard
-        .iter()
-        .filter(|one| !closed.iter().any(|path| *path == one.path || path.may_cover(&one.path)));
-    rules.extend(others.map(|one| copy(one, &one.path)));
+    let others = wildcard.iter().filter(|one| {
+        one.owner.key != *gateway || !closed.iter().any(|path| *path == one.path || path.may_cover(&one.path))
+    });
+    rules.extend(others.map(|one| Candidate { expression: one.expression.clone(), ..copy(one, &one.path) }));
     rules
 }
 

@@ -7,7 +7,7 @@ use std::fmt;
 
 use serde_json::{Map, Value, json};
 
-use super::access::{Protection, close_in_place, without_additions};
+use super::access::{Protection, close_in_place, close_last, without_additions};
 use super::dot_segments;
 use super::fallback::{Guard, guards, whole_hosts};
 use super::handover::{RetainReason, RetainedRules, Routes};
@@ -107,18 +107,19 @@ fn assemble_with(
     all: &[Exposed],
     rejected: &BTreeSet<OwnerKey>,
     live: &[Value],
-    Retained { rules: kept_rules, last: mut kept_last }: Retained,
+    Retained { rules: kept_rules, last: kept_last }: Retained,
 ) -> Assembled {
     let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| Candidate::of(one, exposure)));
     let mut candidates: Vec<Candidate> = wanted.chain(kept_rules).collect();
     let mut notices = drop_canaries(&mut candidates);
     let mut protection = Protection::of(all);
     if let Some(protection) = &mut protection {
-        protection.close_kept(&mut candidates, kept_last.as_mut());
+        protection.close_kept(&mut candidates);
         protection.close_gaps(
             &mut candidates,
             kept_last.is_some() || all.iter().any(|one| one.served_catch_all().is_some()),
         );
+        protection.drop_foreign_parts(&mut candidates);
     }
     let (mut winners, beaten) = settle(candidates);
     if let Some(mut protection) = protection {
@@ -296,13 +297,14 @@ fn last_rule(
         .collect();
     wanting.sort_by(|one, other| one.0.cmp(&other.0));
     let mut wanting = wanting.into_iter();
-    let Some((winner, last, _)) = wanting.next() else {
+    let Some((winner, mut last, _)) = wanting.next() else {
         return (LastRule { service: NOT_FOUND.to_owned(), origin: None }, None);
     };
     let losers = wanting.filter(|(_, _, is_declared)| *is_declared);
     notices.extend(
         losers.map(|(owner, _, _)| (owner.key, Notice::DefaultConflict { winner: winner.key.clone() })),
     );
+    notices.extend(close_last(&mut last, &winner.key, all));
     (last, Some(winner.key))
 }
 

@@ -96,7 +96,7 @@ pub(super) fn protect_published(
         let named = all.get(&whole.host).map_or(&[][..], Vec::as_slice);
         let is_usable = |one: &Requirement| resolve(one, Some(host), &whole.path, inputs).is_ok();
         let chosen = choose(named, &exposed.claimant(host).key.namespace, is_usable).or(default.clone());
-        let mut warnings = Vec::new();
+        let (mut warnings, is_open) = (Vec::new(), chosen.as_ref().is_none_or(is_usable));
         if let Some(requirement) = &chosen {
             let check = resolve(requirement, Some(host), &whole.path, inputs);
             if let (Err(why), false) = (&check, is_pending(requirement, inputs)) {
@@ -121,7 +121,7 @@ pub(super) fn protect_published(
             .filter_map(|(one, names_host)| (names_host && one.is_accepted).then_some(one))
             .collect();
         let mut closed = Vec::new();
-        for (route, names_host) in apart.into_iter().filter(|_| chosen.as_ref().is_none_or(Result::is_ok)) {
+        for (route, names_host) in apart.into_iter().filter(|_| is_open) {
             let paths = route.paths.iter().map(|(path, _)| (route, path));
             let its: Vec<_> =
                 paths.filter(|(_, path)| !is_taken(path, (route, names_host), &served)).collect();

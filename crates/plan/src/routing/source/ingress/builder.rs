@@ -117,6 +117,8 @@ impl<'a> ExposureBuilder<'a> {
         let subject = format_args!("path {:?} of host {written_host:?}", entry.path);
         let outcome = match paths::read(&entry.path_type, &entry.path, self.syntax, self.around.compiles) {
             Err(why) => {
+                // The origin still identifies the rules from before the mistake.
+                self.backend(&entry.backend);
                 let mut text = format!("{subject} is skipped: {why}");
                 if matches!(why, PathError::Expression(_)) && self.is_http() {
                     let start = self.close(host, entry);
