@@ -22,7 +22,7 @@ use crate::model::hold::next_poll_delay;
 use crate::model::message::{at_seconds, shortened};
 use crate::model::progress::End;
 use crate::model::step::{MemberStep, Step};
-use crate::model::{lag, policy};
+use crate::model::{context, lag, policy};
 use crate::ownership::synced::{SYNCED_HASH, synced_hash};
 use crate::ownership::{claim, issued_secret, protection, successor};
 use crate::{Event, Hold, Member, MemberId, Observed, Snapshot, limits, shape};
@@ -228,6 +228,7 @@ fn record_conditions(
     let old = &member.object;
     let remark =
         (member.kind.hooks.remark)(&old.spec).or_else(|| (shape::of(member.kind).remark)(snapshot, member));
+    let remark = remark.into_iter().chain(waits_for(member)).reduce(|one, other| format!("{one}; {other}"));
     let remark = remark.filter(|_| hold.is_none());
     let (ready, reason, mut message) = match hold {
         None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark.as_deref())),
@@ -271,6 +272,11 @@ fn record_conditions(
     (reason, (has_changed || is_new_remark).then(event))
 }
 
+/// Returns what a person must do before the member's object works.
+fn waits_for(member: &Member) -> Option<String> {
+    (member.kind.hooks.waits_for)(member.live.seen()?, &context::found_parents(member))
+}
+
 fn synced(member: &Member, remark: Option<&str>) -> String {
     let synced = match member.kind.lifecycle {
         Lifecycle::Observed => "the API token is valid and can read the account".to_owned(),
@@ -294,6 +300,7 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             None => {
                 let recheck = member.live.seen().and_then(member.kind.hooks.recheck);
                 recheck
+                    .or_else(|| waits_for(member).map(|_| limits::POLL_INTERVAL_MAX))
                     .or(shape::renewal::next_check(member, now))
                     .or(account::next_token_check(member, now))
                     .map_or(NextCheck::Drift, NextCheck::Unsettled)

@@ -51,6 +51,9 @@ pub struct Hooks {
     pub described: fn(wire: &Value) -> Option<String>,
     /// Returns a requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
     pub recheck: fn(wire: &Value) -> Option<Duration>,
+    /// Says what a person must do before an object that is in sync works. The resource is Ready with this warning, and
+    /// is polled.
+    pub waits_for: fn(wire: &Value, parents: &Parents<'_>) -> Option<String>,
     /// Describes a prerequisite that Cloudflare may require for this object. If there is one, a rejected create is
     /// retried instead of being treated as terminal.
     pub awaits: fn(canonical: &Value) -> Option<&'static str>,
@@ -129,6 +132,7 @@ impl Hooks {
         unusable: |_| None,
         described: |_| None,
         recheck: |_| None,
+        waits_for: |_, _| None,
         awaits: |_| None,
         refused: |_, _| None,
         uncreatable: |_| None,

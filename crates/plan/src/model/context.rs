@@ -133,6 +133,11 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     Ok(Context::new(member, usable(&member.credential)?, account, parents))
 }
 
+/// Returns the referenced resources that exist, without any check.
+pub(crate) fn found_parents(member: &Member) -> Parents<'_> {
+    member.references.iter().filter_map(|(place, it)| Some((&**place, &**it.found()?))).collect()
+}
+
 /// Whether a referenced object works, although its Secret has a problem. That must not hold up a revocation of access.
 fn lacks_only_its_secret(reference: &Reference, resource: &Resource) -> bool {
     let Some(kind) = kinds::kind(reference.kind).filter(|_| !resource.is_deleting()) else { return false };
