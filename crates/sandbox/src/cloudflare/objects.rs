@@ -79,6 +79,12 @@ impl Cloudflare {
         objects
     }
 
+    /// The settings of each zone that has only defaults for this product, which [`Cloudflare::objects_of`] omits.
+    #[must_use]
+    pub fn settings_at_default(&self, product: &str) -> Vec<CloudObject> {
+        products::at_default(&self.world(), product)
+    }
+
     /// Creates an object from JSON in the shape of [`CloudObject::json`], and returns its ID.
     pub fn put_object(&self, product: &str, scope: &str, json: &Value) -> Result<String, String> {
         let product = editable(product)?;
@@ -177,8 +183,8 @@ fn only(world: &World, product: &Product, name: &str) -> Result<CloudObject, Str
         let unscoped = name.strip_prefix(&object.scope).and_then(|rest| rest.strip_prefix('/'));
         unscoped.unwrap_or(name) == word
     };
-    let (mut found, mut others): (Vec<_>, Vec<_>) =
-        (product.objects)(world).into_iter().partition(|object| is_named(object, &object.key));
+    let all = (product.objects)(world).into_iter().chain(products::at_default(world, product.name));
+    let (mut found, mut others): (Vec<_>, Vec<_>) = all.partition(|object| is_named(object, &object.key));
     if found.is_empty() {
         others.retain(|object| is_named(object, &object.id));
         found = others;

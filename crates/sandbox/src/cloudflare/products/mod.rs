@@ -7,6 +7,7 @@ mod access;
 mod collection;
 mod collection_calls;
 mod d1;
+mod email;
 mod kv;
 mod lists;
 mod managed_transforms;
@@ -14,6 +15,7 @@ mod queue_consumers;
 mod queues;
 mod r2;
 mod rulesets;
+mod settings;
 mod shape;
 mod table;
 mod turnstile;
@@ -27,6 +29,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use self::collection::{Collection, product};
+pub(super) use self::settings::at_default;
 use self::table::Table;
 pub(super) use self::workers::assets::{UPLOAD as ASSET_UPLOAD, uploader as asset_uploader};
 use super::account;
@@ -51,6 +54,11 @@ pub(super) const ALL: &[Product] = &[
     rulesets::RULESET_PRODUCT,
     rulesets::RULE_PRODUCT,
     managed_transforms::PRODUCT,
+    settings::zone::PRODUCT,
+    settings::bots::PRODUCT,
+    email::ADDRESSES,
+    email::PRODUCT,
+    email::RULES,
     product!(turnstile::WIDGETS),
     access::PROVIDERS,
     access::TOKENS,
@@ -76,6 +84,7 @@ pub(super) struct Tables {
     list_operations: lists::Operations,
     rulesets: rulesets::Rulesets,
     transforms: managed_transforms::Transforms,
+    documents: settings::Changed,
 }
 
 /// The result of an operation that the API may refuse.

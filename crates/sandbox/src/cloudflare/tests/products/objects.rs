@@ -50,13 +50,24 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         assert_eq!(cloudflare.objects_of(product)[0].json, edited);
         assert!(cloudflare.set_object(product, &id, &json!("not an object")).is_err(), "{product}");
     }
+    let settings = [
+        ("zone-settings", json!({ "ssl": "strict" })),
+        ("bot-management", json!({ "enable_js": true })),
+        ("email-routing", json!({ "skip_wizard": true })),
+    ];
+    for (product, edit) in &settings {
+        cloudflare.set_object(product, "example.com", edit).unwrap();
+    }
     let mut objects = cloudflare.objects();
     objects.retain(|object| object.json["meta"]["read_only"] != true);
     assert_eq!(objects.iter().map(|object| object.product).collect::<Vec<_>>(), PRODUCTS);
     let kept =
         objects.iter().rev().filter_map(|object| cloudflare.delete_object(object.product, &object.key).err());
     assert!(kept.collect::<Vec<_>>().iter().all(|error| error.contains("`cf delete ")));
-    assert_eq!((cloudflare.objects().len(), cloudflare.log().total()), (PRODUCTS.len() - edits.len(), 0));
+    assert_eq!(
+        (cloudflare.objects().len(), cloudflare.log().total()),
+        (PRODUCTS.len() - edits.len() - settings.len(), 0)
+    );
 }
 
 #[tokio::test(start_paused = true)]

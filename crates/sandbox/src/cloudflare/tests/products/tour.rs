@@ -32,6 +32,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
         .await;
     access::applications(scene).await;
     access::tokens(scene).await;
+    settings::tour(scene).await;
     items(scene).await;
     worker(scene).await;
     worker_domains::life_cycle(scene).await;
