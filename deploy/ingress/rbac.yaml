@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 77f2895b547b825f42bfe00f46dd78960df341cd99c4620081c223595b54a739) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -10405,7 +10405,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459)
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 15d3301f46afe90a1cd4893b5ab7f3e550e53127a35787ca579dc53d624bc15b)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10457,8 +10457,8 @@ spec:
       openAPIV3Schema:
         description: An R2Bucket is a bucket in Cloudflare's object storage. kflare
           manages the bucket, and never reads, writes or deletes the objects in it.
-          `Ready` is true when the bucket exists and has the storage class in the
-          spec.
+          `Ready` is true when the bucket exists and has the storage class, CORS rules
+          and lifecycle rules in the spec.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -10490,6 +10490,75 @@ spec:
                 required:
                 - name
                 type: object
+              cors:
+                description: All CORS rules of the bucket. The first that matches
+                  applies. If this has never been set, kflare leaves the rules alone.
+                items:
+                  properties:
+                    allowed:
+                      description: The requests that browsers may make.
+                      properties:
+                        headers:
+                          description: Request headers.
+                          items:
+                            maxLength: 2048
+                            type: string
+                          maxItems: 1000
+                          type: array
+                          x-kubernetes-list-type: set
+                        methods:
+                          description: HTTP methods.
+                          items:
+                            enum:
+                            - GET
+                            - PUT
+                            - POST
+                            - DELETE
+                            - HEAD
+                            type: string
+                          maxItems: 5
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: set
+                        origins:
+                          description: Origins without a path, such as `https://example.com`,
+                            or `*`.
+                          items:
+                            maxLength: 2048
+                            type: string
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: set
+                      required:
+                      - methods
+                      - origins
+                      type: object
+                    exposeHeaders:
+                      description: The response headers that scripts may read, such
+                        as `ETag`.
+                      items:
+                        maxLength: 2048
+                        type: string
+                      maxItems: 1000
+                      type: array
+                      x-kubernetes-list-type: set
+                    id:
+                      description: A name for the rule.
+                      maxLength: 255
+                      type: string
+                    maxAgeSeconds:
+                      description: How long browsers may cache a preflight response.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: 0
+                      type: integer
+                  required:
+                  - allowed
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               jurisdiction:
                 default: default
                 description: The jurisdiction in which the bucket's objects are stored
@@ -10508,6 +10577,153 @@ spec:
                     never empties one. To keep the object, first set the annotation
                     kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
+              lifecycle:
+                description: All lifecycle rules of the bucket. If this has never
+                  been set, kflare leaves the rules alone. Cloudflare's `Default Multipart
+                  Abort Rule` stays, unless you list a rule with that `id`.
+                items:
+                  properties:
+                    abortMultipartUploadsTransition:
+                      description: Aborts unfinished multipart uploads.
+                      properties:
+                        condition:
+                          description: When it happens.
+                          properties:
+                            maxAge:
+                              description: Age of the upload in seconds.
+                              format: int64
+                              maximum: 315360000000
+                              minimum: 0
+                              type: integer
+                            type:
+                              description: The type of the condition.
+                              enum:
+                              - Age
+                              type: string
+                          required:
+                          - maxAge
+                          - type
+                          type: object
+                      required:
+                      - condition
+                      type: object
+                    conditions:
+                      description: The objects and uploads that the rule applies to.
+                      properties:
+                        prefix:
+                          description: The start of their keys. The empty string selects
+                            the whole bucket.
+                          maxLength: 1024
+                          type: string
+                      required:
+                      - prefix
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    deleteObjectsTransition:
+                      description: Makes Cloudflare delete the objects, including
+                        those that exist already.
+                      properties:
+                        condition:
+                          description: When it happens.
+                          properties:
+                            date:
+                              description: 'For `Date`: a time such as `2030-01-01T00:00:00Z`.
+                                It also applies to objects written later.'
+                              format: date-time
+                              maxLength: 40
+                              type: string
+                            maxAge:
+                              description: 'For `Age`: the age of the object in seconds.
+                                One day is 86400.'
+                              format: int64
+                              maximum: 315360000000
+                              minimum: 0
+                              type: integer
+                            type:
+                              description: The type of the condition.
+                              enum:
+                              - Age
+                              - Date
+                              type: string
+                          required:
+                          - type
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'type: set only maxAge with Age, and only date
+                              with Date'
+                            rule: has(self.maxAge) == (self.type == 'Age') && has(self.date)
+                              == (self.type == 'Date')
+                          - message: 'maxAge: counts seconds and must be at least
+                              3600; multiply days by 86400'
+                            rule: '!has(self.maxAge) || self.maxAge >= 3600'
+                      required:
+                      - condition
+                      type: object
+                    enabled:
+                      description: Whether the rule is in effect.
+                      type: boolean
+                    id:
+                      description: A unique name for the rule.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    storageClassTransitions:
+                      description: Moves the objects to another storage class.
+                      items:
+                        properties:
+                          condition:
+                            description: When it happens.
+                            properties:
+                              date:
+                                description: 'For `Date`: a time such as `2030-01-01T00:00:00Z`.
+                                  It also applies to objects written later.'
+                                format: date-time
+                                maxLength: 40
+                                type: string
+                              maxAge:
+                                description: 'For `Age`: the age of the object in
+                                  seconds. One day is 86400.'
+                                format: int64
+                                maximum: 315360000000
+                                minimum: 0
+                                type: integer
+                              type:
+                                description: The type of the condition.
+                                enum:
+                                - Age
+                                - Date
+                                type: string
+                            required:
+                            - type
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'type: set only maxAge with Age, and only date
+                                with Date'
+                              rule: has(self.maxAge) == (self.type == 'Age') && has(self.date)
+                                == (self.type == 'Date')
+                          storageClass:
+                            description: The new storage class.
+                            enum:
+                            - InfrequentAccess
+                            type: string
+                        required:
+                        - condition
+                        - storageClass
+                        type: object
+                      maxItems: 10
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - conditions
+                  - enabled
+                  - id
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
               locationHint:
                 description: The region in which to create the bucket. A jurisdiction
                   takes precedence.
@@ -10587,6 +10803,271 @@ spec:
                     type: string
                   location:
                     description: The region that stores the bucket.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256
+      b22297da17f48766e8a4eea5cf1a84e069c0b668034a42cbd431edd7010265a6) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: r2customdomains.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: R2CustomDomain
+    listKind: R2CustomDomainList
+    plural: r2customdomains
+    shortNames:
+    - cfr2domain
+    singular: r2customdomain
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.domain
+      name: Domain
+      type: string
+    - jsonPath: .spec.bucketRef.name
+      name: Bucket
+      type: string
+    - jsonPath: .status.cloudflareMetadata.ssl
+      name: SSL
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An R2CustomDomain lets anyone read every object of a bucket at
+          a hostname. Cloudflare creates a read-only DNS record and a certificate
+          for it. `Ready` is true when the domain matches the spec, and its message
+          says if Cloudflare waits for you.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`R2CustomDomain`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the R2CustomDomain.
+            properties:
+              bucketRef:
+                description: Reference to the R2Bucket to publish.
+                properties:
+                  name:
+                    description: Name of the R2Bucket.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes the domain''s DNS record. To keep the object,
+                        first set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              ciphers:
+                description: The allowed cipher suites, by their names in BoringSSL.
+                items:
+                  maxLength: 100
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: set
+              domain:
+                description: The full hostname, such as `media.example.com`, or the
+                  name of the zone. It must have no A, AAAA or CNAME record.
+                maxLength: 253
+                pattern: ^[a-z0-9][a-z0-9_-]*(\.[a-z0-9_-]+)+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'domain: is immutable; delete and recreate the resource
+                    to change it. That deletes its object in Cloudflare, which also
+                    deletes the domain''s DNS record. To keep the object, first set
+                    the annotation kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+                - message: 'domain: must be a full hostname in lowercase ASCII or
+                    Punycode, such as media.example.com'
+                  rule: self.matches("^[a-z0-9][a-z0-9_-]*(\\.[a-z0-9_-]+)+$")
+              enabled:
+                description: Whether the bucket is public at the domain. A change
+                  to `false` applies even while the R2Bucket or the Zone is not Ready.
+                type: boolean
+              minTLS:
+                description: The lowest TLS version that clients may use.
+                enum:
+                - "1.0"
+                - "1.1"
+                - "1.2"
+                - "1.3"
+                type: string
+              zoneRef:
+                description: Reference to the Zone that the domain belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes the domain''s DNS record. To keep the object,
+                        first set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's.
+                      The Zone's `allowedReferences` must allow this namespace and
+                      domain.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'namespace: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes the domain''s DNS record. To keep the object,
+                        first set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                    - message: 'namespace: must be a namespace name, such as dns'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                required:
+                - name
+                type: object
+                x-kubernetes-validations:
+                - message: 'namespace: is immutable; delete and recreate the resource
+                    to add or remove it. That deletes its object in Cloudflare, which
+                    also deletes the domain''s DNS record. To keep the object, first
+                    set the annotation kflare.dev/deletion-policy: retain'
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
+            required:
+            - bucketRef
+            - domain
+            - enabled
+            - zoneRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the R2CustomDomain.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The custom domain as last seen in Cloudflare.
+                properties:
+                  domain:
+                    description: The hostname.
+                    type: string
+                  ownership:
+                    description: '`active` once Cloudflare has verified the hostname.'
+                    type: string
+                  ssl:
+                    description: '`active` once the certificate is in use.'
                     type: string
                 type: object
               conditions:

@@ -74,6 +74,7 @@ rules:
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules
@@ -114,6 +115,7 @@ rules:
     - managedrulesetexceptions/status
     - managedtransforms/status
     - originrules/status
+    - r2customdomains/status
     - ratelimitrules/status
     - redirectrules/status
     - transformrules/status
@@ -152,6 +154,7 @@ rules:
     - managedrulesetexceptions.kflare.dev
     - managedtransforms.kflare.dev
     - originrules.kflare.dev
+    - r2customdomains.kflare.dev
     - ratelimitrules.kflare.dev
     - redirectrules.kflare.dev
     - transformrules.kflare.dev
@@ -317,6 +320,7 @@ rules:
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules
@@ -368,6 +372,7 @@ rules:
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules

@@ -1,4 +1,4 @@
-# Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 15d3301f46afe90a1cd4893b5ab7f3e550e53127a35787ca579dc53d624bc15b) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: R2Bucket
 metadata:

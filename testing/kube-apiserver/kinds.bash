@@ -1,8 +1,8 @@
-# Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 77f2895b547b825f42bfe00f46dd78960df341cd99c4620081c223595b54a739) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
-STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
+STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
     edit_until accessidentityprovider/pin '{"spec":{"name":"Email"}}' product_has access-identity-provider '{"name":"Email"}'
@@ -17,6 +17,7 @@ stock_edits() {
     edit_until turnstilewidget/signup '{"spec":{"mode":"invisible"}}' product_has turnstile '{"mode":"invisible"}'
     edit_until workerscript/hello '{"spec":{"compatibilityDate":"2025-10-01"}}' product_has worker '{"compatibility_date":"2025-10-01"}'
     edit_until accessapplication/grafana '{"spec":{"sessionDuration":"8h"}}' product_has access-application '{"session_duration":"8h"}'
+    edit_until r2customdomain/media '{"spec":{"enabled":false}}' product_has r2-domain '{"enabled":false}'
     edit_until workercustomdomain/greetings '{"spec":{"workerScriptRef":{"name":"counter"}}}' product_has worker-domain '{"service":"counter"}'
     edit_until workerroute/hello '{"spec":{"pattern":"hello.example.com/v2/*"}}' product_has worker-route '{"pattern":"hello.example.com/v2/*"}'
 }
@@ -39,6 +40,8 @@ invalid_edits() {
     rejects kvnamespace/sessions '{"spec":{"title":""}}' 'spec.title'
     rejects queue/jobs '{"spec":{"name":"other"}}' 'is immutable'
     rejects r2bucket/media '{"spec":{"locationHint":null}}' 'locationHint'
+    rejects r2bucket/media '{"spec":{"lifecycle":[{"id":"logs","enabled":true,"conditions":{"prefx":"logs/"}}]}}' 'conditions.prefix'
+    rejects r2bucket/media '{"spec":{"lifecycle":[{"id":"logs","enabled":true,"conditions":{"prefix":"logs/"},"deleteObjectsTransition":{"condition":{"type":"Age","maxAge":30}}}]}}' 'multiply days by 86400'
     rejects tunnel/edge '{"spec":{"accountRef":{"name":"other"}}}' 'is immutable'
     rejects tunnelconfiguration/edge '{"spec":{"tunnelRef":{"name":"web"}}}' 'is immutable'
     rejects turnstilewidget/signup '{"spec":{"domains":["https://example.com"]}}' 'spec.domains[0]'
@@ -68,6 +71,8 @@ invalid_edits() {
     rejects managedrulesetexception/security-scanner '{"spec":{"rulesets":null}}' 'skips nothing'
     rejects managedtransform/example-com '{"spec":{"zoneRef":{"name":"other"}}}' 'is immutable'
     rejects originrule/preview-port '{"spec":{"origin":null}}' 'changes nothing'
+    rejects r2customdomain/media '{"spec":{"enabled":null}}' 'spec.enabled'
+    rejects r2customdomain/media '{"spec":{"domain":"*.example.com"}}' 'spec.domain'
     rejects ratelimitrule/login '{"spec":{"ratelimit":{"characteristics":["ip.src","http.host"]}}}' 'add cf.colo.id'
     rejects redirectrule/old-blog '{"spec":{"expression":true}}' 'must be of type string'
     rejects transformrule/security-txt '{"spec":{"type":"requestHeaders"}}' 'is immutable'

@@ -648,6 +648,18 @@
   flaw: unknown
   why: The record of a Worker's custom domain is marked in its metadata.
   source: Users' scripts that read it
+- operation: "*/dns_records*"
+  side: answer
+  at: [/result/meta/r2_bucket, /result/*/meta/r2_bucket]
+  flaw: unknown
+  why: The record of a bucket's custom domain is marked in its metadata.
+  source: Responses that users published
+- operation: "GET */lifecycle"
+  side: answer
+  at: [/result/rules/*/conditions/prefix]
+  flaw: missing
+  why: An empty prefix is omitted.
+  source: Responses that users published
 - operation: "*/workers/routes*"
   side: request
   at: [/body/request_limit_fail_open]

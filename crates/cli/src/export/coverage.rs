@@ -17,7 +17,7 @@ pub(super) const PRODUCTS: [&str; 4] = [
     "In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum",
     "In the account: Zero Trust other than Access, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",
-    "The CORS, lifecycle and domains of buckets, all stored data, and any other product that has no kind",
+    "The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind",
 ];
 
 /// The settings that no spec has: the kind, their location, and their name in the summary.

@@ -116,7 +116,9 @@ impl Reading<'_> {
         let parents = self.inventory.objects.iter().enumerate();
         let parents = parents.filter(|(_, it)| Some(it.kind().name) == parent_kind && is_read(it));
         let lists = parents.flat_map(|(at, it)| {
-            ObjectList::all(kind, self.account, it.id()).into_iter().map(move |it| (at, it))
+            ObjectList::all(kind, self.account, it.id())
+                .into_iter()
+                .map(move |list| (at, list.inheriting(it.list.headers())))
         });
         let lists: Vec<(usize, ObjectList)> = lists.collect();
         let is_in_zone = kind.name == ZONE || parent_kind == Some(ZONE);
@@ -372,7 +374,14 @@ async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> 
                 Err(fault) if call.permission != kind.permissions.read && !is_temporary(&fault) => continue,
                 items => Some(items?.iter().flat_map(|item| (kind.hooks.entries)(item, &id)).collect()),
             },
-            None => reader.one(&request).await?.pointer(read.at).cloned(),
+            None => {
+                let result = reader.one(&request).await;
+                let response = result.clone().map_or_else(ReadResponse::Failed, ReadResponse::One);
+                match plan::shape::means_empty(&read, &response) {
+                    true => Some(json!([])),
+                    false => result?.pointer(read.at).cloned(),
+                }
+            }
         };
         let value = value.filter(|value| value.is_array() == field.is_separate_set());
         put(&mut object.wire, field.wire, value.ok_or_else(unexpected_response)?);

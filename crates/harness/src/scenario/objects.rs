@@ -58,7 +58,7 @@ fn scope(api: &Cloudflare, selector: &ObjectSelector) -> Result<Option<String>, 
 /// The account or zone of a new object for which the scenario names none.
 fn default_scope(api: &Cloudflare, product: &str, json: &Value) -> Result<String, String> {
     match product {
-        "worker-route" | "worker-domain" => {
+        "worker-route" | "worker-domain" | "r2-domain" => {
             zone_of_pattern(api, json[key_field(product)].as_str().unwrap_or_default())
         }
         "email-rule" if json["address"].is_string() => {

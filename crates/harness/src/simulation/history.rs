@@ -126,9 +126,7 @@ impl History {
         versions.extend(world.kubernetes.history_of(|kind| kind != "Lease"));
         // The record of a custom domain changes only with the domain, which is checked in its place.
         let mut changes = world.cloudflare.history();
-        changes.retain(|it| {
-            it.before.iter().chain(&it.after).all(|json| json["meta"]["origin_worker_id"].is_null())
-        });
+        changes.retain(|it| it.before.iter().chain(&it.after).all(|json| json["meta"]["read_only"] != true));
         Self { keeps_by_default: world.options().retain, ..Self::new(versions, changes) }
     }
 

@@ -35,6 +35,12 @@ pub struct Table {
     /// kubectl's short names.
     #[serde(default)]
     pub short_names: Vec<String>,
+    /// The types of Terraform's Cloudflare provider that the kind replaces, without `cloudflare_`.
+    #[serde(default)]
+    pub terraform: Vec<String>,
+    /// The types that only version 4 of the provider has.
+    #[serde(default)]
+    pub terraform_v4: Vec<String>,
     /// Cluster or namespaced.
     pub scope: Scope,
     /// Observed or managed.

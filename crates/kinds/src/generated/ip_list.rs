@@ -145,7 +145,13 @@ pub(crate) static KIND: Kind = Kind {
                 permission: Permission { name: "Account Filter Lists: Edit", on: GrantedOn::Account },
                 initial: "[]",
                 first_by_post: false,
-                read: Some(OwnRead { paging: Some(Paging::Cursor(500)), at: "", count: Some("/num_items") }),
+                read: Some(OwnRead {
+                    paging: Some(Paging::Cursor(500)),
+                    at: "",
+                    count: Some("/num_items"),
+                    omits_empty: false,
+                    empty_code: None,
+                }),
                 operation: Some(Operation {
                     path: "/accounts/{parent}/rules/lists/bulk_operations/{id}",
                     status: "/cloudflareMetadata/operationID",

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 77f2895b547b825f42bfe00f46dd78960df341cd99c4620081c223595b54a739) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
@@ -23,6 +23,7 @@ pub(crate) mod managed_transform;
 pub(crate) mod origin_rule;
 pub(crate) mod queue;
 pub(crate) mod r2_bucket;
+pub(crate) mod r2_custom_domain;
 pub(crate) mod rate_limit_rule;
 pub(crate) mod redirect_rule;
 pub(crate) mod transform_rule;
@@ -66,6 +67,7 @@ pub static KINDS: &[&Kind] = &[
     &managed_ruleset_exception::KIND,
     &managed_transform::KIND,
     &origin_rule::KIND,
+    &r2_custom_domain::KIND,
     &rate_limit_rule::KIND,
     &redirect_rule::KIND,
     &transform_rule::KIND,
@@ -103,6 +105,7 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/managedrulesetexceptions.json"),
     include_str!("crds/managedtransforms.json"),
     include_str!("crds/originrules.json"),
+    include_str!("crds/r2customdomains.json"),
     include_str!("crds/ratelimitrules.json"),
     include_str!("crds/redirectrules.json"),
     include_str!("crds/transformrules.json"),

@@ -16,6 +16,8 @@ pub mod ip_list;
 mod json_field;
 pub mod managed_transform;
 mod nested;
+pub(crate) mod r2_bucket;
+pub(crate) mod r2_custom_domain;
 pub mod rule;
 pub mod tunnel;
 pub mod tunnel_configuration;

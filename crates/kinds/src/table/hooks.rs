@@ -47,6 +47,8 @@ pub struct Hooks {
     pub rejects_duplicates: fn(canonical: &Value) -> bool,
     /// Returns a message if a Cloudflare object has the right key but cannot be used, such as a zone that has moved.
     pub unusable: fn(wire: &Value) -> Option<String>,
+    /// Returns a message if Cloudflare answered with only a part of the object. That counts as a failed read.
+    pub incomplete: fn(wire: &Value) -> Option<&'static str>,
     /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
     pub described: fn(wire: &Value) -> Option<String>,
     /// Returns a requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
@@ -110,6 +112,12 @@ pub struct Hooks {
     pub needs_version: fn(wire: &Value, settings: &Value) -> bool,
     /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
     pub destroys: fn(body: &Value) -> Vec<(&'static str, String)>,
+    /// Describes the stored data that Cloudflare will delete over time once a field changes `from` one value `to` another.
+    pub expires: fn(from: &Value, to: &Value) -> Vec<String>,
+    /// Returns a warning if creating or updating the object with these fields makes data public.
+    pub publishes: fn(spec: &Value, written: &Value) -> Option<String>,
+    /// Whether the spec takes public access away, so that an existing object does not wait for its references.
+    pub withdraws: fn(spec: &Value) -> bool,
     /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
     pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
     /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.
@@ -130,6 +138,7 @@ impl Hooks {
         loose_key: |_| BTreeMap::new(),
         rejects_duplicates: |_| true,
         unusable: |_| None,
+        incomplete: |_| None,
         described: |_| None,
         recheck: |_| None,
         waits_for: |_, _| None,
@@ -158,6 +167,9 @@ impl Hooks {
         replace: |_, _| Ok(Vec::new()),
         needs_version: |_, _| false,
         destroys: |_| Vec::new(),
+        expires: |_, _| Vec::new(),
+        publishes: |_, _| None,
+        withdraws: |_| false,
         takes_from: |_, _| Vec::new(),
         privileged: |_, _, _| Vec::new(),
         entries: |item, _| vec![item],

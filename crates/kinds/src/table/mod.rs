@@ -217,6 +217,12 @@ impl Kind {
         self.references.iter().find(|reference| reference.parent)
     }
 
+    /// The parent's kind if its ID is a name, which other accounts and partitions can have too.
+    #[must_use]
+    pub fn named_parent(&self) -> Option<&'static Self> {
+        crate::kind(self.parent()?.kind).filter(|parent| parent.identity.format == IdFormat::Name)
+    }
+
     /// Returns every resource that a resource depends on: those that its spec references, followed by those that only
     /// its last upload still references.
     #[must_use]

@@ -31,6 +31,8 @@ pub(crate) fn ensure_watched(member: &Member) -> Result<(), Hold> {
 /// Fails unless the member may use the account: its namespace is allowed, or Zones grant it all its hostnames.
 pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
     ensure_listed(member, account).or_else(|hold| match member.kind.hosts {
+        // A Zone grants hostnames, but not the bucket or project behind them.
+        _ if member.kind.named_parent().is_some() => Err(hold),
         Some(_) if hosts::outside_zones(member, &member.object.spec).is_ok() => {
             hosts::ensure_admitted(member, &member.object.spec)
         }

@@ -40,7 +40,9 @@ pub struct Context<'m> {
 impl<'m> Context<'m> {
     fn new(member: &'m Member, cred: &'m CredId, account: &'m Resource, parents: Parents<'m>) -> Self {
         let (account, parent) = (account_id(account).unwrap_or_default(), parent_id(member.kind, &parents));
-        Self { cred, account, parent, parents, headers: member.kind.headers(&member.object).collect() }
+        let inherited = member.named_parent().into_iter().flat_map(|(kind, parent)| kind.headers(parent));
+        let headers = member.kind.headers(&member.object).chain(inherited).collect();
+        Self { cred, account, parent, parents, headers }
     }
 }
 
@@ -110,6 +112,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
         let (place, resource) = named(member, reference, place, key)?;
         let serves = resource.ready() == Some("True")
             || lacks_only_its_secret(reference, resource)
+            || (member.kind.hooks.withdraws)(&member.object.spec) && has_managed(member.kind, &member.object)
             || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
         if !serves || external_id(reference, resource).is_none() {
             let state = if resource.is_deleting() {

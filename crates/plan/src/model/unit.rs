@@ -111,7 +111,7 @@ pub enum UnitKey {
     Children {
         /// The kind's name.
         kind: &'static str,
-        /// The parent's Cloudflare ID.
+        /// The parent's Cloudflare ID. A name is followed by its scope, as in `name/account/eu`.
         parent: String,
     },
     /// All rules of one zone and Rulesets API phase.

@@ -118,10 +118,7 @@ fn asked_by_name(member: &Member) -> Option<String> {
 }
 
 fn asked_by_id(member: &Member, external: Option<&str>) -> Option<String> {
-    Some(
-        json!([external?, account_id(member.account.found()?)?, member.kind.partition(&member.object)])
-            .to_string(),
-    )
+    Some(json!([external?, account_id(member.account.found()?)?, member.partition()]).to_string())
 }
 
 /// Identifies the object that a member describes.
@@ -148,7 +145,7 @@ fn described(member: &Member) -> Option<String> {
     let canonical = (kind.hooks.canonical)(&(kind.hooks.body)(&object.spec, &parents).ok()?, &parents);
     // The key of a CNAME lacks its content, which must be equal too.
     let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
-    let place = (account, parent_kind.shown_id(parent)?, kind.partition(object));
+    let place = (account, parent_kind.shown_id(parent)?, member.partition());
     // A rule has no key, and switches that a successor does not list would stay on.
     let content = (!kind.hands_over() || kind.traits().is_partly_managed).then_some(&canonical);
     Some(json!([place, (kind.hooks.key)(&canonical), fields.collect::<Vec<_>>(), content]).to_string())

@@ -30,7 +30,7 @@ pub use self::object::listing::List;
 pub use self::object::losses::{Losses, Lost, losses};
 pub(crate) use self::object::read::is_about_to_create;
 pub(crate) use self::object::renewal;
-pub use self::object::sub_resource::{detail_after, initial_detail};
+pub use self::object::sub_resource::{detail_after, initial_detail, means_empty};
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::status::{record_last_seen, record_object};
 

@@ -77,6 +77,8 @@ impl Filler<'_> {
                 &zone,
                 json!({"hostname": format!("worker.{name}"), "service": worker}),
             );
+            let domain = json!({"domain": format!("r2.{name}"), "bucket": "eu/media", "enabled": name == "example.com"});
+            put(self.world, "r2-domain", &zone, domain);
             for (product, example, _) in examples().filter(|_| name == "example.com") {
                 put(self.world, product, if is_zone_scoped(product) { &zone } else { ACCOUNT_ID }, example);
             }
@@ -120,6 +122,12 @@ impl Filler<'_> {
                 json!({"name": "media", "jurisdiction": jurisdiction, "storage_class": class}),
             );
         }
+        let rules = json!({
+            "cors": [{"allowed": {"origins": ["https://b.example", "https://a.example"], "methods": ["PUT", "GET"]}}],
+            "lifecycle": [{"id": "all", "enabled": false, "conditions": {"prefix": ""},
+                "deleteObjectsTransition": {"condition": {"type": "Date", "date": "2030-01-01T00:00:00Z"}}}],
+        });
+        world.cloudflare.set_object("r2", "eu/media", &rules).unwrap();
         let items = json!([{"ip": "192.0.2.0/24", "comment": self.text()}, {"ip": "2001:db8::1"}]);
         put(world, "list", ACCOUNT_ID, json!({"name": "office", "description": self.text(), "items": items}));
         put(world, "list", ACCOUNT_ID, json!({"name": "empty"}));

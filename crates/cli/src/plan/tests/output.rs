@@ -348,6 +348,7 @@ fn what_is_only_marked_says_with_what() {
     let finding = finding::Finding {
         name: None,
         losses: Default::default(),
+        risks: Default::default(),
         member: MemberId::new(kinds::KINDS[0], Key::new("", "main")),
         location: None,
         actions: vec![Action::Metadata(marks)],

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::oracle::{MANAGED_TRANSFORM, Model, listed};
 use super::ownership::UNDER_WAY;
-use super::products::{has_exact_reads, json, runs};
+use super::products::{has_exact_reads, json, publishes, runs};
 use super::tenants;
 use super::transforms::TRANSFORMS;
 use crate::simulation::history::{History, before, named_ids};
@@ -149,6 +149,7 @@ fn depends_on(other: &Change, own: &Change) -> bool {
         (ObjectKind::Product("kv"), _) => binds(&|it| it["namespace_id"] == own.id),
         (ObjectKind::Product("d1"), _) => binds(&|it| it["database_id"] == own.id),
         (ObjectKind::Product("queue"), _) => binds(&|it| it["queue_name"] == json(own)["queue_name"]),
+        (ObjectKind::Product("r2"), ObjectKind::Product("r2-domain")) => publishes(other, own),
         (ObjectKind::Product("r2"), _) => binds(&|it| {
             it["bucket_name"] == own.id && (it["jurisdiction"] == "eu") == (json(own)["jurisdiction"] == "eu")
         }),

@@ -36,6 +36,11 @@ pub(super) fn runs(object: &Change, worker: &str) -> bool {
     ["script", "service"].iter().any(|member| json(object)[member] == worker)
 }
 
+/// Whether an object is a custom domain of this bucket.
+pub(super) fn publishes(object: &Change, bucket: &Change) -> bool {
+    model_of(bucket).is_some_and(|model| json(object)["bucket"] == model.key(json(bucket)))
+}
+
 fn is_same_object(one: &Change, other: &Change) -> bool {
     one.object == other.object
         && one.id == other.id
@@ -66,11 +71,12 @@ pub(super) fn wanting<'f>(facts: &'f History, model: &Model, change: &Change) ->
     facts.of_kind(model.kind).filter(asked).collect()
 }
 
-/// Whether Cloudflare deleted an object together with its zone, or a route or domain with its Worker.
+/// Whether Cloudflare deleted an object together with its zone, or a route or domain with its Worker or bucket.
 pub(super) fn is_cascade(facts: &History, change: &Change) -> bool {
     let is_owner = |other: &Change| match other.object {
         ObjectKind::Zone => other.id == change.zone_id,
         ObjectKind::Product("worker") => runs(change, &other.id),
+        ObjectKind::Product("r2") => publishes(change, other),
         _ => false,
     };
     let mut deletes =

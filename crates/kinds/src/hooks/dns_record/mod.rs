@@ -45,7 +45,12 @@ pub static HOOKS: Hooks = Hooks {
     host,
     remark,
     excludes,
-    made_by: |record| record["meta"]["origin_worker_id"].as_str(),
+    made_by: |record| {
+        record["meta"]
+            .get("r2_bucket")
+            .map_or(&record["meta"]["origin_worker_id"], |_| &record["name"])
+            .as_str()
+    },
     title,
     export: export::export,
     ..Hooks::NONE

@@ -149,7 +149,7 @@ fn add_claims(cache: &Cache, snapshot: &mut Snapshot, claims: BTreeMap<String, V
     // The members of a unit share their parent, so any of them gives the scope.
     let named =
         snapshot.members.values().next().filter(|member| member.kind.identity.format == IdFormat::Name);
-    let scope = named.map(|member| (member.kind, name_claims::scope(cache, member.kind, &member.object)));
+    let scope = named.map(|member| (member.kind, cache.scope(member.kind, &member.object)));
     let mut known = CacheView::new(cache);
     for (id, mut claims) in claims {
         claims.retain(|claim| !known.is_refused(&claim.member));

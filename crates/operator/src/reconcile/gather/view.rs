@@ -11,6 +11,7 @@ use plan::model::snapshot::{Claim, Lookup, Member, holder};
 use plan::model::{access, grants, namesakes};
 use plan::ownership::successor::Successors;
 
+use super::name_claims;
 use crate::cache::Cache;
 use crate::limits::CHAIN_MAX;
 
@@ -99,6 +100,7 @@ impl<'c> CacheView<'c> {
     /// Adds the resources that the spec does not name, but whose consent it needs.
     fn fill_owners(&mut self, member: &mut Member) {
         let cache = self.cache;
+        member.bound_claims.extend(name_claims::on_parent(cache, member));
         for (kind, id) in grants::used_ids(member) {
             // Anyone can put an ID into a label.
             let claims = cache.claims(kind, [&*id]).into_values().flatten().filter(|claim| claim.recorded);

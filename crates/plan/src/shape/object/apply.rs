@@ -7,6 +7,7 @@ use serde_json::Value;
 use super::adoption::adopt_replacement;
 use super::create::acquire;
 use super::delete::delete;
+use super::fold::ensure_complete;
 use super::rename::check_rename;
 use super::{parent_read, sub_resource};
 use crate::model::api_error::hold_from_fault;
@@ -72,6 +73,7 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     } else if let Some(step) = resolve_create_intent(task, external)? {
         return Ok(step);
     }
+    ensure_complete(member, live)?;
     if let Some(why) = (member.kind.hooks.unusable)(live) {
         return Err(Hold::new(Reason::TerminalError, why));
     }

@@ -88,7 +88,7 @@ fn find(
     for kind in inventory::children(member.kind) {
         for list in ObjectList::all(kind, context.account, external) {
             search
-                .list(&list)
+                .list(&list.inheriting(context.headers.iter().copied()))
                 .iter()
                 .filter(|it| kind.covers(it))
                 .for_each(|object| search.add(kind, object));

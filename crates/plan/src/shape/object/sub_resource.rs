@@ -23,7 +23,7 @@ use crate::model::policy;
 use crate::model::read::unexpected_response;
 use crate::model::snapshot::ReadFault;
 use crate::model::step::{MemberCall, Step};
-use crate::{FieldDiff, Hold, Member, Observed, Snapshot, Write, can_be_id, limits};
+use crate::{FieldDiff, Hold, Member, Observed, ReadResponse, Snapshot, Write, can_be_id, limits};
 
 /// Returns the separate fields that the member's spec manages, or has dropped and must clear.
 pub(super) fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, OwnRead)> {
@@ -66,11 +66,26 @@ pub(crate) fn merged<'l>(member: &Member, live: &'l Value) -> Result<Option<Cow<
     Ok(Some(live))
 }
 
-/// Records that a new object's lists are empty, which saves reading them.
+/// Records that a new object's lists have their initial entries, which saves reading them.
 pub(crate) fn created(member: &mut Member, now: Timestamp) {
     let lists = managed(member).filter(|(field, ..)| field.is_separate_set());
-    let paths: Vec<&'static str> = lists.map(|(_, call, _)| call.path).collect();
-    member.details.extend(paths.into_iter().map(|path| (path, Observed::Seen(json!([]), now))));
+    let initial = |call: OwnCall| Observed::Seen(serde_json::from_str(call.initial).unwrap_or_default(), now);
+    let details = Vec::from_iter(lists.map(|(_, call, _)| (call.path, initial(call))));
+    member.details.extend(details);
+}
+
+/// Whether a response stands for an empty list without containing one.
+#[must_use]
+pub fn means_empty(read: &OwnRead, response: &ReadResponse) -> bool {
+    match response {
+        ReadResponse::One(result) => {
+            read.omits_empty && result.is_object() && result.pointer(read.at).is_none_or(Value::is_null)
+        }
+        ReadResponse::Failed(ReadFault::Api(error)) => {
+            read.empty_code.is_some_and(|code| error.has_code(code))
+        }
+        _ => false,
+    }
 }
 
 /// Predicts the response of a separate field's endpoint for a new object.
@@ -105,6 +120,10 @@ pub(crate) fn written(member: &mut Member, field: &Field, part: &Part, mut resul
         if member.detail(call.path).seen() != Some(&result) {
             member.progress.update.fields.remove(field.name);
         }
+    }
+    if call.read.is_some_and(|read| read.omits_empty) {
+        // The response does not show the list, and a read may still show the old one.
+        result = detail_after(member, part).map(|(_, list)| list).unwrap_or_default();
     }
     if let Some(id) = result["operation_id"].as_str().filter(|id| call.operation.is_some() && can_be_id(id)) {
         member.progress.update.operation = Some(id.to_owned());

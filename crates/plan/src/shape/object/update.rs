@@ -90,7 +90,7 @@ fn updates(
         Update::Patch | Update::Put if body.is_empty() => Vec::new(),
         Update::Patch | Update::Put => vec![body],
     };
-    let own = own.into_iter().filter_map(|diff| separately(task, external, own_call(&diff)?, diff));
+    let own = own.into_iter().filter_map(|diff| separately(task, live, external, own_call(&diff)?, diff));
     let planned: Vec<Planned> =
         own.chain(groups.into_iter().filter_map(|why| together(task, live, external, why))).collect();
     if planned.is_empty() {
@@ -101,19 +101,31 @@ fn updates(
 }
 
 /// Plans the request for a field that has its own endpoint.
-fn separately(task: &ApplyTask<'_>, external: &str, route: OwnCall, diff: FieldDiff) -> Option<Planned> {
+fn separately(
+    task: &ApplyTask<'_>,
+    live: &Value,
+    external: &str,
+    route: OwnCall,
+    diff: FieldDiff,
+) -> Option<Planned> {
     let ApplyTask { member, context, desired, .. } = *task;
     if route.entries.is_some() {
         return entries::next(member, context, external, &diff);
     }
     // The difference of a set holds only some of its entries.
     let set = member.kind.field(diff.field).filter(|field| field.is_separate_set());
-    let value = set.map_or(Some(&diff.to), |field| desired.canonical.pointer(field.wire))?;
+    let compared = (member.kind.hooks.compared)(live, &desired.body);
+    let wanted = compared.as_ref().map_or(&desired.canonical, |[_, wanted]| wanted);
+    let value = set.map_or(Some(&diff.to), |field| wanted.pointer(field.wire))?;
     // The endpoint's other settings are repeated, so that they are not reset.
     let mut body = member.detail(route.path).seen().filter(|_| set.is_none()).cloned().unwrap_or_default();
     put(&mut body, route.body, value.clone());
     let method = if is_posted(member, &route, &diff) { Method::Post } else { method_of(&route) };
-    let call = request(method, route.path, context, external)?.body(body.clone());
+    let call = if *value == json!([]) && route.read.is_some_and(|read| read.empty_code.is_some()) {
+        request(Method::Delete, route.path, context, external)?
+    } else {
+        request(method, route.path, context, external)?.body(body.clone())
+    };
     let write = Write::Update(external.to_owned(), body);
     Some(Planned { write, call, batchable: false, why: vec![diff], proof: proof_of(member, external) })
 }

@@ -44,7 +44,7 @@ pub(in crate::cloudflare) struct Fields {
     /// Email Routing has locked the record.
     pub(super) routes_mail: bool,
     pub(super) private_routing: bool,
-    /// The ID of the Worker custom domain that owns the record, which makes it read-only.
+    /// The ID of the Worker custom domain that owns the record, or for a CNAME the bucket. It makes it read-only.
     pub(super) domain: Option<Box<str>>,
 }
 
@@ -120,10 +120,10 @@ impl Record {
             proxied: fields.proxied,
             ttl: fields.ttl,
             settings: &fields.settings,
-            meta: fields
-                .domain
-                .as_ref()
-                .map_or(json!({}), |id| json!({ "origin_worker_id": id, "read_only": true })),
+            meta: fields.domain.as_ref().map_or(json!({}), |id| {
+                let owner = if fields.kind == RecordType::Cname { "r2_bucket" } else { "origin_worker_id" };
+                json!({ owner: id, "read_only": true })
+            }),
             comment: fields.comment.as_deref(),
             tags: &fields.tags,
             created_on: stamp(self.created_on),

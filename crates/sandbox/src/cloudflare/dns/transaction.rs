@@ -49,6 +49,19 @@ impl Desk<'_> {
         self.insert(Fields { domain: Some(id.into()), ..fields::of_body(&body, None, None, self.setting())? })
     }
 
+    /// Creates the read-only record of a bucket's custom domain.
+    pub(in crate::cloudflare) fn create_for_bucket(
+        &mut self,
+        name: &str,
+        bucket: &str,
+    ) -> Result<Arc<Record>, DnsRefusal> {
+        let body = json!({ "type": "CNAME", "name": name, "content": "public.r2.dev", "proxied": true });
+        self.insert(Fields {
+            domain: Some(bucket.into()),
+            ..fields::of_body(&body, None, None, self.setting())?
+        })
+    }
+
     pub(in crate::cloudflare) fn remove_for_domain(&mut self, name: &str) -> Result<Arc<Record>, DnsRefusal> {
         let record = self.zone.records.of_domain(name).cloned().ok_or(DnsRefusal::NoRecord)?;
         self.discard(&record.id)

@@ -14,6 +14,8 @@ mod managed_transforms;
 mod queue_consumers;
 mod queues;
 mod r2;
+mod r2_domains;
+mod r2_rules;
 mod rulesets;
 mod settings;
 mod shape;
@@ -44,6 +46,7 @@ use super::token::{Permission, PermissionGroup};
 pub(super) const ALL: &[Product] = &[
     product!(kv::NAMESPACES),
     r2::PRODUCT,
+    r2_domains::PRODUCT,
     product!(d1::DATABASES),
     product!(queues::QUEUES),
     workers::PRODUCT,
@@ -76,6 +79,7 @@ pub(super) struct Tables {
     /// By product name.
     collections: BTreeMap<&'static str, Table<collection_calls::Stored>>,
     buckets: Table<r2::Bucket>,
+    bucket_domains: Table<r2_domains::Domain>,
     scripts: Table<workers::Script>,
     asset_sessions: Table<workers::assets::Session>,
     consumers: Table<queue_consumers::Consumer>,

@@ -8,6 +8,7 @@ mod access;
 mod ip_list;
 mod managed_transform;
 mod model;
+mod r2;
 mod rule;
 mod rule_models;
 mod storage;
@@ -43,6 +44,7 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &ip_list::IP_LIST,
     &turnstile::TURNSTILE_WIDGET,
     &worker_route::WORKER_CUSTOM_DOMAIN,
+    &r2::R2_CUSTOM_DOMAIN,
     &access::PROVIDER,
     &access::TOKEN,
     &access::GROUP,

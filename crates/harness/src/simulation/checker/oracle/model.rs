@@ -207,7 +207,8 @@ impl Model {
 
     pub(super) fn mismatch(&self, subject: &Subject<'_>) -> Option<String> {
         let spec = &subject.object["spec"];
-        if !subject.parent(self.is_in_zone).as_ref().is_some_and(is_ready) {
+        let is_withdrawn = self.kind == "R2CustomDomain" && spec["enabled"] == false;
+        if !is_withdrawn && !subject.parent(self.is_in_zone).as_ref().is_some_and(is_ready) {
             return Some("its parent is not Ready".to_owned());
         }
         let Some(live) = self.own(subject) else {

@@ -120,6 +120,11 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         ("cf set kv cache title=other", "KVNamespace", "title is other"),
         ("cf set r2 eu/assets storage_class=InfrequentAccess", "R2Bucket", "storageClass"),
         ("cf delete r2 eu/assets\ncf create r2 assets", "R2Bucket", "does not exist"),
+        (
+            "cf delete r2-domain files.example.com\ncf create r2 aaa\ncf create r2-domain files.example.com",
+            "R2CustomDomain",
+            "in Cloudflare, not",
+        ),
         ("cf set d1 orders read_replication.mode=disabled", "D1Database", "readReplication"),
         ("cf set queue jobs settings.delivery_delay=0", "Queue", "deliveryDelay"),
         ("cf set worker-route example.com/* script=null", "WorkerRoute", "script"),

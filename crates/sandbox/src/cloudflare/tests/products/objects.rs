@@ -16,6 +16,7 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
     cloudflare.configure_tunnel(&tunnel, &json!({ "ingress": [{ "service": "http_status:404" }] })).unwrap();
     let edits = [
         ("r2", json!({ "name": "aaa" }), "storage_class", json!("InfrequentAccess")),
+        ("r2-domain", json!({ "domain": "r2.example.com" }), "enabled", json!(false)),
         ("worker", json!({ "name": "a" }), "schedules", json!(["0 * * * *"])),
         (
             "queue-consumer",

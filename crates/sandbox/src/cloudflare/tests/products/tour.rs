@@ -30,6 +30,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     let list = json!({ "name": "office", "kind": "ip" });
     life_cycle(scene, &account("rules/lists"), "id", list, &[("PUT", json!({ "description": "Office" }))])
         .await;
+    storage::public_bucket(scene).await;
     access::applications(scene).await;
     access::tokens(scene).await;
     settings::tour(scene).await;
