@@ -5172,6 +5172,553 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256
+      e2f9995ccc676179cbbcded2ca40b5dae81e5bb2d69bc8ce992f949280a7878b) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: bulkredirectlists.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: BulkRedirectList
+    listKind: BulkRedirectListList
+    plural: bulkredirectlists
+    shortNames:
+    - cfredirectlist
+    singular: bulkredirectlist
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Name
+      type: string
+    - jsonPath: .status.cloudflareMetadata.listID
+      name: List ID
+      type: string
+    - jsonPath: .status.cloudflareMetadata.numItems
+      name: Items
+      type: integer
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A BulkRedirectList holds static redirects, which take effect
+          once a BulkRedirectRule names the list. Cloudflare replaces the items asynchronously
+          and all at once. The namespace must be allowed to use the host of every
+          source URL.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`BulkRedirectList`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the BulkRedirectList.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the list belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              defaults:
+                description: The options of every item that does not set its own.
+                properties:
+                  includeSubdomains:
+                    description: Also match every subdomain of the source's host.
+                      Unset means false.
+                    type: boolean
+                  preservePathSuffix:
+                    description: With `subpathMatching`, append the rest of the path
+                      to the target. Unset means false.
+                    type: boolean
+                  preserveQueryString:
+                    description: Keep the request's query string. Unset means false.
+                    type: boolean
+                  statusCode:
+                    description: HTTP status of the redirect. Unset means 301.
+                    enum:
+                    - 301
+                    - 302
+                    - 307
+                    - 308
+                    format: int64
+                    type: integer
+                  subpathMatching:
+                    description: Also match every path below the source's. Unset means
+                      false.
+                    type: boolean
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              description:
+                description: A description, shown in the dashboard.
+                maxLength: 500
+                type: string
+              items:
+                description: The redirects, in any order. kflare removes any other
+                  item. A source URL may appear only once.
+                items:
+                  properties:
+                    comment:
+                      description: A comment, shown in the dashboard.
+                      maxLength: 500
+                      type: string
+                    includeSubdomains:
+                      description: Overrides `defaults.includeSubdomains`.
+                      type: boolean
+                    preservePathSuffix:
+                      description: Overrides `defaults.preservePathSuffix`.
+                      type: boolean
+                    preserveQueryString:
+                      description: Overrides `defaults.preserveQueryString`.
+                      type: boolean
+                    sourceURL:
+                      description: The URL to match, such as `example.com/old`, with
+                        no port, query or wildcard. Without a scheme, it matches HTTP
+                        and HTTPS.
+                      maxLength: 32768
+                      minLength: 1
+                      type: string
+                    statusCode:
+                      description: Overrides `defaults.statusCode`.
+                      enum:
+                      - 301
+                      - 302
+                      - 307
+                      - 308
+                      format: int64
+                      type: integer
+                    subpathMatching:
+                      description: Overrides `defaults.subpathMatching`.
+                      type: boolean
+                    targetURL:
+                      description: The URL to redirect to, with its scheme.
+                      maxLength: 32768
+                      minLength: 1
+                      type: string
+                  required:
+                  - sourceURL
+                  - targetURL
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 50000
+                type: array
+                x-kubernetes-list-type: atomic
+              name:
+                description: 'Name of the list, unique in the account: lowercase letters,
+                  digits and `_`.'
+                maxLength: 50
+                pattern: ^[a-z0-9_]{1,50}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+                - message: 'name: must be 1 to 50 lowercase letters, digits and _'
+                  rule: self.matches("^[a-z0-9_]{1,50}$")
+            required:
+            - accountRef
+            - items
+            - name
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the BulkRedirectList.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The list as last seen in Cloudflare.
+                properties:
+                  listID:
+                    description: ID of the list.
+                    type: string
+                  numItems:
+                    description: The number of items.
+                    format: int64
+                    type: integer
+                  operationID:
+                    description: ID of the operation that is replacing the items,
+                      while it runs.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              operationGeneration:
+                description: The generation whose items the running operation writes.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256
+      3459398dc22dbbcc370637392558dc8e96de09f99260e14351469986ef25006f) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: bulkredirectrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: BulkRedirectRule
+    listKind: BulkRedirectRuleList
+    plural: bulkredirectrules
+    shortNames:
+    - cfbulkredirect
+    singular: bulkredirectrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.listName
+      name: List
+      type: string
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A BulkRedirectRule is one of an account's bulk redirect rules
+          (phase `http_request_redirect`). The first rule that matches wins. It applies
+          only to hostnames that have a proxied DNS record.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`BulkRedirectRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the BulkRedirectRule.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the rule belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: 'The requests that the rule applies to. Unset means `KEY
+                  in $LIST`. To narrow that, repeat it: `ip.src.country eq "GB" and
+                  http.request.full_uri in $moved_pages`. The namespace then needs
+                  access to the account.'
+                maxLength: 4096
+                minLength: 1
+                type: string
+              key:
+                default: http.request.full_uri
+                description: The value to look up among the source URLs. The `raw`
+                  one is the URL before normalization.
+                enum:
+                - http.request.full_uri
+                - raw.http.request.full_uri
+                type: string
+              listName:
+                description: 'Name of the list in Cloudflare: the `spec.name` of a
+                  BulkRedirectList in this namespace.'
+                maxLength: 50
+                pattern: ^[a-z0-9_]{1,50}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'listName: must be the spec.name of the list: 1 to 50 lowercase
+                    letters, digits and _'
+                  rule: self.matches("^[a-z0-9_]{1,50}$")
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among the account's BulkRedirectRules. Lower values
+                  come first, and unset means 0. Ties are ordered by namespace, then
+                  name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+            required:
+            - accountRef
+            - listName
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the BulkRedirectRule.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml (sha256
       44854118951648f5c14baca2b90f0880cea404e84b05f031cdb05c5cedf6698e) by kindgen,
       do not edit.
@@ -8265,7 +8812,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d)
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 449cf0ffb45b3eb0d575961ab8309e278141c73efdbafedff3f7e5a02c681740)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15121,6 +15668,8 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
@@ -15162,6 +15711,8 @@ rules:
     - workerscripts/status
     - zones/status
     - accessapplications/status
+    - bulkredirectlists/status
+    - bulkredirectrules/status
     - cacheresponserules/status
     - cacherules/status
     - compressionrules/status
@@ -15201,6 +15752,8 @@ rules:
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - accessapplications.kflare.dev
+    - bulkredirectlists.kflare.dev
+    - bulkredirectrules.kflare.dev
     - cacheresponserules.kflare.dev
     - cacherules.kflare.dev
     - compressionrules.kflare.dev
@@ -15367,6 +15920,8 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
@@ -15419,6 +15974,8 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules

@@ -63,6 +63,8 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
@@ -104,6 +106,8 @@ rules:
     - workerscripts/status
     - zones/status
     - accessapplications/status
+    - bulkredirectlists/status
+    - bulkredirectrules/status
     - cacheresponserules/status
     - cacherules/status
     - compressionrules/status
@@ -143,6 +147,8 @@ rules:
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - accessapplications.kflare.dev
+    - bulkredirectlists.kflare.dev
+    - bulkredirectrules.kflare.dev
     - cacheresponserules.kflare.dev
     - cacherules.kflare.dev
     - compressionrules.kflare.dev
@@ -309,6 +315,8 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
@@ -361,6 +369,8 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules

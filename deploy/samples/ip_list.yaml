@@ -1,4 +1,4 @@
-# Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 449cf0ffb45b3eb0d575961ab8309e278141c73efdbafedff3f7e5a02c681740) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: IPList
 metadata:

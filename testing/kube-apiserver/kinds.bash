@@ -1,8 +1,8 @@
-# Generated from kinds/*.toml (sha256 77f2895b547b825f42bfe00f46dd78960df341cd99c4620081c223595b54a739) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 c4a46b9e5a4d6dd6db3f28bceb7658701b9a3222870cb8552c0aeaab54712641) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
-STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
+STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/rules/lists[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
     edit_until accessidentityprovider/pin '{"spec":{"name":"Email"}}' product_has access-identity-provider '{"name":"Email"}'
@@ -17,6 +17,7 @@ stock_edits() {
     edit_until turnstilewidget/signup '{"spec":{"mode":"invisible"}}' product_has turnstile '{"mode":"invisible"}'
     edit_until workerscript/hello '{"spec":{"compatibilityDate":"2025-10-01"}}' product_has worker '{"compatibility_date":"2025-10-01"}'
     edit_until accessapplication/grafana '{"spec":{"sessionDuration":"8h"}}' product_has access-application '{"session_duration":"8h"}'
+    edit_until bulkredirectlist/moved-pages '{"spec":{"items":[{"sourceURL":"Example.com","targetURL":"https://example.net"}]}}' product_has list '{"items":[{"redirect":{"preserve_query_string":true,"source_url":"example.com/","target_url":"https://example.net"}}]}'
     edit_until r2customdomain/media '{"spec":{"enabled":false}}' product_has r2-domain '{"enabled":false}'
     edit_until workercustomdomain/greetings '{"spec":{"workerScriptRef":{"name":"counter"}}}' product_has worker-domain '{"service":"counter"}'
     edit_until workerroute/hello '{"spec":{"pattern":"hello.example.com/v2/*"}}' product_has worker-route '{"pattern":"hello.example.com/v2/*"}'
@@ -51,6 +52,8 @@ invalid_edits() {
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'
     rejects accessapplication/grafana '{"spec":{"domain":"https://grafana.example.com"}}' 'spec.domain'
     rejects accessapplication/grafana '{"spec":{"policies":[{}]}}' 'set exactly one of policyRef and id'
+    rejects bulkredirectlist/moved-pages '{"spec":{"defaults":{"statusCode":303}}}' 'Unsupported value'
+    rejects bulkredirectrule/moved-pages '{"spec":{"key":"http.referer"}}' 'Unsupported value'
     rejects cacheresponserule/stale-on-error '{"spec":{"stripEtags":true}}' 'set_cache_settings goes with'
     rejects cacherule/static-files '{"spec":{"edgeTTL":{"mode":"override_origin","default":null}}}' 'goes with mode override_origin'
     rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"auto"},{"name":"gzip"}]}}' 'must come last'

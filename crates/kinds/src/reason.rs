@@ -147,7 +147,7 @@ reasons! {
     WorkerNotFound => Wait,
     /// The spec names a Worker that a WorkerScript in another namespace manages. Move the resource to that namespace, or
     /// name another Worker. Or it uses an Access policy, group, token or provider of another namespace: ask the owner to
-    /// add your namespace to its `spec.allowedNamespaces`.
+    /// add your namespace to its `spec.allowedNamespaces`. Or it names a list of redirects that its namespace does not manage.
     ReferenceNotAllowed => Wait,
     /// The referenced KVNamespace does not exist. Create it in the resource's namespace.
     KVNamespaceNotFound => Wait,
@@ -216,7 +216,7 @@ reasons! {
     /// The R2Bucket is being deleted, but the bucket still holds objects, which kflare never deletes. Empty the bucket,
     /// or annotate the resource with `kflare.dev/deletion-policy: retain`.
     BucketNotEmpty => Wait,
-    /// The IPList is being deleted, but a rule still uses the list. Change the rule, or annotate the resource with
+    /// The IPList or BulkRedirectList is being deleted, but a rule still uses the list. Change the rule, or annotate the resource with
     /// `kflare.dev/deletion-policy: retain`.
     ListInUse => Wait,
     /// Cloudflare is replacing the items of the list, and serves the old ones until it has finished. kflare checks
@@ -225,6 +225,8 @@ reasons! {
     /// A new or edited rule waits, because it or a `skip` rule before it uses an IPList whose first items are not written
     /// yet. If this lasts, check the IPList's `Ready` condition.
     IPListNotReady => Wait,
+    /// A new or edited BulkRedirectRule waits for its BulkRedirectList. If this lasts, check the list's `Ready` condition.
+    ListNotReady => Wait,
     /// A matching object already exists in Cloudflare, and kflare did not create it. To manage it, annotate the
     /// resource with `kflare.dev/adoption-policy: adopt`.
     AlreadyExists => Rejected + Stalled,

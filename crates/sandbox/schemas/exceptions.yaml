@@ -593,7 +593,7 @@
   flaw: unknown
   why: One rule can rewrite both the path and the query, which the SDK's types give as alternatives.
   source: Cloudflare's documentation of URL rewrite rules
-- operation: "DELETE /zones/{}/rulesets/{}"
+- operation: "DELETE */rulesets/{}"
   side: answer
   at: [""]
   flaw: unheard

@@ -108,11 +108,11 @@ async fn rulesets(reader: &Reader, scope: &Object) -> Result<Vec<String>, ReadFa
     for ruleset in listed.iter() {
         let [id, kind, phase, name] =
             ["id", "kind", "phase", "name"].map(|it| ruleset[it].as_str().unwrap_or_default());
-        let mut phases = kinds::KINDS.iter().flat_map(|it| it.phases());
+        let mut phases = plan::shape::inventory::children(scope.kind()).flat_map(|it| it.phases());
         let what = match kind {
             // Cloudflare's own rulesets are listed whether or not they are used.
             "managed" => continue,
-            "zone" if phases.any(|covered| covered == phase) => continue,
+            "zone" | "root" if phases.any(|covered| covered == phase) => continue,
             "custom" => format!("the custom ruleset {name:?} of the phase {phase}"),
             _ => format!("the phase {phase}"),
         };

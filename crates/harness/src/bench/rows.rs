@@ -34,6 +34,7 @@ pub const ROWS: &[&str] = &[
     "drift-workers",
     "drift-r2",
     "ip-list",
+    "redirect-list",
     "drift-access",
     "access-new",
     "rules-create",

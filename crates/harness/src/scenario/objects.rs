@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use sandbox::cloudflare::{CloudObject, Cloudflare, PRODUCTS, is_zone_scoped, key_field};
+use sandbox::cloudflare::{ACCOUNT_PHASE, CloudObject, Cloudflare, PRODUCTS, is_zone_scoped, key_field};
 use serde_json::{Value, json};
 
 use super::perform::zone_id;
@@ -67,7 +67,7 @@ fn default_scope(api: &Cloudflare, product: &str, json: &Value) -> Result<String
         "managed-transforms" | "zone-settings" | "bot-management" | "email-routing" => {
             zone_or_only(api, json["name"].as_str())
         }
-        _ if is_zone_scoped(product) => zone_or_only(api, None),
+        _ if is_zone_scoped(product) && json["phase"] != ACCOUNT_PHASE => zone_or_only(api, None),
         _ => Ok(ACCOUNT_ID.to_owned()),
     }
 }

@@ -343,6 +343,7 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     }
     if kind.table.is_rule() {
         names.extend(shared.rules.iter().map(String::as_str));
+        names.extend(kind.table.hosts.iter().flat_map(|_| ["ListNotReady", "ReferenceNotAllowed"]));
     }
     if project.dependents(&kind.table.kind).next().is_some() {
         names.extend(shared.parents.iter().map(String::as_str));

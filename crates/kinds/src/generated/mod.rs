@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 77f2895b547b825f42bfe00f46dd78960df341cd99c4620081c223595b54a739) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 c4a46b9e5a4d6dd6db3f28bceb7658701b9a3222870cb8552c0aeaab54712641) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
@@ -6,6 +6,8 @@ pub(crate) mod access_group;
 pub(crate) mod access_identity_provider;
 pub(crate) mod access_policy;
 pub(crate) mod access_service_token;
+pub(crate) mod bulk_redirect_list;
+pub(crate) mod bulk_redirect_rule;
 pub(crate) mod cache_response_rule;
 pub(crate) mod cache_rule;
 pub(crate) mod cloudflare_account;
@@ -56,6 +58,8 @@ pub static KINDS: &[&Kind] = &[
     &worker_script::KIND,
     &zone::KIND,
     &access_application::KIND,
+    &bulk_redirect_list::KIND,
+    &bulk_redirect_rule::KIND,
     &cache_response_rule::KIND,
     &cache_rule::KIND,
     &compression_rule::KIND,
@@ -94,6 +98,8 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
     include_str!("crds/accessapplications.json"),
+    include_str!("crds/bulkredirectlists.json"),
+    include_str!("crds/bulkredirectrules.json"),
     include_str!("crds/cacheresponserules.json"),
     include_str!("crds/cacherules.json"),
     include_str!("crds/compressionrules.json"),

@@ -8,6 +8,8 @@ pub(crate) mod access_identity_provider;
 pub mod access_policy;
 mod access_rules;
 pub(crate) mod access_service_token;
+pub(crate) mod bulk_redirect_list;
+pub(crate) mod bulk_redirect_rule;
 pub mod cloudflare_account;
 pub(crate) mod derived;
 pub mod dns_record;

@@ -78,6 +78,8 @@ pub struct Hooks {
     /// For a kind with [`super::Kind::hosts`]: returns the normalized hostnames of a spec or a Cloudflare object. They may
     /// contain `*` anywhere.
     pub hosts: fn(object: &Value) -> Vec<String>,
+    /// For a rule kind with [`super::Kind::hosts`]: returns the name of the list that has the hostnames of a spec or a rule.
+    pub applied_list: fn(object: &Value) -> Option<&str>,
     /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
     pub unsafe_to_update: fn(body: &Value, wire: &Value) -> Option<String>,
     /// Writes the status fields that others rely on even while the resource is not Ready. `wire` is null if the object is
@@ -152,6 +154,7 @@ impl Hooks {
         is_pending: |_, _, _| false,
         host: |_, _| None,
         hosts: |_| Vec::new(),
+        applied_list: |_| None,
         unsafe_to_update: |_, _| None,
         record: |_, _, _| (),
         remark: |_| None,

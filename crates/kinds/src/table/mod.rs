@@ -241,6 +241,7 @@ impl Kind {
     /// Returns the other kinds whose resources a reconcile of this one reads.
     pub fn needed_kinds(&self) -> impl Iterator<Item = &'static str> + use<> {
         let named = self.references.iter().map(|it| it.kind).chain(self.hosts.map(|it| it.kind));
+        let named = named.chain(crate::KINDS.iter().filter(|it| self.applies(it)).map(|it| it.name));
         std::collections::BTreeSet::from_iter(named.filter(|it| *it != self.name)).into_iter()
     }
 
@@ -264,7 +265,9 @@ impl Kind {
     #[must_use]
     pub fn lists(&self, resource: &Resource) -> Vec<String> {
         if self.traits().uses_lists {
-            return crate::hooks::rule::lists(&resource.spec);
+            let mut names = std::collections::BTreeSet::from_iter(crate::hooks::rule::lists(&resource.spec));
+            names.extend((self.hooks.applied_list)(&resource.spec).map(str::to_owned));
+            return Vec::from_iter(names);
         }
         let name = self.list_name.and_then(|field| resource.spec.get(field)?.as_str());
         name.map(str::to_owned).into_iter().collect()

@@ -123,18 +123,36 @@ impl super::Kind {
         self.shape.ruleset().into_iter().flat_map(|it| it.phases).map(|(_, phase)| *phase)
     }
 
-    /// Whether the objects of both kinds are in one list, as those of one kind and the rules of one phase are.
+    /// Whether this is a kind of rule that takes its hostnames from a list of the other kind.
+    #[must_use]
+    pub const fn applies(&self, list: &Self) -> bool {
+        self.hosts.is_some() && self.traits().uses_lists && list.lists_hosts()
+    }
+
+    /// Whether an object is a list whose items act on hostnames.
+    #[must_use]
+    pub const fn lists_hosts(&self) -> bool {
+        self.hosts.is_some() && self.list_name.is_some()
+    }
+
+    /// Whether the objects of both kinds are in one list, as the rules of a phase and the custom lists of an account are.
     #[must_use]
     pub fn shares_list_with(&self, other: &Self) -> bool {
         let rulesets = self.shape.ruleset().zip(other.shape.ruleset());
-        rulesets.map_or(self.name == other.name, |(own, other)| own.phases == other.phases)
+        let are_lists = self.list_name.and(other.list_name).is_some();
+        rulesets.map_or(self.name == other.name || are_lists, |(own, other)| own.phases == other.phases)
     }
 
-    /// Whether an object in the kind's list is of this kind. An exception is known by its action.
+    /// Whether an object in the kind's list is of this kind. An exception is known by its action. The first
+    /// kind of list also stands for the types that have no kind.
     #[must_use]
     pub fn covers(&self, object: &serde_json::Value) -> bool {
+        let mut sharing = crate::KINDS.iter().filter(|other| self.shares_list_with(other));
+        if self.list_name.is_some() {
+            let fitting = sharing.clone().find(|it| (it.hooks.incompatible)(object).is_none());
+            return fitting.or_else(|| sharing.next()).is_some_and(|it| it.name == self.name);
+        }
         let Some(own) = self.shape.ruleset() else { return true };
-        let sharing = crate::KINDS.iter().filter(|other| self.shares_list_with(other));
         let mut rulesets = sharing.filter_map(|kind| kind.shape.ruleset());
         own.exempts == rulesets.any(|it| it.exempts && it.action == object["action"].as_str())
     }
@@ -148,7 +166,7 @@ impl Shape {
     }
 }
 
-/// Describes a rule kind: each resource is one rule in its zone's entry point ruleset for a phase. In the kind's paths,
+/// Describes a rule kind: each resource is one rule in its parent's entry point ruleset for a phase. In the kind's paths,
 /// `{ruleset}` is the entry point's ID.
 #[derive(Clone, Copy, Debug)]
 pub struct Ruleset {

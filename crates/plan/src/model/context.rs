@@ -20,7 +20,7 @@ use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
-use crate::model::{grants, inputs, namesakes, policy, secret_input};
+use crate::model::{applied_list, grants, inputs, namesakes, policy, secret_input};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -130,6 +130,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     for (reference, place, _) in given.iter().filter(|(reference, ..)| reference.same_account) {
         leads_to(member, reference, place, account)?;
     }
+    applied_list::ensure_admitted(member)?;
     allowed(member, account)?;
     access::ensure_secrets_allowed(member, account)?;
     namesakes::ensure_not_foreign(member, account)?;

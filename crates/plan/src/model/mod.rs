@@ -4,6 +4,7 @@
 pub mod access;
 pub mod act;
 pub(crate) mod api_error;
+pub(crate) mod applied_list;
 pub(crate) mod batch;
 pub mod context;
 pub mod create_intent;

@@ -192,6 +192,8 @@ pub struct Memory {
     /// The member whose asynchronous write is running. It counts only while the member is in `written`, so that an
     /// operation that is stuck does not hold up the others for long.
     pub operating: Option<MemberId>,
+    /// Whether such a write was running for another kind of list in the account when this reconcile began.
+    pub other_kind_operates: bool,
 }
 
 impl Memory {

@@ -118,7 +118,7 @@ pub enum UnitKey {
     Phase {
         /// The name of the phase's first kind. The members can be of others.
         kind: &'static str,
-        /// The zone's Cloudflare ID.
+        /// The Cloudflare ID of the zone, or of the account for one of its phases.
         zone: String,
         /// The phase's name.
         phase: &'static str,
@@ -145,7 +145,10 @@ impl UnitKey {
     pub fn exclusion_key(&self) -> Option<(&'static str, &str)> {
         match self {
             Self::Object(_) | Self::Phase { .. } => None,
-            Self::Children { kind, parent } => Some((kind, parent)),
+            Self::Children { kind, parent } => {
+                let is_list = kinds::kind(kind).is_some_and(|it| it.list_name.is_some());
+                Some((if is_list { "lists" } else { kind }, parent))
+            }
             Self::Projection { of, place } => Some((of.beside()?, &place.name)),
         }
     }

@@ -25,6 +25,9 @@ pub const PRODUCTS: [&str; READ_ONLY.len() + products::ALL.len()] = {
     names
 };
 
+/// The phase whose entry point and rules belong to an account, although their products are those of zones.
+pub const ACCOUNT_PHASE: &str = "http_request_redirect";
+
 /// The member that holds the key of a product's objects.
 #[must_use]
 pub fn key_field(product: &str) -> &'static str {
@@ -89,7 +92,7 @@ impl Cloudflare {
     pub fn put_object(&self, product: &str, scope: &str, json: &Value) -> Result<String, String> {
         let product = editable(product)?;
         let mut world = self.world();
-        let (noun, exists) = match product.is_zone_scoped {
+        let (noun, exists) = match product.is_zone_scoped && json["phase"] != ACCOUNT_PHASE {
             true => ("zone", world.zones.contains_key(scope)),
             false => ("account", world.accounts.contains_key(scope)),
         };

@@ -131,6 +131,7 @@ impl Filler<'_> {
         let items = json!([{"ip": "192.0.2.0/24", "comment": self.text()}, {"ip": "2001:db8::1"}]);
         put(world, "list", ACCOUNT_ID, json!({"name": "office", "description": self.text(), "items": items}));
         put(world, "list", ACCOUNT_ID, json!({"name": "empty"}));
+        self.redirects();
         vec![
             json!({"name": "KV", "type": "kv_namespace", "namespace_id": kv}),
             json!({"name": "DB", "type": "d1", "database_id": d1}),
@@ -141,6 +142,19 @@ impl Filler<'_> {
             json!({"name": "JSON", "type": "json", "json": {self.text(): [self.text(), 1, 0.5, true]}}),
             json!({"name": "API_KEY", "type": "secret_text", "text": SECRET}),
         ]
+    }
+
+    fn redirects(&mut self) {
+        let items = [("example.com", 302), ("https://example.com/a", 302), ("other.example/", 301)].map(|(source, status)| {
+            let redirect = json!({"source_url": source, "target_url": "https://example.net", "status_code": status, "include_subdomains": status == 301});
+            json!({"redirect": redirect, "comment": self.text()})
+        });
+        put(self.world, "list", ACCOUNT_ID, json!({"name": "moved", "kind": "redirect", "items": items}));
+        for expression in ["http.request.full_uri in $moved", "ssl and http.request.full_uri in $moved"] {
+            let list = json!({"from_list": {"name": "moved", "key": "http.request.full_uri"}});
+            let rule = json!({"phase": "http_request_redirect", "action": "redirect", "expression": expression, "action_parameters": list});
+            put(self.world, "rule", ACCOUNT_ID, rule);
+        }
     }
 
     fn tunnels(&mut self) -> String {

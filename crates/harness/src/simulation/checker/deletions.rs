@@ -78,7 +78,7 @@ fn kind_of(change: &Change) -> Option<&'static str> {
         ObjectKind::Tunnel => Some("Tunnel"),
         ObjectKind::TunnelConfiguration => Some("TunnelConfiguration"),
         TRANSFORMS => Some(MANAGED_TRANSFORM),
-        ObjectKind::Product(product) => Some(Model::of_product(product)?.kind),
+        ObjectKind::Product(product) => Some(Model::of_object(product, json(change))?.kind),
         _ => None,
     }
 }

@@ -36,7 +36,7 @@ pub(super) use self::leaks::SECRET_MARKER;
 use self::oracle::Subject;
 pub(super) use self::oracle::{
     Draw, INPUT_NAME, LIST, MANAGED_TRANSFORM, MODELS, Model, Planned, RULE_MODELS, RuleModel, TRANSFORMS,
-    UNBALANCED, config_map, ref_of, secret,
+    UNBALANCED, config_map, redirects_manifest, ref_of, secret,
 };
 use super::generate::{GeneratedWorld, JUMPS};
 use super::history::History;

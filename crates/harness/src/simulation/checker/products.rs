@@ -22,7 +22,7 @@ const UNSEEN: i64 = 180;
 /// The model of the kind whose object changed.
 pub(super) fn model_of(change: &Change) -> Option<&'static Model> {
     match change.object {
-        ObjectKind::Product(product) => Model::of_product(product),
+        ObjectKind::Product(product) => Model::of_object(product, json(change)),
         _ => None,
     }
 }
@@ -201,7 +201,7 @@ fn may_stay(
     made: &Change,
     limits: &mut KnownLimits,
 ) -> bool {
-    let (claims, wanting) = match Model::of_product(live.product) {
+    let (claims, wanting) = match Model::of_object(live.product, &live.json) {
         Some(model) => (claims(facts, model, made), wanting(facts, model, made)),
         None => {
             let is_named = |life: &&Versions| life.last()["spec"]["name"] == live.key;

@@ -59,7 +59,10 @@ pub(crate) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
 fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
     ensure_owned(member, context, desired, live, external)?;
-    access::ensure_host_granted(member, live)?;
+    match sub_resource::with_hosts(member, live)? {
+        Some(live) => access::ensure_host_granted(member, &live)?,
+        None => return Ok(Step::Reading),
+    }
     if upload::is_replaced(member, live) {
         return adopt_replacement(member, external);
     }

@@ -3,7 +3,7 @@
 //!
 //! Such a field is read separately and merged into the object, so that it is compared like any other field. Its write
 //! may be asynchronous. The operation's ID is then kept in the status and polled. If the ID is lost in a crash, the list
-//! is compared and written again. Cloudflare runs one operation per account, so the members of a unit take turns.
+//! is compared and written again. Cloudflare runs one operation per account, so its lists take turns.
 
 use std::borrow::Cow;
 
@@ -64,6 +64,16 @@ pub(crate) fn merged<'l>(member: &Member, live: &'l Value) -> Result<Option<Cow<
         put(live.to_mut(), field.wire, value.clone());
     }
     Ok(Some(live))
+}
+
+/// Returns the object with all its hostnames, or `None` if they are in items that must be read first.
+pub(crate) fn with_hosts<'l>(member: &Member, live: &'l Value) -> Result<Option<Cow<'l, Value>>, Hold> {
+    if member.kind.lists_hosts() { merged(member, live) } else { Ok(Some(Cow::Borrowed(live))) }
+}
+
+/// Returns the read that [`with_hosts`] waits for.
+pub(crate) fn hosts_need(member: &Member, live: &Value) -> Option<Need> {
+    need(member, member.kind.id_of(live).filter(|_| member.kind.lists_hosts())?)
 }
 
 /// Records that a new object's lists have their initial entries, which saves reading them.
@@ -225,18 +235,17 @@ pub(crate) fn starts_operation(member: &Member, diffs: &[FieldDiff]) -> bool {
 /// Holds the member while another member's operation runs.
 pub(crate) fn await_turn(snapshot: &Snapshot, member: &Member) -> Result<(), Hold> {
     let memory = &snapshot.memory;
-    let is_taken = memory
-        .operating
-        .as_ref()
-        .is_some_and(|other| other.key != member.object.key() && memory.written.contains_key(other));
+    let is_taken = memory.other_kind_operates
+        || memory
+            .operating
+            .as_ref()
+            .is_some_and(|other| other.key != member.object.key() && memory.written.contains_key(other));
     let Some((field, operation)) = operation(member).filter(|_| is_taken && !policy::is_observed(member))
     else {
         return Ok(());
     };
-    let message = format!(
-        "waiting until Cloudflare has replaced the {} of another {} in the account",
-        field.name, member.kind.name
-    );
+    let message =
+        format!("waiting until Cloudflare has replaced the {} of another list in the account", field.name);
     Err(Hold { retry_after: Some(limits::OPERATION_POLL_INTERVAL), ..Hold::new(operation.reason, message) })
 }
 

@@ -9,6 +9,7 @@ mod ip_list;
 mod managed_transform;
 mod model;
 mod r2;
+mod redirect_list;
 mod rule;
 mod rule_models;
 mod storage;
@@ -26,7 +27,7 @@ use serde_json::Value;
 
 pub(in crate::simulation) use self::managed_transform::{MANAGED_TRANSFORM, TRANSFORMS, listed};
 pub(in crate::simulation) use self::model::{Draw, Model, Planned};
-pub(in crate::simulation) use self::rule::{LIST, QUOTA_MESSAGE, UNBALANCED, ref_of};
+pub(in crate::simulation) use self::rule::{LIST, QUOTA_MESSAGE, UNBALANCED, redirects_manifest, ref_of};
 pub(in crate::simulation) use self::rule_models::{EXCEPTION, MANAGED_PHASE, RULE_MODELS, RuleModel};
 pub(in crate::simulation) use self::worker::{INPUT_NAME, config_map, secret};
 use super::{account, ready};
@@ -42,6 +43,7 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &worker::WORKER_SCRIPT,
     &worker_route::WORKER_ROUTE,
     &ip_list::IP_LIST,
+    &redirect_list::REDIRECT_LIST,
     &turnstile::TURNSTILE_WIDGET,
     &worker_route::WORKER_CUSTOM_DOMAIN,
     &r2::R2_CUSTOM_DOMAIN,

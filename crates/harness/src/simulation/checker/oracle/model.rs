@@ -136,7 +136,10 @@ impl Model {
         MODELS.iter().copied().find(|model| model.kind == kind)
     }
 
-    pub(in crate::simulation) fn of_product(product: &str) -> Option<&'static Self> {
+    pub(in crate::simulation) fn of_object(product: &str, json: &Value) -> Option<&'static Self> {
+        if product == "list" && json["kind"] == "redirect" {
+            return Some(&super::redirect_list::REDIRECT_LIST);
+        }
         MODELS.iter().copied().find(|model| model.product == product)
     }
 
