@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 c4a46b9e5a4d6dd6db3f28bceb7658701b9a3222870cb8552c0aeaab54712641) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 9af751e2b20903440e61576c2c7d34b96d63e12519f27a71ecf99deec18f814a) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1
@@ -342,6 +342,27 @@ data:
       return { status = "Healthy", message = ready.message }
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_BotManagement: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_BulkRedirectList: |
     local status = obj.status or {}
     local conditions = {}
@@ -490,6 +511,27 @@ data:
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_DNSRecord: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_EmailRouting: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
@@ -742,6 +784,27 @@ data:
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_WorkerRoute: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_ZoneSettings: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 c4a46b9e5a4d6dd6db3f28bceb7658701b9a3222870cb8552c0aeaab54712641) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 9af751e2b20903440e61576c2c7d34b96d63e12519f27a71ecf99deec18f814a) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -63,6 +63,7 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
     - bulkredirectlists
     - bulkredirectrules
     - cacheresponserules
@@ -71,6 +72,7 @@ rules:
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
@@ -83,6 +85,7 @@ rules:
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - list
     - watch
@@ -106,6 +109,7 @@ rules:
     - workerscripts/status
     - zones/status
     - accessapplications/status
+    - botmanagements/status
     - bulkredirectlists/status
     - bulkredirectrules/status
     - cacheresponserules/status
@@ -114,6 +118,7 @@ rules:
     - configurationrules/status
     - customerrorrules/status
     - dnsrecords/status
+    - emailroutings/status
     - logfieldsrules/status
     - managedrulesets/status
     - managedrulesetexceptions/status
@@ -126,6 +131,7 @@ rules:
     - wafcustomrules/status
     - workercustomdomains/status
     - workerroutes/status
+    - zonesettings/status
     verbs:
     - patch
   - apiGroups:
@@ -147,6 +153,7 @@ rules:
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - accessapplications.kflare.dev
+    - botmanagements.kflare.dev
     - bulkredirectlists.kflare.dev
     - bulkredirectrules.kflare.dev
     - cacheresponserules.kflare.dev
@@ -155,6 +162,7 @@ rules:
     - configurationrules.kflare.dev
     - customerrorrules.kflare.dev
     - dnsrecords.kflare.dev
+    - emailroutings.kflare.dev
     - logfieldsrules.kflare.dev
     - managedrulesets.kflare.dev
     - managedrulesetexceptions.kflare.dev
@@ -167,6 +175,7 @@ rules:
     - wafcustomrules.kflare.dev
     - workercustomdomains.kflare.dev
     - workerroutes.kflare.dev
+    - zonesettings.kflare.dev
     resources:
     - customresourcedefinitions
     verbs:
@@ -315,6 +324,7 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
     - bulkredirectlists
     - bulkredirectrules
     - cacheresponserules
@@ -323,6 +333,7 @@ rules:
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
@@ -335,6 +346,7 @@ rules:
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - get
     - list
@@ -369,6 +381,7 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
     - bulkredirectlists
     - bulkredirectrules
     - cacheresponserules
@@ -377,6 +390,7 @@ rules:
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
@@ -389,6 +403,7 @@ rules:
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - create
     - delete

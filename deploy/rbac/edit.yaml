@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 c4a46b9e5a4d6dd6db3f28bceb7658701b9a3222870cb8552c0aeaab54712641) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 9af751e2b20903440e61576c2c7d34b96d63e12519f27a71ecf99deec18f814a) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -8,5 +8,5 @@ metadata:
 rules:
 # Let users with the edit role write these kflare resources; the other kinds are for cluster admins
 - apiGroups: [kflare.dev]
-  resources: [accessservicetokens, accessgroups, accesspolicies, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, bulkredirectlists, bulkredirectrules, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, r2customdomains, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes]
+  resources: [accessservicetokens, accessgroups, accesspolicies, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, botmanagements, bulkredirectlists, bulkredirectrules, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, emailroutings, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, r2customdomains, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes, zonesettings]
   verbs: [create, delete, deletecollection, patch, update]

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 c4a46b9e5a4d6dd6db3f28bceb7658701b9a3222870cb8552c0aeaab54712641) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 9af751e2b20903440e61576c2c7d34b96d63e12519f27a71ecf99deec18f814a) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
@@ -52,6 +52,7 @@ invalid_edits() {
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'
     rejects accessapplication/grafana '{"spec":{"domain":"https://grafana.example.com"}}' 'spec.domain'
     rejects accessapplication/grafana '{"spec":{"policies":[{}]}}' 'set exactly one of policyRef and id'
+    rejects botmanagement/example-com '{"spec":{"aiBotsProtection":"on"}}' 'Unsupported value'
     rejects bulkredirectlist/moved-pages '{"spec":{"defaults":{"statusCode":303}}}' 'Unsupported value'
     rejects bulkredirectrule/moved-pages '{"spec":{"key":"http.referer"}}' 'Unsupported value'
     rejects cacheresponserule/stale-on-error '{"spec":{"stripEtags":true}}' 'set_cache_settings goes with'
@@ -67,6 +68,7 @@ invalid_edits() {
     rejects dnsrecord/www '{"spec":{"proxied":true}}' 'automatic'
     rejects dnsrecord/www '{"spec":{"ttl":10}}' 'ttl'
     rejects dnsrecord/www '{"spec":{"data":{"flags":0}}}' 'exactly one'
+    rejects emailrouting/example-com '{"spec":{"catchAll":{"actions":[{"type":"forward"}]}}}' 'set it for forward and worker'
     quietly create -f - <<<'{"apiVersion":"kflare.dev/v1alpha1","kind":"LogFieldsRule","metadata":{"name":"request-id"},"spec":{"expression":"true","requestFields":[{"name":"x-request-id"}],"zoneRef":{"name":"missing"}}}'
     rejects logfieldsrule/request-id '{"spec":{"requestFields":null}}' 'logs nothing'
     quietly delete logfieldsrule/request-id
@@ -88,4 +90,5 @@ invalid_edits() {
     rejects workerroute/hello '{"spec":{"pattern":"example.com:8443/*"}}' 'spec.pattern'
     rejects workerroute/hello '{"spec":{"pattern":"https://*.example.com/*.jpg"}}' 'has a * inside its path'
     rejects workerroute/hello '{"spec":{"workerName":"hello"}}' 'cannot be combined with workerScriptRef'
+    rejects zonesetting/example-com '{"spec":{"tls13":false,"zeroRTT":true}}' 'it needs TLS 1.3'
 }

@@ -313,6 +313,10 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             NextCheck::Throttled(after.max(limits::CATCH_UP_DELAY))
         }
         (Retry::Look, _) if policy::is_observed(member) => NextCheck::Unsettled(next_poll_delay(member, now)),
+        // The other settings still need their drift checks.
+        (Retry::Rejected, after) if member.kind.traits().has_settings && !hold.token_rejected => {
+            NextCheck::Unsettled(after.unwrap_or(limits::REFUSED_SETTING_RECHECK))
+        }
         (Retry::None, _) => NextCheck::Resync,
         (Retry::Wait, Some(after)) => NextCheck::After(after, Class::Retry),
         (Retry::Wait, None) => NextCheck::Wait,

@@ -14,7 +14,7 @@ use super::read::{CONCURRENT_READS, described};
 
 /// The products that the export does not read.
 pub(super) const PRODUCTS: [&str; 4] = [
-    "In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum",
+    "In zones: certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum",
     "In the account: Zero Trust other than Access, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",
     "The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind",

@@ -27,7 +27,7 @@ pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
         ("identity.key", is_named && identity.key.len() != 1, "the name is the ID, so list only its field"),
         (
             "identity.key",
-            !table.hooks && !identity.key.iter().all(is_wired),
+            !table.hooks && routes.settings.is_none() && !identity.key.iter().all(is_wired),
             "a kind without hooks finds objects by comparing these fields; give each a `wire`",
         ),
         (

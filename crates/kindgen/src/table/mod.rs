@@ -6,6 +6,7 @@ mod field;
 mod issued;
 mod manager;
 mod routes;
+mod settings;
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -17,6 +18,7 @@ pub use self::routes::{
     ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ParentRead, ReadBy, Routes, Ruleset, Singleton,
     Update, Upload, Usage,
 };
+pub use self::settings::Settings;
 
 const fn yes() -> bool {
     true

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 c4a46b9e5a4d6dd6db3f28bceb7658701b9a3222870cb8552c0aeaab54712641) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 9af751e2b20903440e61576c2c7d34b96d63e12519f27a71ecf99deec18f814a) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
@@ -6,6 +6,7 @@ pub(crate) mod access_group;
 pub(crate) mod access_identity_provider;
 pub(crate) mod access_policy;
 pub(crate) mod access_service_token;
+pub(crate) mod bot_management;
 pub(crate) mod bulk_redirect_list;
 pub(crate) mod bulk_redirect_rule;
 pub(crate) mod cache_response_rule;
@@ -16,6 +17,7 @@ pub(crate) mod configuration_rule;
 pub(crate) mod custom_error_rule;
 pub(crate) mod d1_database;
 pub(crate) mod dns_record;
+pub(crate) mod email_routing;
 pub(crate) mod ip_list;
 pub(crate) mod kv_namespace;
 pub(crate) mod log_fields_rule;
@@ -37,6 +39,7 @@ pub(crate) mod worker_custom_domain;
 pub(crate) mod worker_route;
 pub(crate) mod worker_script;
 pub(crate) mod zone;
+pub(crate) mod zone_settings;
 
 use crate::Kind;
 
@@ -58,6 +61,7 @@ pub static KINDS: &[&Kind] = &[
     &worker_script::KIND,
     &zone::KIND,
     &access_application::KIND,
+    &bot_management::KIND,
     &bulk_redirect_list::KIND,
     &bulk_redirect_rule::KIND,
     &cache_response_rule::KIND,
@@ -66,6 +70,7 @@ pub static KINDS: &[&Kind] = &[
     &configuration_rule::KIND,
     &custom_error_rule::KIND,
     &dns_record::KIND,
+    &email_routing::KIND,
     &log_fields_rule::KIND,
     &managed_ruleset::KIND,
     &managed_ruleset_exception::KIND,
@@ -78,6 +83,7 @@ pub static KINDS: &[&Kind] = &[
     &waf_custom_rule::KIND,
     &worker_custom_domain::KIND,
     &worker_route::KIND,
+    &zone_settings::KIND,
 ];
 
 /// The CRDs as JSON, in the same order as `KINDS`.
@@ -98,6 +104,7 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
     include_str!("crds/accessapplications.json"),
+    include_str!("crds/botmanagements.json"),
     include_str!("crds/bulkredirectlists.json"),
     include_str!("crds/bulkredirectrules.json"),
     include_str!("crds/cacheresponserules.json"),
@@ -106,6 +113,7 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/configurationrules.json"),
     include_str!("crds/customerrorrules.json"),
     include_str!("crds/dnsrecords.json"),
+    include_str!("crds/emailroutings.json"),
     include_str!("crds/logfieldsrules.json"),
     include_str!("crds/managedrulesets.json"),
     include_str!("crds/managedrulesetexceptions.json"),
@@ -118,4 +126,5 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/wafcustomrules.json"),
     include_str!("crds/workercustomdomains.json"),
     include_str!("crds/workerroutes.json"),
+    include_str!("crds/zonesettings.json"),
 ];

@@ -81,6 +81,7 @@ pub struct Hooks {
     /// For a rule kind with [`super::Kind::hosts`]: returns the name of the list that has the hostnames of a spec or a rule.
     pub applied_list: fn(object: &Value) -> Option<&str>,
     /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
+    /// For settings, `wire` is the list of [`super::Kind::parent_read`].
     pub unsafe_to_update: fn(body: &Value, wire: &Value) -> Option<String>,
     /// Writes the status fields that others rely on even while the resource is not Ready. `wire` is null if the object is
     /// gone, and `parent` is null unless [`super::Kind::parent_read`] succeeded.

@@ -5,6 +5,7 @@ mod field;
 mod hooks;
 mod references;
 mod routes;
+mod settings;
 mod shape;
 
 use std::fmt;
@@ -18,6 +19,7 @@ pub use self::field::{
 pub use self::hooks::{Hooks, Parents, SpecError};
 pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};
 pub use self::routes::{Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage};
+pub use self::settings::{Endpoint, Settings};
 pub use self::shape::{Ruleset, Shape, Singleton, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
 use crate::{Key, Reason, Resource};

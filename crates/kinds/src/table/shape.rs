@@ -8,6 +8,8 @@ pub enum Shape {
     Object,
     /// A document that each parent has once.
     Singleton(Singleton),
+    /// Settings of the parent, each of which is managed only if the spec names it.
+    Settings(super::Settings),
     /// A rule in a ruleset.
     Ruleset(Ruleset),
     /// Files and settings that are uploaded together.
@@ -29,6 +31,8 @@ pub struct Traits {
     pub is_part_of_parent: bool,
     /// A resource manages only the entries that it lists, and the others keep their state.
     pub is_partly_managed: bool,
+    /// The object consists of independent settings: none is ever reset, and the failure of one leaves the others managed.
+    pub has_settings: bool,
     /// The object has content that a reconcile builds with [`super::Hooks::upload`] and never reads back.
     pub has_opaque_content: bool,
     /// The object binds other objects, and uses them until its next write even if the spec has dropped them.
@@ -56,6 +60,7 @@ impl Traits {
         has_dry_run: false,
         is_part_of_parent: false,
         is_partly_managed: false,
+        has_settings: false,
         has_opaque_content: false,
         has_bindings: false,
         detects_replacement: false,
@@ -86,6 +91,13 @@ impl super::Kind {
                 verbs: ["change", "change", "reset"],
                 created: "set",
                 deletion: |_| "reset these settings in Cloudflare".to_owned(),
+                ..Traits::PLAIN
+            },
+            Shape::Settings(_) => Traits {
+                is_part_of_parent: true,
+                has_settings: true,
+                noun: "settings",
+                this: "these settings",
                 ..Traits::PLAIN
             },
             Shape::Ruleset(_) => Traits {

@@ -35,6 +35,7 @@ pub struct Progress {
     pub(crate) update: UpdateProgress,
     pub(crate) delete: DeleteProgress,
     pub(crate) rule: RuleProgress,
+    pub(crate) settings: SettingsProgress,
     pub(crate) upload: UploadProgress,
     pub(crate) secret: SecretProgress,
 }
@@ -115,6 +116,15 @@ pub(crate) struct RuleProgress {
     pub(crate) moved: bool,
     /// Cloudflare rejected a write in a way that suggests an outdated read, so the object was read again.
     pub(crate) read_again: bool,
+}
+
+/// State that only `shape::settings` uses.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct SettingsProgress {
+    /// The fields whose write has failed in this reconcile.
+    pub(crate) failed: BTreeMap<&'static str, Hold>,
+    /// Cloudflare has refused a write of several fields, so each is now written by itself.
+    pub(crate) is_split: bool,
 }
 
 /// State that only `shape::upload` uses.

@@ -85,7 +85,7 @@ fn find(
         return Losses::default();
     }
     let mut search = Search { state, member, context, external, losses: Losses::default() };
-    for kind in inventory::children(member.kind) {
+    for kind in inventory::children(member.kind).filter(|kind| !kind.traits().has_settings) {
         for list in ObjectList::all(kind, context.account, external) {
             search
                 .list(&list.inheriting(context.headers.iter().copied()))

@@ -137,7 +137,7 @@ pub(crate) fn is_readable(snapshot: &Snapshot, member: &Member) -> bool {
 }
 
 /// The page size of a lookup, such as for the records with one name and type. Every list endpoint allows 50.
-const LOOKUP_PAGE: u32 = 50;
+pub(crate) const LOOKUP_PAGE: u32 = 50;
 
 /// Returns one list request that replaces the individual reads, if the unit can be listed and listing is cheaper.
 fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {

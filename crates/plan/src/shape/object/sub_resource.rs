@@ -99,8 +99,7 @@ pub fn means_empty(read: &OwnRead, response: &ReadResponse) -> bool {
 }
 
 /// Predicts the response of a separate field's endpoint for a new object.
-#[must_use]
-pub fn initial_detail(kind: &kinds::Kind, path: &str) -> Option<Value> {
+pub(crate) fn initial_detail(kind: &kinds::Kind, path: &str) -> Option<Value> {
     let call = kind.fields.iter().filter_map(Field::separate_call).find(|call| call.path == path)?;
     let mut detail = Value::Null;
     put(&mut detail, call.read?.at, serde_json::from_str(call.initial).ok()?);
@@ -108,8 +107,7 @@ pub fn initial_detail(kind: &kinds::Kind, path: &str) -> Option<Value> {
 }
 
 /// For the write of a separate field, returns the path template of its read, and predicts the response afterwards.
-#[must_use]
-pub fn detail_after(member: &Member, part: &Part) -> Option<(&'static str, Value)> {
+pub(crate) fn detail_after(member: &Member, part: &Part) -> Option<(&'static str, Value)> {
     let (Write::Update(_, body), [diff]) = (&part.write, part.why.as_slice()) else { return None };
     let field = member.kind.field(diff.field)?;
     let call = field.separate_call()?;
