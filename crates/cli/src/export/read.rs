@@ -71,6 +71,9 @@ pub(super) async fn account(
     }
     names::assign(&mut reading.inventory, arguments.account_ref.as_deref());
     foreign::mark(&mut reading.inventory);
+    if !arguments.zone.is_empty() {
+        reading.inventory.select_by_zone();
+    }
     // An object refers only to earlier kinds, so in reverse each kind's selection is final before its details are read.
     for kind in kinds::KINDS.iter().rev() {
         reading.read_details(kind).await?;

@@ -167,6 +167,10 @@ fn route_refusal(member: &Member, host: &str) -> Option<Hold> {
 /// Whether a deleted member takes `live` with it. For an object that it has managed, only a Zone's refusal counts, so that
 /// the Zone can be deleted first.
 pub(crate) fn may_delete(member: &Member, live: &Value) -> Result<bool, Hold> {
+    // A revoked grant must not leave a tenant's own bucket public.
+    if manages(member, live) && member.kind.named_parent().is_some() {
+        return Ok(true);
+    }
     let admitted = if manages(member, live) {
         outside_zones(member, live).map(drop)
     } else {
