@@ -40,6 +40,17 @@ fn a_plan_says_when_a_bucket_becomes_public_or_loses_objects() {
             assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64, "{shown}");
         }
         shown += &text::summary(&ask(world, Ask::delete(&manifests("", true, "1.3"))).await.unwrap());
-        expect_test::expect![[""]].assert_eq(&shown);
+        expect_test::expect![[r#"
+                  Cloudflare will delete every object under "tmp/" once it is 7 days old (lifecycle rule "old").
+                  R2Bucket it becomes public at https://cdn.example.com.
+            Plan: 3 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only; stored data becomes public; stored data will expire.
+            Plan: 0 to create, 2 to change, 0 to delete.
+                  This change destroys data.
+                  Cloudflare will delete every object in the bucket once it is 7 days old (lifecycle rule "old").
+                  R2Bucket it becomes public at https://cdn.example.com.
+            Note: --fail-on-data-loss: the change of R2Bucket default/it destroys data.
+            Plan: 0 to create, 2 to change, 0 to delete; stored data becomes public; stored data will expire.
+            Plan: 0 to create, 1 to change, 0 to delete.
+            Plan: 0 to create, 0 to change, 3 to delete"#]].assert_eq(&shown);
     });
 }
