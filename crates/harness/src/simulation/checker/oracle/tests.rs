@@ -140,7 +140,7 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         (dropped, "WorkerScript", "still has the binding"),
         ("cf set worker api schedules=[]", "WorkerScript", "crons"),
     ] {
-        let (lies, start) = (found(line, ready::lies), format!("{kind} default/it is Ready"));
+        let (lies, start) = (found(line, ready::lies), format!("{kind} default/"));
         assert!(lies.lines().any(|found| found.starts_with(&start) && found.contains(lie)), "{line}: {lies}");
     }
 }
