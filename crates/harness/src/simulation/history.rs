@@ -237,8 +237,9 @@ impl History {
                 life.versions.iter().find(|version| named_ids(&life.kind, &version.object).contains(&id))?;
             Some(Claim { life, first })
         };
-        // A ManagedTransform names a zone's ID, but does not claim the zone.
-        self.lives.values().filter(|life| life.kind != "ManagedTransform").filter_map(claim).collect()
+        // These kinds name a zone's ID, but do not claim the zone.
+        let of_zone = ["ManagedTransform", "ZoneSettings", "BotManagement", "EmailRouting"];
+        self.lives.values().filter(|life| !of_zone.contains(&life.kind.as_str())).filter_map(claim).collect()
     }
 
     /// Where a DNSRecord's record is or would be: its domain, its name and its type.

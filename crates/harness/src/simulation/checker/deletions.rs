@@ -8,7 +8,7 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
-use super::oracle::{MANAGED_TRANSFORM, Model, listed};
+use super::oracle::{MANAGED_TRANSFORM, Model, SettingsModel, listed};
 use super::ownership::UNDER_WAY;
 use super::products::{has_exact_reads, json, publishes, runs};
 use super::tenants;
@@ -141,6 +141,7 @@ fn depends_on(other: &Change, own: &Change) -> bool {
     let binds = |is_it: &dyn Fn(&Value) -> bool| items(json(other), "/bindings").iter().any(is_it);
     match (own.object, other.object) {
         (ObjectKind::Zone, ObjectKind::Zone | ObjectKind::Product("ruleset")) => false,
+        (_, object) if SettingsModel::of_object(object).is_some() => false,
         (ObjectKind::Zone, _) => other.zone_id == own.id,
         (ObjectKind::Tunnel, ObjectKind::TunnelConfiguration) => {
             other.id == own.id && items(json(other), "/config/ingress").len() > 1

@@ -9,7 +9,7 @@ use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKi
 use serde_json::Value;
 
 use super::known_limits::KnownLimits;
-use super::oracle::Model;
+use super::oracle::{Model, SettingsModel};
 use super::ownership::{may_touch, was_released};
 use super::rules;
 use crate::simulation::history::{Claim, History, Versions, after};
@@ -81,7 +81,9 @@ pub(super) fn is_cascade(facts: &History, change: &Change) -> bool {
     };
     let mut deletes =
         facts.changes.iter().filter(|other| other.at == change.at && other.kind == ChangeKind::Delete);
-    change.kind == ChangeKind::Delete && deletes.any(is_owner)
+    // A zone's settings return to their defaults instead.
+    (change.kind == ChangeKind::Delete || SettingsModel::of_object(change.object).is_some())
+        && deletes.any(is_owner)
 }
 
 /// Whether kflare's reads were all current, and its writes followed them at once.

@@ -12,6 +12,7 @@ mod r2;
 mod redirect_list;
 mod rule;
 mod rule_models;
+mod settings;
 mod storage;
 mod turnstile;
 mod worker;
@@ -29,6 +30,7 @@ pub(in crate::simulation) use self::managed_transform::{MANAGED_TRANSFORM, TRANS
 pub(in crate::simulation) use self::model::{Draw, Model, Planned};
 pub(in crate::simulation) use self::rule::{LIST, QUOTA_MESSAGE, UNBALANCED, redirects_manifest, ref_of};
 pub(in crate::simulation) use self::rule_models::{EXCEPTION, MANAGED_PHASE, RULE_MODELS, RuleModel};
+pub(in crate::simulation) use self::settings::{INBOX, SETTINGS_MODELS, SettingsModel};
 pub(in crate::simulation) use self::worker::{INPUT_NAME, config_map, secret};
 use super::{account, ready};
 use crate::simulation::history::History;
@@ -72,6 +74,7 @@ pub(super) enum Oracle {
     Model(&'static Model),
     Rule,
     ManagedTransform,
+    Settings(&'static SettingsModel),
 }
 
 impl Oracle {
@@ -84,7 +87,7 @@ impl Oracle {
             "TunnelConfiguration" => Self::Custom(ready::configuration_mismatches),
             MANAGED_TRANSFORM => Self::ManagedTransform,
             _ if RuleModel::is_rule_kind(kind) => Self::Rule,
-            _ => Self::Model(Model::of_kind(kind)?),
+            _ => Model::of_kind(kind).map(Self::Model).or(SettingsModel::of_kind(kind).map(Self::Settings))?,
         })
     }
 
@@ -93,6 +96,7 @@ impl Oracle {
         match self {
             Self::Custom(mismatch) => mismatch(subject),
             Self::Model(model) => model.mismatch(subject),
+            Self::Settings(model) => model.mismatch(subject).err(),
             Self::Rule => rule::mismatch(subject).err(),
             Self::ManagedTransform => managed_transform::mismatch(subject).err(),
         }
@@ -103,6 +107,7 @@ impl Oracle {
         match self {
             Self::Custom(_) => subject.is_explained_by_cloudflare(reason, message),
             Self::Model(model) => model.explains(subject, reason),
+            Self::Settings(model) => model.explains(subject, reason),
             Self::Rule => rule::explains(subject, reason, message),
             Self::ManagedTransform => managed_transform::explains(subject, reason),
         }

@@ -174,14 +174,16 @@ mod tests {
     use super::super::draw;
     use super::MODELS;
     use crate::scenario::{Command, Mode, Runner, Script, simulate};
-    use crate::simulation::checker::{MANAGED_TRANSFORM, RULE_MODELS};
+    use crate::simulation::checker::{MANAGED_TRANSFORM, RULE_MODELS, SETTINGS_MODELS};
 
     /// A seed ignores a manifest that is rejected, so a mistake in a model would only make the simulation weaker.
     #[test]
     fn every_kind_is_drawn_and_its_manifests_are_valid() {
         let worlds: Vec<_> = (1..=400).map(draw).collect();
         let rules = RULE_MODELS.iter().map(|model| model.kind).chain([MANAGED_TRANSFORM]);
-        for kind in MODELS.iter().map(|model| model.kind).chain(rules) {
+        for kind in
+            MODELS.iter().map(|model| model.kind).chain(rules).chain(SETTINGS_MODELS.iter().map(|it| it.kind))
+        {
             let member = format!("\"kind\":\"{kind}\"");
             let lines = worlds.iter().flat_map(|world| &world.lines).filter(|line| line.contains(&member));
             let text =
