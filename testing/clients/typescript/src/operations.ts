@@ -95,6 +95,10 @@ type Unscoped<Params> = Without<Params, InAccount | InZone>;
 type OfBucket<Params> = Without<Params, InAccount | 'bucket_name' | 'cf-r2-jurisdiction'>;
 /** The applications that the sandbox simulates. The SDK's union cannot tell them apart: each allows every `type`. */
 type Application = Partial<Applications.ApplicationGetResponse.SelfHostedApplication> & { saas_app?: unknown };
+/** The SDK has one type per plan, but a spec can name the fields of any plan. */
+type BotFields = Bots.BotFightModeConfigurationParam &
+  Bots.SuperBotFightModeLikelyConfigurationParam &
+  Bots.SubscriptionConfigurationParam;
 type ConsumerBody = Without<Consumers.ConsumerCreateParams, InAccount>;
 type NotInRulesetBody = InZone | InAccount | 'ruleset_id' | 'dry_run';
 type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
@@ -446,7 +450,7 @@ export interface Operations {
   };
   'GET /zones/{}/bot_management': { answer: Single<Bots.BotManagementGetResponse> };
   'PUT /zones/{}/bot_management': {
-    body: Unscoped<Bots.BotManagementUpdateParams>;
+    body: BotFields;
     answer: Single<Bots.BotManagementGetResponse>;
   };
   'GET /zones/{}/email/routing': { answer: Single<Email.Settings> };
