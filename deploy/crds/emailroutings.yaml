@@ -1,10 +1,10 @@
-# Generated from kinds/email_routing.toml (sha256 c8d551496ad46c4910dfd86e7667424a363f41cda2c8aecca546d1bb60eac6c3) by kindgen, do not edit.
+# Generated from kinds/email_routing.toml (sha256 f88bef980a554bf6413140fd971857a70aefe10b781fb154f76a390bd7278d01) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 c8d551496ad46c4910dfd86e7667424a363f41cda2c8aecca546d1bb60eac6c3) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 f88bef980a554bf6413140fd971857a70aefe10b781fb154f76a390bd7278d01) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: emailroutings.kflare.dev
 spec:

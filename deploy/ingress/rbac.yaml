@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 9af751e2b20903440e61576c2c7d34b96d63e12519f27a71ecf99deec18f814a) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 53bb31d40ef8f14b7685ef42e5d519e9a14970fd6cb93ff3111b07f154a2fecb) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -53,10 +53,12 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
@@ -73,11 +75,13 @@ rules:
     - customerrorrules
     - dnsrecords
     - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
     - r2customdomains
     - ratelimitrules
     - redirectrules
@@ -99,10 +103,12 @@ rules:
     - accessgroups/status
     - accesspolicies/status
     - d1databases/status
+    - emailroutingaddresses/status
     - iplists/status
     - kvnamespaces/status
     - queues/status
     - r2buckets/status
+    - pagesprojects/status
     - tunnels/status
     - tunnelconfigurations/status
     - turnstilewidgets/status
@@ -119,11 +125,13 @@ rules:
     - customerrorrules/status
     - dnsrecords/status
     - emailroutings/status
+    - emailroutingrules/status
     - logfieldsrules/status
     - managedrulesets/status
     - managedrulesetexceptions/status
     - managedtransforms/status
     - originrules/status
+    - pagesdomains/status
     - r2customdomains/status
     - ratelimitrules/status
     - redirectrules/status
@@ -143,10 +151,12 @@ rules:
     - accessgroups.kflare.dev
     - accesspolicies.kflare.dev
     - d1databases.kflare.dev
+    - emailroutingaddresses.kflare.dev
     - iplists.kflare.dev
     - kvnamespaces.kflare.dev
     - queues.kflare.dev
     - r2buckets.kflare.dev
+    - pagesprojects.kflare.dev
     - tunnels.kflare.dev
     - tunnelconfigurations.kflare.dev
     - turnstilewidgets.kflare.dev
@@ -163,11 +173,13 @@ rules:
     - customerrorrules.kflare.dev
     - dnsrecords.kflare.dev
     - emailroutings.kflare.dev
+    - emailroutingrules.kflare.dev
     - logfieldsrules.kflare.dev
     - managedrulesets.kflare.dev
     - managedrulesetexceptions.kflare.dev
     - managedtransforms.kflare.dev
     - originrules.kflare.dev
+    - pagesdomains.kflare.dev
     - r2customdomains.kflare.dev
     - ratelimitrules.kflare.dev
     - redirectrules.kflare.dev
@@ -314,10 +326,12 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
@@ -334,11 +348,13 @@ rules:
     - customerrorrules
     - dnsrecords
     - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
     - r2customdomains
     - ratelimitrules
     - redirectrules
@@ -371,10 +387,12 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
@@ -391,11 +409,13 @@ rules:
     - customerrorrules
     - dnsrecords
     - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
     - r2customdomains
     - ratelimitrules
     - redirectrules

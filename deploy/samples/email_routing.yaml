@@ -1,4 +1,4 @@
-# Generated from kinds/email_routing.toml (sha256 c8d551496ad46c4910dfd86e7667424a363f41cda2c8aecca546d1bb60eac6c3) by kindgen, do not edit.
+# Generated from kinds/email_routing.toml (sha256 f88bef980a554bf6413140fd971857a70aefe10b781fb154f76a390bd7278d01) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: EmailRouting
 metadata:

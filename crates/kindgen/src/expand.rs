@@ -17,7 +17,7 @@ fields = [
 pub(crate) fn table(table: &mut Table, source: &Source) -> Result<(), TableError> {
     for at in 0..table.spec.len() {
         if let Some(model) = table.spec.iter().find(|it| Some(&it.name) == table.spec[at].like.as_ref()) {
-            table.spec[at].item = model.item.clone();
+            (table.spec[at].item, table.spec[at].fields) = (model.item.clone(), model.fields.clone());
         }
     }
     let is_setting = |it: &&mut Field| table.routes.settings.is_some() && !it.required;

@@ -142,7 +142,18 @@ reasons! {
     WorkerScriptNotFound => Wait,
     /// The referenced WorkerScript is not Ready or has no ID yet. Check the WorkerScript's `Ready` condition.
     WorkerScriptNotReady => Wait,
-    /// The Worker in `spec.workerName` does not exist in Cloudflare. Deploy it, or correct the name. kflare tries again
+    /// The referenced PagesProject does not exist. Create it in the resource's namespace.
+    PagesProjectNotFound => Wait,
+    /// The referenced PagesProject is not Ready. Check its `Ready` condition.
+    PagesProjectNotReady => Wait,
+    /// The referenced EmailRoutingAddress does not exist. Create it in the resource's namespace.
+    EmailRoutingAddressNotFound => Wait,
+    /// The referenced EmailRoutingAddress is not Ready. Check its `Ready` condition.
+    EmailRoutingAddressNotReady => Wait,
+    /// Cloudflare forwards mail only to a confirmed address. Create an EmailRoutingAddress for it, and open the link in
+    /// the confirmation mail. kflare tries again every minute.
+    AddressNotVerified => Wait,
+    /// The Worker that the spec names does not exist in Cloudflare. Deploy it, or correct the name. kflare tries again
     /// every 30 seconds.
     WorkerNotFound => Wait,
     /// The spec names a Worker that a WorkerScript in another namespace manages. Move the resource to that namespace, or
@@ -193,9 +204,9 @@ reasons! {
     ScriptConfigMapNotFound => Wait,
     /// The ConfigMap in `spec.scriptConfigMapRef` lacks a key that the spec names. Add the key or correct the spec.
     ScriptKeyMissing => Wait,
-    /// The Secret of a Worker's binding does not exist. Create it in the resource's namespace.
+    /// The Secret of a binding does not exist. Create it in the resource's namespace.
     BindingSecretNotFound => Wait,
-    /// The Secret of a Worker's binding lacks the key in `secretKeyRef`. Add the key or correct the spec.
+    /// The Secret of a binding lacks the key in `secretKeyRef`. Add the key or correct the spec.
     BindingSecretKeyMissing => Wait,
     /// The resource references an object in a different Cloudflare account, such as a Tunnel outside its Zone's
     /// account. Reference an object in the same account.

@@ -200,6 +200,9 @@ impl History {
         if path(object, "/spec/accountRef").is_some() {
             return Some(object);
         }
+        if let Some(project) = object["spec"]["projectRef"]["name"].as_str() {
+            return self.named("PagesProject", text(object, "/metadata/namespace"), project, time);
+        }
         self.named("Zone", text(object, "/metadata/namespace"), text(object, "/spec/zoneRef/name"), time)
     }
 

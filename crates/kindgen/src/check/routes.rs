@@ -59,6 +59,9 @@ pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
         own.iter().chain(&input.keys).try_for_each(|path| spec_path(kind, "inputs", &format!("/{path}")))?;
     }
     secrets(kind)?;
+    if routes.update == Update::Merge {
+        status_path(kind, "routes.update", "/appliedEntries")?;
+    }
     for operation in table.spec.iter().filter_map(|field| field.own_call.as_ref()?.operation.as_ref()) {
         status_path(kind, "own_call.operation", &operation.status)?;
         status_path(kind, "own_call.operation", &operation.generation)?;

@@ -420,7 +420,8 @@ pub struct Scenarios {
     /// Commands that create what the edit needs.
     #[serde(default)]
     pub setup: Vec<String>,
-    /// A merge patch for the spec of the last sample.
+    /// A merge patch for the spec of the last sample. A kind that is never updated has none.
+    #[serde(default)]
     pub edit: Map<String, Value>,
     /// Fields of Cloudflare's object before the edit. By default, the sample's values of the edited fields.
     pub before: Option<Map<String, Value>>,

@@ -22,6 +22,8 @@ pub enum Update {
     Patch,
     /// One PATCH per field.
     PatchEach,
+    /// One JSON merge patch.
+    Merge,
     /// One PUT of everything.
     Put,
 }

@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing.toml (sha256 c8d551496ad46c4910dfd86e7667424a363f41cda2c8aecca546d1bb60eac6c3) by kindgen, do not edit.
+// Generated from kinds/email_routing.toml (sha256 f88bef980a554bf6413140fd971857a70aefe10b781fb154f76a390bd7278d01) by kindgen, do not edit.
 //! The metadata of EmailRouting.
 
 use crate::Reason;
@@ -107,7 +107,7 @@ pub(crate) static KIND: Kind = Kind {
             status: None,
             code: Some(2054),
             if_set: None,
-            reason: Reason::TerminalError,
+            reason: Reason::AddressNotVerified,
             advice: Some("add the destination as an EmailRoutingAddress, and have its owner open the link in Cloudflare's confirmation mail"),
             recheck: Some(std::time::Duration::from_secs(60)),
         },

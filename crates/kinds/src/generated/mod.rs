@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 9af751e2b20903440e61576c2c7d34b96d63e12519f27a71ecf99deec18f814a) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 53bb31d40ef8f14b7685ef42e5d519e9a14970fd6cb93ff3111b07f154a2fecb) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
@@ -18,6 +18,8 @@ pub(crate) mod custom_error_rule;
 pub(crate) mod d1_database;
 pub(crate) mod dns_record;
 pub(crate) mod email_routing;
+pub(crate) mod email_routing_address;
+pub(crate) mod email_routing_rule;
 pub(crate) mod ip_list;
 pub(crate) mod kv_namespace;
 pub(crate) mod log_fields_rule;
@@ -25,6 +27,8 @@ pub(crate) mod managed_ruleset;
 pub(crate) mod managed_ruleset_exception;
 pub(crate) mod managed_transform;
 pub(crate) mod origin_rule;
+pub(crate) mod pages_domain;
+pub(crate) mod pages_project;
 pub(crate) mod queue;
 pub(crate) mod r2_bucket;
 pub(crate) mod r2_custom_domain;
@@ -51,10 +55,12 @@ pub static KINDS: &[&Kind] = &[
     &access_group::KIND,
     &access_policy::KIND,
     &d1_database::KIND,
+    &email_routing_address::KIND,
     &ip_list::KIND,
     &kv_namespace::KIND,
     &queue::KIND,
     &r2_bucket::KIND,
+    &pages_project::KIND,
     &tunnel::KIND,
     &tunnel_configuration::KIND,
     &turnstile_widget::KIND,
@@ -71,11 +77,13 @@ pub static KINDS: &[&Kind] = &[
     &custom_error_rule::KIND,
     &dns_record::KIND,
     &email_routing::KIND,
+    &email_routing_rule::KIND,
     &log_fields_rule::KIND,
     &managed_ruleset::KIND,
     &managed_ruleset_exception::KIND,
     &managed_transform::KIND,
     &origin_rule::KIND,
+    &pages_domain::KIND,
     &r2_custom_domain::KIND,
     &rate_limit_rule::KIND,
     &redirect_rule::KIND,
@@ -94,10 +102,12 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/accessgroups.json"),
     include_str!("crds/accesspolicies.json"),
     include_str!("crds/d1databases.json"),
+    include_str!("crds/emailroutingaddresses.json"),
     include_str!("crds/iplists.json"),
     include_str!("crds/kvnamespaces.json"),
     include_str!("crds/queues.json"),
     include_str!("crds/r2buckets.json"),
+    include_str!("crds/pagesprojects.json"),
     include_str!("crds/tunnels.json"),
     include_str!("crds/tunnelconfigurations.json"),
     include_str!("crds/turnstilewidgets.json"),
@@ -114,11 +124,13 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/customerrorrules.json"),
     include_str!("crds/dnsrecords.json"),
     include_str!("crds/emailroutings.json"),
+    include_str!("crds/emailroutingrules.json"),
     include_str!("crds/logfieldsrules.json"),
     include_str!("crds/managedrulesets.json"),
     include_str!("crds/managedrulesetexceptions.json"),
     include_str!("crds/managedtransforms.json"),
     include_str!("crds/originrules.json"),
+    include_str!("crds/pagesdomains.json"),
     include_str!("crds/r2customdomains.json"),
     include_str!("crds/ratelimitrules.json"),
     include_str!("crds/redirectrules.json"),

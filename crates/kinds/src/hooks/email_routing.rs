@@ -24,7 +24,7 @@ fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
 }
 
 /// The SPF record that Cloudflare writes over any other when routing is turned on.
-const SPF: &str = "v=spf1 include:_spf.mx.cloudflare.net ~all";
+pub(super) const SPF: &str = "v=spf1 include:_spf.mx.cloudflare.net ~all";
 
 fn unsafe_to_update(_: &Value, apex_records: &Value) -> Option<String> {
     let contents = |of_type: &'static str| {

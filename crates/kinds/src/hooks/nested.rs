@@ -8,13 +8,17 @@ use crate::Kind;
 use crate::export::Export;
 use crate::table::{Form, Parents, Reference, SpecError};
 
-/// The spec fields that are not sent.
-const UNSENT: [&str; 2] = ["accountRef", "allowedNamespaces"];
+/// The spec fields that are not sent, besides the reference to the parent.
+const UNSENT: [&str; 1] = ["allowedNamespaces"];
 
 /// Builds a request. A reference whose target is not given gets an empty ID, because a deletion or a rename needs only the
 /// key. Nothing is written until every target is Ready.
 pub(super) fn body(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
-    ensure_only(spec, "", &kind.fields.iter().map(|field| field.name).chain(UNSENT))?;
+    ensure_only(
+        spec,
+        "",
+        &kind.fields.iter().map(|field| field.name).chain(kind.parent().map(|it| it.field)).chain(UNSENT),
+    )?;
     let mut resolved = spec.clone();
     for reference in kind.references {
         let (name, id) = names(reference);

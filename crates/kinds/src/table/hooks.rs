@@ -67,7 +67,7 @@ pub struct Hooks {
     pub unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String>,
     /// Whether adoption may overwrite an object that has the same loose key but another key.
     pub may_overwrite: fn(canonical: &Value, wire: &Value) -> bool,
-    /// Adds to the body of a PUT what the existing object has and no spec can express.
+    /// Adds to the body of a PUT or a merge patch what the existing object has and no spec can express.
     pub preserve: fn(body: &mut Value, wire: &Value),
     /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
     pub compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]>,
@@ -90,6 +90,14 @@ pub struct Hooks {
     pub remark: fn(spec: &Value) -> Option<String>,
     /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
     pub incompatible: fn(wire: &Value) -> Option<String>,
+    /// Whether another tool can make an object [`Self::incompatible`]. A deletion then reads it, and leaves it to that tool.
+    pub may_be_taken_over: bool,
+    /// Whether an item of the kind's list only reflects a setting of its parent. It is not exported, and is no loss.
+    pub ignores: fn(wire: &Value) -> bool,
+    /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
+    pub named_entries: fn(body: &Value) -> Vec<String>,
+    /// The kind whose objects, in any zone of the account, hold up a deletion while they [use](Self::binds) this one.
+    pub used_in_zones_by: Option<&'static str>,
     /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
     pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
     /// Returns the ID of another object that created this one, and whose deletion removes it.
@@ -99,7 +107,7 @@ pub struct Hooks {
     /// Returns the parts of an object, or of an upload's settings, that a deletion destroys although the resource did
     /// not set them. Each has a word for its type, and its name.
     pub unmanaged: fn(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)>,
-    /// For a kind with [`super::Shape::Upload`]: whether the settings bind the object `id` of a resource of `kind`.
+    /// Whether an object, or an upload's settings, use the object `id` of a resource of `kind`.
     pub binds: fn(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool,
     /// Names a normalized object for people, if the values of its key do not.
     pub title: fn(canonical: &Value) -> Option<String>,
@@ -160,6 +168,10 @@ impl Hooks {
         record: |_, _, _| (),
         remark: |_| None,
         incompatible: |_| None,
+        may_be_taken_over: false,
+        ignores: |_| false,
+        named_entries: |_| Vec::new(),
+        used_in_zones_by: None,
         excludes: |_, _, _| false,
         made_by: |_| None,
         attached: |_| Vec::new(),

@@ -77,7 +77,9 @@ impl super::Kind {
     #[must_use]
     pub const fn traits(&self) -> Traits {
         match self.shape {
-            Shape::Object => Traits::PLAIN,
+            Shape::Object => {
+                Traits { has_bindings: matches!(self.routes.update, super::Update::Merge), ..Traits::PLAIN }
+            }
             Shape::Singleton(Singleton::List { .. }) => Traits {
                 is_part_of_parent: true,
                 deletion: |title| format!("clear the configuration of {title}"),
@@ -164,7 +166,7 @@ impl super::Kind {
             let fitting = sharing.clone().find(|it| (it.hooks.incompatible)(object).is_none());
             return fitting.or_else(|| sharing.next()).is_some_and(|it| it.name == self.name);
         }
-        let Some(own) = self.shape.ruleset() else { return true };
+        let Some(own) = self.shape.ruleset() else { return !(self.hooks.ignores)(object) };
         let mut rulesets = sharing.filter_map(|kind| kind.shape.ruleset());
         own.exempts == rulesets.any(|it| it.exempts && it.action == object["action"].as_str())
     }

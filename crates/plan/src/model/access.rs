@@ -47,9 +47,9 @@ pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
     })
 }
 
-/// Whether the member's right to its object depends on the object's hostnames, which a deletion must therefore read.
-pub(crate) fn depends_on_hosts(member: &Member) -> bool {
-    parent_namespace(member).is_some() || member.kind.hosts.is_some()
+/// Whether the member's right to its object depends on the object's hostnames or manager, which a deletion must therefore read.
+pub(crate) fn depends_on_object(member: &Member) -> bool {
+    parent_namespace(member).is_some() || member.kind.hosts.is_some() || member.kind.hooks.may_be_taken_over
 }
 
 /// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use kinds::hooks::put;
-use kinds::table::{Field, Parents, Sent, WhenUnset};
+use kinds::table::{Field, Parents, Sent, Update, WhenUnset};
 use kinds::{Kind, Reason, Resource};
 use serde_json::{Map, Value};
 
@@ -27,6 +27,9 @@ pub fn differences(
     live: &Value,
     parents: &Parents<'_>,
 ) -> Vec<FieldDiff> {
+    if kind.routes.update == Update::Merge {
+        return super::merge_patch::differences(kind, resource, &desired.body, live);
+    }
     let (canonical, wanted) = match (kind.hooks.compared)(live, &desired.body) {
         Some([live, wanted]) => (live, Cow::Owned(wanted)),
         None => ((kind.hooks.canonical)(live, parents), Cow::Borrowed(&desired.canonical)),

@@ -178,7 +178,7 @@ pub(crate) fn may_delete(member: &Member, live: &Value) -> Result<bool, Hold> {
     };
     match admitted {
         Err(hold) if matches!(hold.reason, Reason::APIError | Reason::ZoneNotReady) => Err(hold),
-        admitted => Ok(admitted.is_ok() && (member.kind.hooks.incompatible)(live).is_none()),
+        admitted => Ok(admitted.is_ok()),
     }
 }
 

@@ -15,6 +15,7 @@ pub mod host_proof;
 pub mod hosts;
 pub(crate) mod inputs;
 pub(crate) mod lag;
+pub(crate) mod merge_patch;
 pub mod message;
 pub mod namesakes;
 pub mod owner;

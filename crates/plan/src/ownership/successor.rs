@@ -145,7 +145,13 @@ fn described(member: &Member) -> Option<String> {
     }
     let (parent_kind, parent) = referenced.get(kind.parent()?.field)?;
     let parents: Parents<'_> = referenced.iter().map(|(field, (_, found))| (*field, found)).collect();
-    let canonical = (kind.hooks.canonical)(&(kind.hooks.body)(&object.spec, &parents).ok()?, &parents);
+    // A mistake elsewhere in the spec must not turn a rename or a move into a deletion.
+    let of_key = || {
+        let key = kind.identity.key.iter().map(|field| (*field, object.spec[field].clone())).collect();
+        (kind.hooks.body)(&key, &parents).ok().filter(|_| kind.identity.key.len() == 1)
+    };
+    let body = (kind.hooks.body)(&object.spec, &parents).ok().or_else(of_key)?;
+    let canonical = (kind.hooks.canonical)(&body, &parents);
     // The key of a CNAME lacks its content, which must be equal too.
     let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
     let place = (account, parent_kind.shown_id(parent)?, member.partition());

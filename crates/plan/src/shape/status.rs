@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::model::difference::{remove, set_fields};
 use crate::model::request::reading_context;
-use crate::model::{lag, policy, secret_input};
+use crate::model::{lag, merge_patch, policy, secret_input};
 use crate::shape::object::{parent_read, sub_resource};
 use crate::shape::{self, settings, upload};
 use crate::{Hold, Member, Observed, Snapshot, limits};
@@ -35,6 +35,7 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
         (shape::of(member.kind).record)(member, status);
     }
     secret_input::record(member, status);
+    merge_patch::record(member, hold, status);
     if hold.is_none() {
         record_applied_fields(member, status);
     }

@@ -128,6 +128,16 @@ impl Filler<'_> {
                 "deleteObjectsTransition": {"condition": {"type": "Date", "date": "2030-01-01T00:00:00Z"}}}],
         });
         world.cloudflare.set_object("r2", "eu/media", &rules).unwrap();
+        let production = json!({
+            "env_vars": {"A": {"value": "1"}, "KEY": {"type": "secret_text", "value": "kept"}},
+            "kv_namespaces": {"KV": {"namespace_id": kv}}, "browsers": {"BROWSER": {}},
+            "r2_buckets": {"R2": {"name": "media", "jurisdiction": "eu"}},
+        });
+        let source = json!({"type": "github", "config": {"owner": "acme", "repo_name": "site"}});
+        let project =
+            json!({"name": "site", "source": source, "deployment_configs": {"production": production}});
+        put(world, "pages-project", ACCOUNT_ID, project);
+        put(world, "pages-domain", ACCOUNT_ID, json!({"name": "site.example.com"}));
         let items = json!([{"ip": "192.0.2.0/24", "comment": self.text()}, {"ip": "2001:db8::1"}]);
         put(world, "list", ACCOUNT_ID, json!({"name": "office", "description": self.text(), "items": items}));
         put(world, "list", ACCOUNT_ID, json!({"name": "empty"}));

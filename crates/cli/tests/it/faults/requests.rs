@@ -47,7 +47,7 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
     let routes = &kind.routes;
     let update = match routes.update {
         Update::Never => None,
-        Update::Patch | Update::PatchEach => Some("PATCH"),
+        Update::Patch | Update::PatchEach | Update::Merge => Some("PATCH"),
         Update::Put => Some("PUT"),
     };
     let (create, updated) = if routes.upsert { ("PUT", routes.collection) } else { ("POST", routes.item) };

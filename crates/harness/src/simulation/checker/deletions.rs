@@ -147,6 +147,10 @@ fn depends_on(other: &Change, own: &Change) -> bool {
             other.id == own.id && items(json(other), "/config/ingress").len() > 1
         }
         (ObjectKind::Product("worker"), _) => runs(other, &own.id),
+        (ObjectKind::Product("pages-project"), _) => json(other)["project"] == own.id,
+        (ObjectKind::Product("email-address"), _) => [json(other), &json(other)["catch_all"]]
+            .iter()
+            .any(|rule| rule["enabled"] == true && rule["actions"][0]["value"][0] == json(own)["email"]),
         (ObjectKind::Product("kv"), _) => binds(&|it| it["namespace_id"] == own.id),
         (ObjectKind::Product("d1"), _) => binds(&|it| it["database_id"] == own.id),
         (ObjectKind::Product("queue"), _) => binds(&|it| it["queue_name"] == json(own)["queue_name"]),

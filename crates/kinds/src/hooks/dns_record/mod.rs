@@ -53,8 +53,15 @@ pub static HOOKS: Hooks = Hooks {
     },
     title,
     export: export::export,
+    ignores: is_of_email_routing,
     ..Hooks::NONE
 };
+
+/// Email Routing adds these records. Its SPF record has no mark, and is known by its unchanged content.
+fn is_of_email_routing(record: &Value) -> bool {
+    let content = record["content"].as_str().unwrap_or_default().trim_matches('"');
+    record["meta"]["email_routing"] == true || content == super::email_routing::SPF
+}
 
 /// The spec field that names the record's zone.
 const ZONE: &str = "zoneRef";

@@ -48,9 +48,10 @@ pub(crate) fn step(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) ->
     }
 }
 
-/// Keeps a member of a Zone in another namespace from deleting an object that is no longer at one of its hostnames.
+/// Keeps a member of a Zone in another namespace from deleting an object that is no longer at one of its hostnames, and
+/// any member from deleting one that another tool has taken over.
 fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
-    if !access::depends_on_hosts(member) {
+    if !access::depends_on_object(member) {
         return Ok(None);
     }
     match &member.live {
@@ -61,6 +62,9 @@ fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
         Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the object before deleting it")),
         Observed::Absent(_) => Ok(None),
         Observed::Seen(live, _) if hosts::is_own_list(member, live) => Ok(None),
+        Observed::Seen(live, _) if (member.kind.hooks.incompatible)(live).is_some() => {
+            Ok(Some(release(member)))
+        }
         Observed::Seen(live, _) if member.kind.hosts.is_some() => {
             let Some(live) = &sub_resource::with_hosts(member, live)? else { return Ok(Some(Step::Reading)) };
             Ok((!hosts::may_delete(member, live)?).then(|| release(member)))

@@ -173,7 +173,10 @@ fn is_served_by_list(snapshot: &Snapshot, read: &Read) -> bool {
     let mut members = read.members.iter().filter_map(|id| snapshot.members.get(id));
     match read.what {
         ReadTarget::Detail(_) | ReadTarget::ToAdopt | ReadTarget::Issued => false,
-        ReadTarget::Item => !members.any(Member::needs_own_read),
+        // If the parent was deleted outside kflare, its list fails, but a read shows that the object is gone too.
+        ReadTarget::Item => {
+            !members.any(|it| it.needs_own_read() || it.object.is_deleting() && it.named_parent().is_some())
+        }
         _ => true,
     }
 }
@@ -343,7 +346,7 @@ fn deletion_need(member: &Member) -> Need {
     if nothing {
         return Need::Nothing;
     }
-    let is_shared_zone = access::depends_on_hosts(member) && !member.progress.delete.done;
+    let is_shared_zone = access::depends_on_object(member) && !member.progress.delete.done;
     let to_verify = claim::id_to_verify(member).or(member.external_id().filter(|_| is_shared_zone));
     if let (Some(external), Observed::Unread) = (to_verify, &member.live)
         && is_id_of(member.kind, external)

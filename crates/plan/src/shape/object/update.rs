@@ -5,6 +5,7 @@ use cf_api::request::Method;
 use kinds::Reason;
 use kinds::hooks::put;
 use kinds::table::{OwnCall, OwnMethod, Sent, Update};
+use kinds::upload::Upload;
 use serde_json::{Value, json};
 
 use super::{entries, rotation, sub_resource};
@@ -13,10 +14,10 @@ use crate::model::difference::{
 };
 use crate::model::request::request;
 use crate::model::step::{ApplyTask, Planned, Step};
-use crate::model::{policy, secret_input};
+use crate::model::{merge_patch, policy, secret_input};
 use crate::ownership::claim::proof_of;
 use crate::ownership::{issued_secret, sharing};
-use crate::shape::{singleton, switches};
+use crate::shape::{singleton, switches, upload};
 use crate::{FieldDiff, Hold, Member, Write};
 
 /// Returns true if a field's own request is a POST: by default for its first change, and the reverse after Cloudflare
@@ -56,6 +57,9 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
         return Ok(secret?.unwrap_or(Step::Done));
     }
     secret_input::ensure_given(member, &desired.body, &diffs)?;
+    if desired.upload.is_none() && !policy::is_observed(member) {
+        upload::ensure_may_bind(member, &Upload::default(), live)?;
+    }
     sharing::ensure_specs_agree(id, member, &diffs)?;
     ensure_update_applied(member, &diffs)?;
     sub_resource::ensure_applied(member, &diffs)?;
@@ -87,8 +91,8 @@ fn updates(
     let groups: Vec<Vec<FieldDiff>> = match kind.routes.update {
         Update::Never => Vec::new(),
         Update::PatchEach => body.into_iter().map(|diff| vec![diff]).collect(),
-        Update::Patch | Update::Put if body.is_empty() => Vec::new(),
-        Update::Patch | Update::Put => vec![body],
+        _ if body.is_empty() => Vec::new(),
+        Update::Patch | Update::Merge | Update::Put => vec![body],
     };
     let own = own.into_iter().filter_map(|diff| separately(task, live, external, own_call(&diff)?, diff));
     let planned: Vec<Planned> =
@@ -136,6 +140,7 @@ fn together(task: &ApplyTask<'_>, live: &Value, external: &str, why: Vec<FieldDi
     let (kind, resource) = (member.kind, &member.object);
     let (method, body) = singleton::write(member, desired).unwrap_or_else(|| match kind.routes.update {
         Update::Put => (Method::Put, replacement_body(kind, resource, desired, live, &why)),
+        Update::Merge => (Method::Patch, merge_patch::body(member, &desired.body, live, &why)),
         _ => (Method::Patch, update_body(kind, resource, desired, live, &why)),
     });
     let path = if kind.routes.upsert { kind.routes.collection } else { kind.routes.item };

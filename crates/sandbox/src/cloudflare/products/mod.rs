@@ -11,6 +11,8 @@ mod email;
 mod kv;
 mod lists;
 mod managed_transforms;
+mod pages;
+mod pages_domains;
 mod queue_consumers;
 mod queues;
 mod r2;
@@ -53,6 +55,8 @@ pub(super) const ALL: &[Product] = &[
     queue_consumers::PRODUCT,
     product!(worker_routes::ROUTES),
     worker_domains::PRODUCT,
+    pages::PRODUCT,
+    pages_domains::PRODUCT,
     lists::PRODUCT,
     rulesets::RULESET_PRODUCT,
     rulesets::RULE_PRODUCT,
@@ -84,6 +88,8 @@ pub(super) struct Tables {
     asset_sessions: Table<workers::assets::Session>,
     consumers: Table<queue_consumers::Consumer>,
     domains: Table<worker_domains::Domain>,
+    projects: Table<pages::Project>,
+    project_domains: Table<pages_domains::Domain>,
     lists: Table<lists::List>,
     list_operations: lists::Operations,
     rulesets: rulesets::Rulesets,

@@ -5,9 +5,11 @@
 //! A rule kind gets a [`RuleModel`] instead.
 
 mod access;
+mod email_rules;
 mod ip_list;
 mod managed_transform;
 mod model;
+mod pages;
 mod r2;
 mod redirect_list;
 mod rule;
@@ -54,6 +56,10 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &access::GROUP,
     &access::POLICY,
     &access::APPLICATION,
+    &pages::PROJECT,
+    &pages::DOMAIN,
+    &email_rules::ADDRESS,
+    &email_rules::RULE,
 ];
 
 /// A resource that is being checked, and the state around it.

@@ -97,7 +97,10 @@ impl Draw<'_> {
 impl Planned {
     pub(in crate::simulation) fn manifest(&self) -> Value {
         let mut spec = self.spec.clone();
-        spec[if self.model.is_in_zone { "zoneRef" } else { "accountRef" }] = json!({ "name": self.parent });
+        if spec["projectRef"].is_null() {
+            spec[if self.model.is_in_zone { "zoneRef" } else { "accountRef" }] =
+                json!({ "name": self.parent });
+        }
         spec[self.model.key_field] = self.key.as_str().into();
         if let Some((jurisdiction, name)) = self.key.split_once('/').filter(|_| self.model.is_named) {
             (spec["jurisdiction"], spec[self.model.key_field]) = (jurisdiction.into(), name.into());
@@ -174,6 +177,8 @@ impl Model {
     /// The key of an object in Cloudflare's history.
     pub(in crate::simulation) fn live_key(&self, json: &Value) -> String {
         let key = json[key_field(self.product)].as_str().filter(|_| !self.is_named);
+        // An email rule has its key in its matcher.
+        let key = key.or(json["matchers"][0]["value"].as_str());
         key.map_or_else(|| self.key(json), str::to_owned)
     }
 
@@ -210,7 +215,8 @@ impl Model {
 
     pub(super) fn mismatch(&self, subject: &Subject<'_>) -> Option<String> {
         let spec = &subject.object["spec"];
-        let is_withdrawn = self.kind == "R2CustomDomain" && spec["enabled"] == false;
+        let is_withdrawn =
+            ["R2CustomDomain", "EmailRoutingRule"].contains(&self.kind) && spec["enabled"] == false;
         if !is_withdrawn && !subject.parent(self.is_in_zone).as_ref().is_some_and(is_ready) {
             return Some("its parent is not Ready".to_owned());
         }

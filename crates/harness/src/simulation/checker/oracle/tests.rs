@@ -126,6 +126,7 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
             "in Cloudflare, not",
         ),
         ("cf set d1 orders read_replication.mode=disabled", "D1Database", "readReplication"),
+        ("cf set pages-project site production_branch=hotfix", "PagesProject", "productionBranch"),
         ("cf set queue jobs settings.delivery_delay=0", "Queue", "deliveryDelay"),
         ("cf set worker-route example.com/* script=null", "WorkerRoute", "script"),
         (r#"cf set list office {"items": [{"ip": "2001:db8::1"}]}"#, "IPList", "items"),

@@ -25,6 +25,8 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
             json!({ "batch_size": 5 }),
         ),
         ("worker-domain", json!({ "hostname": "a.example.com", "service": "a" }), "enabled", json!(false)),
+        ("pages-project", json!({ "name": "a" }), "production_branch", json!("b")),
+        ("pages-domain", json!({ "name": "a.example.org" }), "status", json!("active")),
         ("list", json!({ "name": "a" }), "description", json!("b")),
         ("ruleset", json!({ "phase": rulesets::CUSTOM }), "description", json!("b")),
         ("rule", json!({ "ref": "a" }), "expression", json!("ssl")),

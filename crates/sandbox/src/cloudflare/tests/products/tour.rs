@@ -35,6 +35,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     access::tokens(scene).await;
     settings::tour(scene).await;
     items(scene).await;
+    pages(scene).await;
     worker(scene).await;
     worker_domains::life_cycle(scene).await;
     rules(scene).await;
@@ -101,6 +102,17 @@ async fn life_cycle(scene: &Scene, collection: &str, id: &str, body: Value, upda
     }
     scene.delete(&one).await.ok();
     assert_eq!(scene.get(&one).await.status, 404);
+}
+
+async fn pages(scene: &Scene) {
+    let source = json!({ "type": "github", "config": { "owner": "acme", "repo_name": "site" } });
+    let project = json!({ "name": "site", "production_branch": "main", "source": source });
+    let variables = json!({ "A": { "type": "secret_text", "value": "a" }, "B": null });
+    let edit = json!({ "deployment_configs": { "preview": { "env_vars": variables } } });
+    life_cycle(scene, &account("pages/projects"), "name", project.clone(), &[("PATCH", edit)]).await;
+    scene.put("pages-project", project);
+    let domain = json!({ "name": "site.example.com" });
+    life_cycle(scene, &account("pages/projects/site/domains"), "name", domain, &[]).await;
 }
 
 async fn items(scene: &Scene) {
