@@ -261,7 +261,9 @@ fn record_conditions(
     let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
     let stalled = is_stalled.then(|| condition(names::STALLED, "True"));
     set_conditions(status, condition(names::READY, ready), stalled);
-    let is_new_remark = remark.is_some() && old.condition().is_some_and(|old| old["message"] != message);
+    let old_message = old.condition().and_then(|old| old["message"].as_str());
+    let is_new_remark =
+        remark.as_ref().zip(old_message).is_some_and(|(remark, old)| old != message && !old.contains(remark));
     let normal = ready == "True" && remark.is_none()
         || matches!(
             reason,

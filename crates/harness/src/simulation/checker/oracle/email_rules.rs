@@ -46,7 +46,7 @@ pub(super) const RULE: Model = Model {
     },
     matches: |subject, live| same("action", &live["actions"][0], &action(subject)?),
     explains: |subject, reason| match (reason, action(subject)) {
-        ("AddressNotVerified", Ok(action)) => {
+        ("AddressNotVerified", Ok(action)) if action["type"] == "forward" => {
             !subject.live.iter().any(|it| action["value"][0] == it.key && it.json["verified"].is_string())
         }
         // Cloudflare answers for a deleted zone as it does for one that the token may not see.

@@ -154,7 +154,7 @@ impl SettingsModel {
             "/fight_mode" if live["enable_js"] == false => Some("TerminalError"),
             _ if live.pointer(place).is_none() => Some("TerminalError"),
             "/enabled" | "/catch_all/enabled" | "/catch_all/actions" if is_blocked => Some("UpdateBlocked"),
-            "/catch_all/enabled" | "/catch_all/actions" if lacks_inbox => Some("TerminalError"),
+            "/catch_all/enabled" | "/catch_all/actions" if lacks_inbox => Some("AddressNotVerified"),
             _ => None,
         };
         wrong.iter().map(cause).collect::<Option<Vec<_>>>().is_some_and(|causes| causes.contains(&reason))
