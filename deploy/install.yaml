@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      476f1db106f477e4dc0820aa4b02c7957b18c90b5898282fc92b45aa1ec7fe37) by kindgen,
+      a70e4e99287fb1ca0b8de6f5305daf4df092a37f5d654f1223bd373b90cda3a9) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -427,7 +427,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941)
+    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 44fb46b90dc9e4df97af9455fb1a4215a0b29eb3133eabe3d5126394b82374de)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2342,7 +2342,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 48e07c5e35ceae6e3b1564222c043bd836894763034a7e2f38f603fd85f28d72) by
+      (sha256 2f012b1635b11949104370b2110223906b76d73086686d938fdbf13760022a0f) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2845,7 +2845,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b9b6dc14d4829f7deb4839d661a07c09c0c75aacc62c5171d6a108a50555e7b5)
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4826,7 +4826,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256
-      32370825b3425fe26eb79633c051afeb69afc6357cba28ddcba41a41aa118d7a) by kindgen,
+      e21e9d121a15bec58cec257c715c1f03ee5c7893be69f796c4f8e2dc7d1bd00d) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5172,7 +5172,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 a7498cb775a8c09b6bee88ef2e1b263d41c7c950755b5064586a6979eb6a249b)
+    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 7e935d71774362002265b9daf80aee531f57bbffb767fff0bf37e990ad238413)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5453,7 +5453,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256
-      e2f9995ccc676179cbbcded2ca40b5dae81e5bb2d69bc8ce992f949280a7878b) by kindgen,
+      0ff6912bffc0b28fc8e162fd70076b3c4f36e329837d699e1d9c59a80e9a15dc) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5746,7 +5746,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256
-      3459398dc22dbbcc370637392558dc8e96de09f99260e14351469986ef25006f) by kindgen,
+      77aa13c9cf28f3ff882c27c1c004361298b520b0ee4de0c993bccc7a3470032f) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6000,7 +6000,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml (sha256
-      44854118951648f5c14baca2b90f0880cea404e84b05f031cdb05c5cedf6698e) by kindgen,
+      e42b714c44762377d8010a9582d87e773756602fd65939eed70dce06443c712c) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6551,7 +6551,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775)
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 f0b4a4ffc51d9874edfe0b11e8b43192b96f32f9f30a81ab7caac8aacb6fde99)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7533,7 +7533,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/compression_rule.toml (sha256
-      d70c6a0e0a24ace93482374853ed0dafa7b4737668c4f0141327c6133cd0ec79) by kindgen,
+      3437d7d3ad27644fc92fd9d4a3fd0dfd5b60b1459b57e483e246a361219a57c9) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7801,7 +7801,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256
-      1c5a52a6f5146eea7874a3100dbe6395c1677ebf9f446fe4cc73d204e72f91f8) by kindgen,
+      23560bc3221ee52c671cc6444e29b5e08a9ca065d6e4aae4ddbb0ffb7eba66d3) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8184,7 +8184,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml (sha256
-      72fbcf7e37f6020b11ed1c2033e61e89a3a65608c1fc5de3fdfb14e17a7a0e89) by kindgen,
+      c5cece74c903d384f55c85efca3697611c100ccb5e0f398dc2e58499e8b7527a) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8447,7 +8447,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 1a3c9c80209ce785c8f51da8ca9608611731b384d5ce9fe7a34064cb254d0581)
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 48a5daff53b69f4fc8dc788f1b33be08755c6ac34f01df4bcb70e335cf8817aa)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8692,7 +8692,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 278b7dbc6966636da08c07cc0c6343d21a5d60929641e1e2034b07271fe67834)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 5474a57754afd46109aa8db0bd318380edf4f855519c40ead51b90e30f4d83f3)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9093,7 +9093,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/email_routing_address.toml (sha256
-      e3631de535571b65b55f03f094d3a4726b00753514ddb3e3e0ea1300a4836799) by kindgen,
+      91d38a935acfd3c6dec9807687d13b493ad6fd24127f05a6b2768b47424845fc) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9291,7 +9291,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256
-      6ea19062ea32077f88fe349534cf60656b7917f5de8a91854f5765f287c9a2e4) by kindgen,
+      c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9583,7 +9583,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 f88bef980a554bf6413140fd971857a70aefe10b781fb154f76a390bd7278d01)
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 25623c60963018b8d8aa3212ec3cf23a1cbb062673e8ee313cbbb7ad0a05db28)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9823,7 +9823,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 449cf0ffb45b3eb0d575961ab8309e278141c73efdbafedff3f7e5a02c681740)
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 a8b3e0eef13878885960a8c7e0b25e288cd3b2f4bc53acd48c5586a2bbde4be0)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10062,7 +10062,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347)
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 9a48e09608794dd208aa2adc248b9dbda1b002f9d519313f9a941419e567387b)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10247,7 +10247,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml (sha256 394ce903bf72be73abb21ad0995ed9da1459151abf09e82de2eb3e1429137fe9)
+    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml (sha256 853b6d43be288fbe5caf002bc57fecf3829e57b7ad61ed1cbe786f0e5c914a55)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10572,7 +10572,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml
-      (sha256 6308fd692903bb4781b7ee1eba4515d36989662cf9e60274997b7176d436ac84) by
+      (sha256 a55927000c45c341e52891422f35c6b656e5979a859b763149c94a0bcb5c4bab) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10864,7 +10864,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d)
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 62177ecb5ef295cfa8f78de6657a206b472dc1854efcd53e296fdc01d2ddc761)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11262,7 +11262,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256
-      434f6a0a843fd51ad1abff1f9fb03a221bbb9166b16c5bce528d915ba783428a) by kindgen,
+      ec50e1fe33a5ff6a03eb2a8ea315eaa27eb46b8518219832e4832164bf336c2d) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11480,7 +11480,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 3d2f9d06d0e22f572156a86ff94ae10a82de0c565d488727ec4b2ca06ab016d6)
+    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 198588986140eff660338a54f1bad28ccbc5df6127bc04079b80122af7d7b067)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11756,7 +11756,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 259864e32826c24651bb9067948873c87c916753cde9eb864b717b0efd2db3b9)
+    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 a4abe124bbe7ee47e4ec1fb497d692f97fd5b884b1ef699f18f126a4e83ea4f5)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11957,7 +11957,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 c96b3d2d8ba7c7bc5a673c7a4b6cab2b347b43106150534fd649cbf5168bbe49)
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 b534737eb14e11c5e13f4906c316020094c51e86ca600d90d1ad37e1c7e4804a)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12709,7 +12709,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 2d81453c1533e12bee629525da4fe8eb5a181933f0ac88808a8f9c04234cedb5)
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 7fff9414ac974384b1d15dffbe1b27ebe08dabeecbe1d7a9970108f93a5c0398)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12916,7 +12916,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 15d3301f46afe90a1cd4893b5ab7f3e550e53127a35787ca579dc53d624bc15b)
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13388,7 +13388,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256
-      b22297da17f48766e8a4eea5cf1a84e069c0b668034a42cbd431edd7010265a6) by kindgen,
+      6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13652,7 +13652,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 7ceb02d4486e1e81b103bae9f793d6a0d203ef3854c3e860892f4a8797ad6c59)
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 fe7da928404e2f8354657abcb874cd21a7f7280f8239a2fa218e77a3bab7770f)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14016,7 +14016,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0)
+    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 03473a5cbacc1a0d59d984febc512156a4e67b0111dc15508a416ffc218cec39)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14290,7 +14290,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90)
+    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 ea2df925be6906b39ef28345717c630fe13e882a9ae004ea1a401f135bf82645)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14648,7 +14648,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      37cbeef9d154ed7bfdd76bb178b7b477822b80e96b3a76617fa5b017ab2d26da) by kindgen,
+      bc4e9cacbd5777231f7a7306d88c182f6fbdc75370cb1d993499c3224b9d1f88) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15061,7 +15061,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 be1952645958af386e745d9f306c062bad2c67691b6bc4a49976d9fb541f03c2)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 2d4712b68ec619a82b906f11a5142b2b0b41f76303864ee85167cadc1dca9200)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15286,7 +15286,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256
-      0497218b6c2f133614ed2906d719cfd9d55a308b9fb2747aaee966936eb3872f) by kindgen,
+      b67c362e69fb95e8c8fc1fb20083b49e4a95a3e7ca21a7c6a92d474f970708d4) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15552,7 +15552,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 006902c76831b56959249c67667c5afe39c940607396bb95eec25d93a4c447b4)
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 07682c7e375e887300b6acf663c570087d0ee0e18fa115c9bfe48d703cebacef)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15983,7 +15983,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256
-      3d49626725390e1c011ac59ec53988e6c963e1a1161e98e6b84f1cae5c92bf81) by kindgen,
+      fea6881cf63feb3951194c98ab6156587cd95a89974c9116b3f9651e1533f3fd) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -16237,7 +16237,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434)
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 b2695eea1c5dbdf3beac2c4a2f1c31833526ecb31086da2e07425924124589ee)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -16488,7 +16488,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 440d4fe5bca70504ce6bed6f08c56aa85cb066c79d146f0f6ff7ba1ef29e891e)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 f7ef3695cc52da0b759c32c632366e5dec459bf1fe642dcb76a56b5e78287af6)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17211,7 +17211,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 38d7d7642148b29bef12526df8fa2bc4cfad6137a5f0f56260f8b7b0b03a80c5)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 60e566310168987beec56c78d96a0095a65d601dc8c8fc79649dc70744544cd1)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17573,7 +17573,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 f2ee079c9e0bd15017cb2b0ba796f6e05268bf8d51d8b4445d918155b629b812)
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

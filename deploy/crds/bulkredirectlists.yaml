@@ -1,10 +1,10 @@
-# Generated from kinds/bulk_redirect_list.toml (sha256 e2f9995ccc676179cbbcded2ca40b5dae81e5bb2d69bc8ce992f949280a7878b) by kindgen, do not edit.
+# Generated from kinds/bulk_redirect_list.toml (sha256 0ff6912bffc0b28fc8e162fd70076b3c4f36e329837d699e1d9c59a80e9a15dc) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256 e2f9995ccc676179cbbcded2ca40b5dae81e5bb2d69bc8ce992f949280a7878b) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256 0ff6912bffc0b28fc8e162fd70076b3c4f36e329837d699e1d9c59a80e9a15dc) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: bulkredirectlists.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/bulk_redirect_rule.toml (sha256 3459398dc22dbbcc370637392558dc8e96de09f99260e14351469986ef25006f) by kindgen, do not edit.
+# Generated from kinds/bulk_redirect_rule.toml (sha256 77aa13c9cf28f3ff882c27c1c004361298b520b0ee4de0c993bccc7a3470032f) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256 3459398dc22dbbcc370637392558dc8e96de09f99260e14351469986ef25006f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256 77aa13c9cf28f3ff882c27c1c004361298b520b0ee4de0c993bccc7a3470032f) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: bulkredirectrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/email_routing_rule.toml (sha256 6ea19062ea32077f88fe349534cf60656b7917f5de8a91854f5765f287c9a2e4) by kindgen, do not edit.
+# Generated from kinds/email_routing_rule.toml (sha256 c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256 6ea19062ea32077f88fe349534cf60656b7917f5de8a91854f5765f287c9a2e4) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256 c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: emailroutingrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/pages_project.toml (sha256 c96b3d2d8ba7c7bc5a673c7a4b6cab2b347b43106150534fd649cbf5168bbe49) by kindgen, do not edit.
+# Generated from kinds/pages_project.toml (sha256 b534737eb14e11c5e13f4906c316020094c51e86ca600d90d1ad37e1c7e4804a) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 c96b3d2d8ba7c7bc5a673c7a4b6cab2b347b43106150534fd649cbf5168bbe49) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 b534737eb14e11c5e13f4906c316020094c51e86ca600d90d1ad37e1c7e4804a) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: pagesprojects.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/r2_custom_domain.toml (sha256 b22297da17f48766e8a4eea5cf1a84e069c0b668034a42cbd431edd7010265a6) by kindgen, do not edit.
+# Generated from kinds/r2_custom_domain.toml (sha256 6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256 b22297da17f48766e8a4eea5cf1a84e069c0b668034a42cbd431edd7010265a6) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256 6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2customdomains.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/zone_settings.toml (sha256 f2ee079c9e0bd15017cb2b0ba796f6e05268bf8d51d8b4445d918155b629b812) by kindgen, do not edit.
+# Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 f2ee079c9e0bd15017cb2b0ba796f6e05268bf8d51d8b4445d918155b629b812) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zonesettings.kflare.dev
 spec:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 53bb31d40ef8f14b7685ef42e5d519e9a14970fd6cb93ff3111b07f154a2fecb) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 de094e650ddc6ad5456df1a898f88e9d98dd5a7ccb6c8c37166003233cfb79e6) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

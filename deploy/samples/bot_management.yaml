@@ -1,4 +1,4 @@
-# Generated from kinds/bot_management.toml (sha256 a7498cb775a8c09b6bee88ef2e1b263d41c7c950755b5064586a6979eb6a249b) by kindgen, do not edit.
+# Generated from kinds/bot_management.toml (sha256 7e935d71774362002265b9daf80aee531f57bbffb767fff0bf37e990ad238413) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: BotManagement
 metadata:

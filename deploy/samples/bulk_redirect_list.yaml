@@ -1,4 +1,4 @@
-# Generated from kinds/bulk_redirect_list.toml (sha256 e2f9995ccc676179cbbcded2ca40b5dae81e5bb2d69bc8ce992f949280a7878b) by kindgen, do not edit.
+# Generated from kinds/bulk_redirect_list.toml (sha256 0ff6912bffc0b28fc8e162fd70076b3c4f36e329837d699e1d9c59a80e9a15dc) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: BulkRedirectList
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/email_routing.toml (sha256 f88bef980a554bf6413140fd971857a70aefe10b781fb154f76a390bd7278d01) by kindgen, do not edit.
+# Generated from kinds/email_routing.toml (sha256 25623c60963018b8d8aa3212ec3cf23a1cbb062673e8ee313cbbb7ad0a05db28) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: EmailRouting
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/ip_list.toml (sha256 449cf0ffb45b3eb0d575961ab8309e278141c73efdbafedff3f7e5a02c681740) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 a8b3e0eef13878885960a8c7e0b25e288cd3b2f4bc53acd48c5586a2bbde4be0) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: IPList
 metadata:

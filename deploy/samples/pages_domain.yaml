@@ -1,4 +1,4 @@
-# Generated from kinds/pages_domain.toml (sha256 259864e32826c24651bb9067948873c87c916753cde9eb864b717b0efd2db3b9) by kindgen, do not edit.
+# Generated from kinds/pages_domain.toml (sha256 a4abe124bbe7ee47e4ec1fb497d692f97fd5b884b1ef699f18f126a4e83ea4f5) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: PagesDomain
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/r2_bucket.toml (sha256 15d3301f46afe90a1cd4893b5ab7f3e550e53127a35787ca579dc53d624bc15b) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: R2Bucket
 metadata:

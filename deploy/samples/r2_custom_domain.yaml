@@ -1,4 +1,4 @@
-# Generated from kinds/r2_custom_domain.toml (sha256 b22297da17f48766e8a4eea5cf1a84e069c0b668034a42cbd431edd7010265a6) by kindgen, do not edit.
+# Generated from kinds/r2_custom_domain.toml (sha256 6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: R2CustomDomain
 metadata:

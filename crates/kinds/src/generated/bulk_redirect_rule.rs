@@ -1,4 +1,4 @@
-// Generated from kinds/bulk_redirect_rule.toml (sha256 3459398dc22dbbcc370637392558dc8e96de09f99260e14351469986ef25006f) by kindgen, do not edit.
+// Generated from kinds/bulk_redirect_rule.toml (sha256 77aa13c9cf28f3ff882c27c1c004361298b520b0ee4de0c993bccc7a3470032f) by kindgen, do not edit.
 //! The metadata of BulkRedirectRule.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing_address.toml (sha256 e3631de535571b65b55f03f094d3a4726b00753514ddb3e3e0ea1300a4836799) by kindgen, do not edit.
+// Generated from kinds/email_routing_address.toml (sha256 91d38a935acfd3c6dec9807687d13b493ad6fd24127f05a6b2768b47424845fc) by kindgen, do not edit.
 //! The metadata of EmailRoutingAddress.
 
 use crate::Reason;

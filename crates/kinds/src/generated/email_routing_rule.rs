@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing_rule.toml (sha256 6ea19062ea32077f88fe349534cf60656b7917f5de8a91854f5765f287c9a2e4) by kindgen, do not edit.
+// Generated from kinds/email_routing_rule.toml (sha256 c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen, do not edit.
 //! The metadata of EmailRoutingRule.
 
 use crate::Reason;

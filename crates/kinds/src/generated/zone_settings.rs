@@ -1,4 +1,4 @@
-// Generated from kinds/zone_settings.toml (sha256 f2ee079c9e0bd15017cb2b0ba796f6e05268bf8d51d8b4445d918155b629b812) by kindgen, do not edit.
+// Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6) by kindgen, do not edit.
 //! The metadata of ZoneSettings.
 
 use crate::Reason;
