@@ -91,8 +91,7 @@ function object(type: ts.Type): Schema {
 /** The type of an optional field as it was written: with its name, and with its `null`. */
 function withoutUndefined(type: ts.Type): ts.Type {
   const isNullable = type.isUnion() && type.types.some((member) => (member.flags & ts.TypeFlags.Null) !== 0);
-  // Without `null` and `undefined`, `unknown` would become `{}`, which looks like an object.
-  return isNullable || type.flags & ts.TypeFlags.Unknown ? type : checker.getNonNullableType(type);
+  return isNullable ? type : checker.getNonNullableType(type);
 }
 
 const source = program.getSourceFile(file);

@@ -99,6 +99,8 @@ type Application = Partial<Applications.ApplicationGetResponse.SelfHostedApplica
 type BotFields = Bots.BotFightModeConfigurationParam &
   Bots.SuperBotFightModeLikelyConfigurationParam &
   Bots.SubscriptionConfigurationParam;
+/** `value` is required here, because an optional `unknown` is extracted as an object. */
+type SettingBody = Unscoped<Settings.SettingEditParams.Variant0> | { value: unknown };
 type ConsumerBody = Without<Consumers.ConsumerCreateParams, InAccount>;
 type NotInRulesetBody = InZone | InAccount | 'ruleset_id' | 'dry_run';
 type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
@@ -433,7 +435,7 @@ export interface Operations {
   'GET /accounts/{}/access/organizations': { answer: Single<Organizations.Organization> };
   'GET /zones/{}/settings/{}': { answer: Single<Settings.SettingGetResponse> };
   'PATCH /zones/{}/settings/{}': {
-    body: Unscoped<Settings.SettingEditParams>;
+    body: SettingBody;
     answer: Single<Settings.SettingGetResponse>;
   };
   'GET /zones/{}/dnssec': { answer: Single<DNSSEC.DNSSEC> };
