@@ -83,7 +83,8 @@ impl Excused {
                 || super::is_undeletable(world, &object);
             let is_retried = ["APIError", "WorkerNotFound", "ApplicationRejected"].contains(&reason);
             // The other settings are still checked for drift, and each check retries the refused one.
-            let settings = SettingsModel::of_kind(kind).filter(|_| reason == "TerminalError");
+            let settings = SettingsModel::of_kind(kind)
+                .filter(|_| ["TerminalError", "AddressNotVerified"].contains(&reason));
             self.retried.extend(settings.map(|model| model.path));
             if settings.is_some() || is_refused || lacks_room || is_retried {
                 self.uids.insert(text(&object, "/metadata/uid").to_owned());

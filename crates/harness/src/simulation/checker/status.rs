@@ -108,6 +108,8 @@ fn turns(life: &Versions) -> usize {
         "create a CNAME",
         "retry the validation",
         "confirmation mail that",
+        "add this DS record",
+        "remove the DS record",
     ];
     let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
     let warns = |pair: &&[Version]| phrases.iter().any(|it| count(&pair[0], it) < count(&pair[1], it));

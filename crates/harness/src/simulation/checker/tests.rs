@@ -223,6 +223,8 @@ fn an_event_without_a_change_is_seen() {
         "create a CNAME",
         "retry the validation",
         "confirmation mail that",
+        "add this DS record",
+        "remove the DS record",
     ] {
         let warned = |seconds| {
             let ready = json!({ "type": "Ready", "status": "True", "message": message });

@@ -153,8 +153,8 @@ impl SettingsModel {
             "/polish" if zone.json["plan"]["legacy_id"] == "free" => Some("TerminalError"),
             "/fight_mode" if live["enable_js"] == false => Some("TerminalError"),
             _ if live.pointer(place).is_none() => Some("TerminalError"),
-            "/enabled" | "/catch_all/enabled" | "/catch_all/actions" if is_blocked => Some("UpdateBlocked"),
             "/catch_all/enabled" | "/catch_all/actions" if lacks_inbox => Some("AddressNotVerified"),
+            "/enabled" | "/catch_all/enabled" | "/catch_all/actions" if is_blocked => Some("UpdateBlocked"),
             _ => None,
         };
         wrong.iter().map(cause).collect::<Option<Vec<_>>>().is_some_and(|causes| causes.contains(&reason))

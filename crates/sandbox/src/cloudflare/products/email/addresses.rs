@@ -22,7 +22,7 @@ pub(super) const ADDRESSES: &Collection = &Collection {
     permission: PermissionGroup::account(
         "Email Routing Addresses Read",
         "Email Routing Addresses Edit",
-        "email",
+        "email_and_messaging",
     ),
     path: "/accounts/{account_id}/email/routing/addresses",
     item: "/accounts/{account_id}/email/routing/addresses/{address_id}",

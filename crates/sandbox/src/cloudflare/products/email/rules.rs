@@ -18,7 +18,7 @@ use crate::cloudflare::switches::TooLarge;
 use crate::cloudflare::token::PermissionGroup;
 
 pub(super) const GROUP: PermissionGroup =
-    PermissionGroup::zone("Email Routing Rules Read", "Email Routing Rules Edit", "email");
+    PermissionGroup::zone("Email Routing Rules Read", "Email Routing Rules Edit", "email_and_messaging");
 
 const NOT_VERIFIED: Error = Error(400, 2054, "Destination address is not verified");
 /// The status and code are not verified.
