@@ -128,14 +128,23 @@ async fn list(name: &'static str, kind: &str, item: fn(u64) -> Value) -> Result<
 /// Returns the requests for creating the resources, and those of one drift check. The account's own reads are excluded.
 pub(super) async fn create_and_check(
     kind: &str,
-    mut resources: impl Iterator<Item = Value>,
+    resources: impl Iterator<Item = Value>,
 ) -> Result<(Counts, Counts), BenchError> {
     let mut world = World::new(Options { drift_interval: Some(INTERVAL), ..Options::default() })?;
     super::ingresses::add_zones(&world.cloudflare);
     let counts = |world: &World| {
         Counts::cloudflare(&world.cloudflare.log().counts()).and_sandbox(&world.kubernetes.log().counts())
     };
-    resources.try_for_each(|resource| world.kubernetes.apply(resource).map(drop))?;
+    for mut resource in resources {
+        // A long list does not fit in the annotation of a client-side apply.
+        let items = resource["spec"].get_mut("items").map(|items| std::mem::replace(items, json!([])));
+        let stored = world.kubernetes.apply(resource)?;
+        if let Some(items) = items {
+            let [kind, name] =
+                [&stored["kind"], &stored["metadata"]["name"]].map(|it| it.as_str().unwrap_or_default());
+            world.kubernetes.patch(kind, Some("default"), name, json!({ "spec": { "items": items } }))?;
+        }
+    }
     let since = Instant::now();
     world.start();
     world.advance(CREATE_TIME).await;
