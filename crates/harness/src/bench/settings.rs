@@ -26,6 +26,7 @@ struct Group {
 fn groups(row: &str) -> Vec<Group> {
     let group = |kind, count, reads, spec| Group { kind, count, reads, spec };
     let (account, first) = (json!({ "name": "main" }), json!({ "name": "r0" }));
+    let drop = json!([{ "type": "drop" }]);
     match row {
         "drift-settings" => vec![
             group(
@@ -34,12 +35,7 @@ fn groups(row: &str) -> Vec<Group> {
                 3,
                 json!({ "zoneRef": first, "ssl": "strict", "alwaysUseHTTPS": true, "minTLSVersion": "1.2" }),
             ),
-            group(
-                "BotManagement",
-                1,
-                1,
-                json!({ "zoneRef": first, "aiBotsProtection": "block", "enableJS": true }),
-            ),
+            group("BotManagement", 1, 1, json!({ "zoneRef": first, "aiBotsProtection": "block" })),
         ],
         "drift-r2-domains" => vec![
             group(
@@ -71,12 +67,7 @@ fn groups(row: &str) -> Vec<Group> {
             group("PagesDomain", MANY, 1, json!({ "projectRef": first, "name": "p#.zone0.example" })),
         ],
         "drift-email" => vec![
-            group(
-                "EmailRouting",
-                1,
-                2,
-                json!({ "zoneRef": first, "catchAll": { "actions": [{ "type": "drop" }] } }),
-            ),
+            group("EmailRouting", 1, 2, json!({ "zoneRef": first, "catchAll": { "actions": drop } })),
             group(
                 "EmailRoutingAddress",
                 1,
@@ -87,7 +78,7 @@ fn groups(row: &str) -> Vec<Group> {
                 "EmailRoutingRule",
                 MANY,
                 1,
-                json!({ "zoneRef": first, "address": "a#@zone0.example", "actions": [{ "type": "drop" }] }),
+                json!({ "zoneRef": first, "address": "a#@zone0.example", "actions": drop }),
             ),
         ],
         "drift-redirects" => vec![

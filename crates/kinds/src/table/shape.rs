@@ -153,8 +153,16 @@ impl super::Kind {
     #[must_use]
     pub fn shares_list_with(&self, other: &Self) -> bool {
         let rulesets = self.shape.ruleset().zip(other.shape.ruleset());
-        let are_lists = self.list_name.and(other.list_name).is_some();
-        rulesets.map_or(self.name == other.name || are_lists, |(own, other)| own.phases == other.phases)
+        rulesets.map_or(self.collection_name() == other.collection_name(), |(own, other)| {
+            own.phases == other.phases
+        })
+    }
+
+    /// Names the collection of the kind's objects. All kinds of list have one, which goes by the first of them.
+    #[must_use]
+    pub fn collection_name(&self) -> &'static str {
+        let first = self.list_name.and_then(|_| crate::KINDS.iter().find(|it| it.list_name.is_some()));
+        first.map_or(self.name, |it| it.name)
     }
 
     /// Whether an object in the kind's list is of this kind. An exception is known by its action. The first
@@ -163,8 +171,8 @@ impl super::Kind {
     pub fn covers(&self, object: &serde_json::Value) -> bool {
         let mut sharing = crate::KINDS.iter().filter(|other| self.shares_list_with(other));
         if self.list_name.is_some() {
-            let fitting = sharing.clone().find(|it| (it.hooks.incompatible)(object).is_none());
-            return fitting.or_else(|| sharing.next()).is_some_and(|it| it.name == self.name);
+            let fitting = sharing.find(|it| (it.hooks.incompatible)(object).is_none());
+            return fitting.map_or(self.collection_name(), |it| it.name) == self.name;
         }
         let Some(own) = self.shape.ruleset() else { return !(self.hooks.ignores)(object) };
         let mut rulesets = sharing.filter_map(|kind| kind.shape.ruleset());

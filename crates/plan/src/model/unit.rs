@@ -146,8 +146,7 @@ impl UnitKey {
         match self {
             Self::Object(_) | Self::Phase { .. } => None,
             Self::Children { kind, parent } => {
-                let is_list = kinds::kind(kind).is_some_and(|it| it.list_name.is_some());
-                Some((if is_list { "lists" } else { kind }, parent))
+                Some((kinds::kind(kind).map_or(*kind, Kind::collection_name), parent))
             }
             Self::Projection { of, place } => Some((of.beside()?, &place.name)),
         }

@@ -2,7 +2,7 @@
 
 use harness::random::Random;
 use kinds::table::Parents;
-use sandbox::cloudflare::{examples, is_zone_scoped};
+use sandbox::cloudflare::{ACCOUNT_PHASE, examples, is_zone_scoped};
 
 use super::*;
 
@@ -162,7 +162,7 @@ impl Filler<'_> {
         put(self.world, "list", ACCOUNT_ID, json!({"name": "moved", "kind": "redirect", "items": items}));
         for expression in ["http.request.full_uri in $moved", "ssl and http.request.full_uri in $moved"] {
             let list = json!({"from_list": {"name": "moved", "key": "http.request.full_uri"}});
-            let rule = json!({"phase": "http_request_redirect", "action": "redirect", "expression": expression, "action_parameters": list});
+            let rule = json!({"phase": ACCOUNT_PHASE, "action": "redirect", "expression": expression, "action_parameters": list});
             put(self.world, "rule", ACCOUNT_ID, rule);
         }
     }
@@ -292,7 +292,9 @@ impl Filler<'_> {
             let object = manifests.swap_remove(self.random.below(manifests.len())).object;
             let Some(kind) = object["kind"].as_str().and_then(kinds::kind) else { continue };
             let resource = kinds::Resource { spec: object["spec"].clone(), ..Default::default() };
-            let Some(phase) = kind.phase(&resource).filter(|_| !deployed.contains(&resource.spec["id"]))
+            let Some(phase) = kind
+                .phase(&resource)
+                .filter(|it| *it != ACCOUNT_PHASE && !deployed.contains(&resource.spec["id"]))
             else {
                 continue;
             };

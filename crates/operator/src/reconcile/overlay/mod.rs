@@ -402,7 +402,7 @@ fn place(member: &Member) -> Collection {
         }
         None => member.kind.partition(&member.object),
     };
-    (member.kind.name, format!("{}{scope}", parent.unwrap_or_default()))
+    (member.kind.collection_name(), format!("{}{scope}", parent.unwrap_or_default()))
 }
 
 fn collection_of(snapshot: &Snapshot, read: &Read) -> Option<Collection> {
