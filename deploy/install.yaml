@@ -5746,7 +5746,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256
-      77aa13c9cf28f3ff882c27c1c004361298b520b0ee4de0c993bccc7a3470032f) by kindgen,
+      40942cb982b73048c06d16f0e4ad2ad18c215d7c5b38d11f60d608376e781efe) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 de094e650ddc6ad5456df1a898f88e9d98dd5a7ccb6c8c37166003233cfb79e6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 89d6f763fe3df4cf7d6fa5b705aba1aba49f28ea685fa711cfc7765fd04b63c6) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-// Generated from kinds/bulk_redirect_rule.toml (sha256 77aa13c9cf28f3ff882c27c1c004361298b520b0ee4de0c993bccc7a3470032f) by kindgen, do not edit.
+// Generated from kinds/bulk_redirect_rule.toml (sha256 40942cb982b73048c06d16f0e4ad2ad18c215d7c5b38d11f60d608376e781efe) by kindgen, do not edit.
 //! The metadata of BulkRedirectRule.
 
 use crate::Reason;
@@ -33,7 +33,7 @@ pub(crate) static KIND: Kind = Kind {
         phases: &[("", "http_request_redirect")],
         phase_field: None,
         action: Some("redirect"),
-        deletes_emptied: false,
+        deletes_emptied: true,
         exempts: false,
         exclusive: None,
     }),

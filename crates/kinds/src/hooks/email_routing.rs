@@ -54,6 +54,7 @@ fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
 }
 
 fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
-    let of_wrangler = (wire["catch_all"]["source"] == "wrangler").then_some("catchAll");
-    Ok(settings::export(wire, export, of_wrangler.as_slice()).filter(|_| wire["enabled"] == true))
+    let of_wrangler = (wire["catch_all"]["source"] == "wrangler")
+        .then(|| json!({ "catch_all": export.canonical(wire)["catch_all"] }));
+    Ok(settings::export(wire, export, &of_wrangler.unwrap_or_default()).filter(|_| wire["enabled"] == true))
 }

@@ -18,7 +18,9 @@ macro_rules! settings_hooks {
             canonical: |wire, _| $crate::hooks::settings::canonical(&$kind, wire),
             key: $crate::hooks::settings::key,
             loose_key: $crate::hooks::settings::key,
-            export: |wire, export| Ok($crate::hooks::settings::export(wire, export, &[])),
+            export: |wire, export| {
+                Ok($crate::hooks::settings::export(wire, export, &serde_json::Value::Null))
+            },
             ..$crate::table::Hooks::NONE
         }
     };
@@ -85,17 +87,23 @@ pub fn overlaid(value: &Value, wanted: &Value) -> Value {
     }
 }
 
-/// Builds a spec of the settings that differ from their initial values, except the named ones.
-pub(crate) fn export(wire: &Value, export: &Export<'_>, except: &[&str]) -> Option<Exported> {
+/// Builds a spec of the settings that differ from their value in the document `defaults`, or else from their initial one.
+pub(crate) fn export(wire: &Value, export: &Export<'_>, defaults: &Value) -> Option<Exported> {
     let canonical = export.canonical(wire);
     let changed = |field: &Field| {
         let schema = &export.schema["properties"][field.name];
+        let initial = defaults.pointer(field.wire).cloned().unwrap_or_else(|| initial(field));
         let [value, initial] =
-            [canonical.pointer(field.wire)?, &initial(field)].map(|it| rule::to_spec(field.form, it, schema));
+            [canonical.pointer(field.wire)?, &initial].map(|it| rule::to_spec(field.form, it, schema));
         Some((field.name.to_owned(), changed(&value, &initial, schema)?))
     };
-    let spec: Map<_, _> =
-        export.kind.fields.iter().filter(|it| !except.contains(&it.name)).filter_map(changed).collect();
+    let spec: Map<_, _> = export
+        .kind
+        .fields
+        .iter()
+        .filter(|it| wire.pointer(it.wire).is_some_and(|it| !it.is_null()))
+        .filter_map(changed)
+        .collect();
     (!spec.is_empty()).then(|| Value::Object(spec).into())
 }
 

@@ -1,19 +1,14 @@
-//! Hooks for ZoneSettings: DNSSEC is in sync while it waits for the registrar.
+//! Hooks for ZoneSettings: DNSSEC is in sync while it waits for the registrar, and some defaults depend on the plan.
 
 use serde_json::{Value, json};
 
 use super::json_field::text;
 use super::settings::{self, settings_hooks};
+use crate::export::{Export, Exported};
 use crate::generated::zone_settings::KIND;
 use crate::table::{Hooks, Parents};
 
-pub(crate) static HOOKS: Hooks = Hooks {
-    canonical,
-    waits_for,
-    // Development mode ends by itself, and a manifest would keep turning it on.
-    export: |wire, export| Ok(settings::export(wire, export, &["developmentMode"])),
-    ..settings_hooks!(KIND)
-};
+pub(crate) static HOOKS: Hooks = Hooks { canonical, waits_for, export, ..settings_hooks!(KIND) };
 
 fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
     let mut canonical = settings::canonical(&KIND, wire);
@@ -43,4 +38,17 @@ fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
         }
         _ => None,
     }
+}
+
+fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
+    let mut defaults = match export.parent.status_str("/cloudflareMetadata/plan") {
+        Some("enterprise") => {
+            json!({ "replace_insecure_js": false, "origin_max_http_version": "1", "origin_h2_max_streams": 1 })
+        }
+        Some("pro" | "business") => json!({ "replace_insecure_js": false }),
+        _ => json!({}),
+    };
+    // Development mode ends by itself, and a manifest would keep turning it on.
+    defaults["development_mode"] = wire["development_mode"].clone();
+    Ok(settings::export(wire, export, &defaults))
 }

@@ -198,7 +198,7 @@ pub struct Ruleset {
     pub phase_field: Option<&'static str>,
     /// The action of every rule, if the spec does not choose one.
     pub action: Option<&'static str>,
-    /// Whether the entry point is deleted with its last rule, because an empty one disables Cloudflare's default.
+    /// Whether the entry point is deleted with its last rule, as when an empty one disables Cloudflare's default.
     pub deletes_emptied: bool,
     /// Whether the rules are exceptions to those of another kind in the phase, which they must precede.
     pub exempts: bool,

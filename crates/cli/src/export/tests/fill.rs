@@ -96,9 +96,26 @@ impl Filler<'_> {
                 json!({"enabled": ["add_visitor_location_headers"]}),
             );
         }
-        // A custom domain stands for its read-only record.
+        self.settings();
+        // A custom domain stands for its read-only record, and Email Routing also for its SPF record.
         let objects = self.world.cloudflare.objects();
         objects.iter().filter(|it| it.product != "ruleset" && it.json["meta"]["read_only"] != true).count()
+            - 1
+    }
+
+    /// Only this zone has settings, so the others show that defaults are left out.
+    fn settings(&mut self) {
+        let zone = add_zone(self.world, "settings.example");
+        let settings = json!({
+            "min_tls_version": "1.2", "tls_1_3": "zrt", "ssl": self.pick(&["off", "strict"]), "proxy_read_timeout": 200,
+            "ciphers": ["ECDHE-RSA-AES128-GCM-SHA256", "AES128-SHA"], "dnssec": {"status": "active"}, "dns": {"soa": {"ttl": 600}},
+            "security_header": {"strict_transport_security": {"enabled": true, "max_age": 60}},
+        });
+        put(self.world, "zone-settings", &zone, settings);
+        put(self.world, "bot-management", &zone, json!({"enable_js": true}));
+        let catch_all =
+            json!({"enabled": self.random.chance(50), "name": self.text(), "actions": [{"type": "drop"}]});
+        put(self.world, "email-routing", &zone, json!({"enabled": true, "catch_all": catch_all}));
     }
 
     /// Returns a binding for each.
