@@ -53,7 +53,6 @@ fn what_a_plan_says_is_what_a_run_then_does() {
             }
             break;
         }
-        println!("seed {seed} without {left_out:?}");
         resources += left_out.len() as u64;
     }
     println!("{seeds} worlds with {writes} writes; {skipped} worlds and {resources} resources left out");
