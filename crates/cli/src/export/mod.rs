@@ -15,7 +15,6 @@ mod foreign;
 mod names;
 mod object;
 pub(crate) mod read;
-mod settings;
 mod summary;
 #[cfg(test)]
 mod tests;

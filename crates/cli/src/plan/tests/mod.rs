@@ -2,7 +2,6 @@
 
 mod access_routes;
 mod attribution;
-mod buckets;
 mod exported;
 pub(crate) mod gateways;
 mod hostile;

@@ -31,7 +31,6 @@ pub(super) trait ToCode: std::fmt::Debug {
 
 impl ToCode for bool {}
 impl ToCode for i64 {}
-impl ToCode for Option<i64> {}
 impl ToCode for String {}
 impl ToCode for Option<String> {}
 impl ToCode for (String, String) {}

@@ -72,7 +72,6 @@ pub(super) fn of_body(
         settings,
         private_routing,
         domain: None,
-        routes_mail: false,
     })
 }
 

@@ -13,7 +13,6 @@ pub(super) mod hang;
 pub(super) mod kind;
 pub(super) mod list;
 mod loc;
-mod mail;
 pub(super) mod name;
 pub(super) mod record;
 mod rules;

@@ -1,1 +1,0 @@
-../../../workers/src/sandbox.ts
