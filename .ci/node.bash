@@ -1,4 +1,4 @@
-# Builds and runs the TypeScript tests in testing/workers, testing/rules or testing/clients/access. Sourced after sandbox.bash.
+# Builds and runs the TypeScript tests in testing/workers, testing/rules or testing/clients. Sourced after sandbox.bash.
 # All suites use the packages that testing/workers pins.
 # shellcheck shell=bash
 

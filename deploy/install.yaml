@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      476f1db106f477e4dc0820aa4b02c7957b18c90b5898282fc92b45aa1ec7fe37) by kindgen,
+      a70e4e99287fb1ca0b8de6f5305daf4df092a37f5d654f1223bd373b90cda3a9) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -427,7 +427,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941)
+    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 44fb46b90dc9e4df97af9455fb1a4215a0b29eb3133eabe3d5126394b82374de)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2342,7 +2342,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 48e07c5e35ceae6e3b1564222c043bd836894763034a7e2f38f603fd85f28d72) by
+      (sha256 2f012b1635b11949104370b2110223906b76d73086686d938fdbf13760022a0f) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2845,7 +2845,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b9b6dc14d4829f7deb4839d661a07c09c0c75aacc62c5171d6a108a50555e7b5)
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4826,7 +4826,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256
-      32370825b3425fe26eb79633c051afeb69afc6357cba28ddcba41a41aa118d7a) by kindgen,
+      e21e9d121a15bec58cec257c715c1f03ee5c7893be69f796c4f8e2dc7d1bd00d) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5172,8 +5172,835 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 7e935d71774362002265b9daf80aee531f57bbffb767fff0bf37e990ad238413)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: botmanagements.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: BotManagement
+    listKind: BotManagementList
+    plural: botmanagements
+    shortNames:
+    - cfbots
+    singular: botmanagement
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.zoneRef.name
+      name: Zone
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A BotManagement manages the bot settings of a zone that its spec
+          names. The zone's plan decides which of them exist. See [Zone settings](../zone-settings.md).
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`BotManagement`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the BotManagement.
+            properties:
+              aiBotsMigrationOptOut:
+                description: Declines updates of the rule for AI crawlers.
+                type: boolean
+              aiBotsProtection:
+                description: Blocks AI crawlers.
+                enum:
+                - disabled
+                - block
+                - only_on_ad_pages
+                type: string
+              aiSearch:
+                description: The policy for AI search bots.
+                enum:
+                - disabled
+                - block
+                - only_on_ad_pages
+                type: string
+              aiTraining:
+                description: The policy for AI training bots.
+                enum:
+                - disabled
+                - disallow
+                - block
+                - only_on_ad_pages
+                type: string
+              aiUser:
+                description: The policy for AI assistants.
+                enum:
+                - disabled
+                - block
+                - only_on_ad_pages
+                type: string
+              autoUpdateModel:
+                description: Uses each new detection model. Needs a Bot Management
+                  subscription.
+                type: boolean
+              bmCookieEnabled:
+                description: Sets the bot management cookie. Needs a Bot Management
+                  subscription.
+                type: boolean
+              botPreferenceSyncEnabled:
+                description: Publishes the three AI policies in `robots.txt`.
+                type: boolean
+              cfRobotsVariant:
+                description: The policy text in `robots.txt`.
+                enum:
+                - "off"
+                - policy_only
+                type: string
+              contentBotsProtection:
+                description: Blocks unverified bots that read content.
+                enum:
+                - block
+                - disabled
+                type: string
+              crawlerProtection:
+                description: Leads AI crawlers into a maze of links.
+                enum:
+                - enabled
+                - disabled
+                type: string
+              enableJS:
+                description: Adds a script to pages that detects bots.
+                type: boolean
+              fightMode:
+                description: Challenges known bots on a Free zone. It needs `enableJS`,
+                  and no rule can skip it.
+                type: boolean
+              isRobotsTxtManaged:
+                description: Puts Cloudflare's rules before the site's `robots.txt`.
+                type: boolean
+              jsdAPIResultsEnabled:
+                description: Uses detection results that are submitted through the
+                  API.
+                type: boolean
+              optimizeWordpress:
+                description: Exempts WordPress's requests to itself. Needs a Pro plan.
+                type: boolean
+              sbfmDefinitelyAutomated:
+                description: The action for requests that are certainly automated.
+                  Needs a Pro plan.
+                enum:
+                - allow
+                - block
+                - managed_challenge
+                type: string
+              sbfmLikelyAutomated:
+                description: The action for requests that are probably automated.
+                  Needs a Business plan.
+                enum:
+                - allow
+                - block
+                - managed_challenge
+                type: string
+              sbfmStaticResourceProtection:
+                description: Applies these actions to static files too. Needs a Pro
+                  plan.
+                type: boolean
+              sbfmVerifiedBots:
+                description: The action for verified bots. Needs a Pro plan.
+                enum:
+                - allow
+                - block
+                type: string
+              suppressSessionScore:
+                description: Leaves a session's score out of that cookie. Needs a
+                  Bot Management subscription.
+                type: boolean
+              zoneRef:
+                description: Reference to the Zone to configure, in the same namespace.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - zoneRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the BotManagement.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The zone that this resource configures.
+                properties:
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256
+      0ff6912bffc0b28fc8e162fd70076b3c4f36e329837d699e1d9c59a80e9a15dc) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: bulkredirectlists.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: BulkRedirectList
+    listKind: BulkRedirectListList
+    plural: bulkredirectlists
+    shortNames:
+    - cfredirectlist
+    singular: bulkredirectlist
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Name
+      type: string
+    - jsonPath: .status.cloudflareMetadata.listID
+      name: List ID
+      type: string
+    - jsonPath: .status.cloudflareMetadata.numItems
+      name: Items
+      type: integer
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A BulkRedirectList holds static redirects, which take effect
+          once a BulkRedirectRule names the list. Cloudflare replaces the items asynchronously
+          and all at once. The namespace must be allowed to use the host of every
+          source URL.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`BulkRedirectList`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the BulkRedirectList.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the list belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              defaults:
+                description: The options of every item that does not set its own.
+                properties:
+                  includeSubdomains:
+                    description: Also match every subdomain of the source's host.
+                      Unset means false.
+                    type: boolean
+                  preservePathSuffix:
+                    description: With `subpathMatching`, append the rest of the path
+                      to the target. Unset means false.
+                    type: boolean
+                  preserveQueryString:
+                    description: Keep the request's query string. Unset means false.
+                    type: boolean
+                  statusCode:
+                    description: HTTP status of the redirect. Unset means 301.
+                    enum:
+                    - 301
+                    - 302
+                    - 307
+                    - 308
+                    format: int64
+                    type: integer
+                  subpathMatching:
+                    description: Also match every path below the source's. Unset means
+                      false.
+                    type: boolean
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              description:
+                description: A description, shown in the dashboard.
+                maxLength: 500
+                type: string
+              items:
+                description: The redirects, in any order. kflare removes any other
+                  item. A source URL may appear only once.
+                items:
+                  properties:
+                    comment:
+                      description: A comment, shown in the dashboard.
+                      maxLength: 500
+                      type: string
+                    includeSubdomains:
+                      description: Overrides `defaults.includeSubdomains`.
+                      type: boolean
+                    preservePathSuffix:
+                      description: Overrides `defaults.preservePathSuffix`.
+                      type: boolean
+                    preserveQueryString:
+                      description: Overrides `defaults.preserveQueryString`.
+                      type: boolean
+                    sourceURL:
+                      description: The URL to match, such as `example.com/old`, with
+                        no port, query or wildcard. Without a scheme, it matches HTTP
+                        and HTTPS.
+                      maxLength: 32768
+                      minLength: 1
+                      type: string
+                    statusCode:
+                      description: Overrides `defaults.statusCode`.
+                      enum:
+                      - 301
+                      - 302
+                      - 307
+                      - 308
+                      format: int64
+                      type: integer
+                    subpathMatching:
+                      description: Overrides `defaults.subpathMatching`.
+                      type: boolean
+                    targetURL:
+                      description: The URL to redirect to, with its scheme.
+                      maxLength: 32768
+                      minLength: 1
+                      type: string
+                  required:
+                  - sourceURL
+                  - targetURL
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 50000
+                type: array
+                x-kubernetes-list-type: atomic
+              name:
+                description: 'Name of the list, unique in the account: lowercase letters,
+                  digits and `_`.'
+                maxLength: 50
+                pattern: ^[a-z0-9_]{1,50}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+                - message: 'name: must be 1 to 50 lowercase letters, digits and _'
+                  rule: self.matches("^[a-z0-9_]{1,50}$")
+            required:
+            - accountRef
+            - items
+            - name
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the BulkRedirectList.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The list as last seen in Cloudflare.
+                properties:
+                  listID:
+                    description: ID of the list.
+                    type: string
+                  numItems:
+                    description: The number of items.
+                    format: int64
+                    type: integer
+                  operationID:
+                    description: ID of the operation that is replacing the items,
+                      while it runs.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              operationGeneration:
+                description: The generation whose items the running operation writes.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256
+      40942cb982b73048c06d16f0e4ad2ad18c215d7c5b38d11f60d608376e781efe) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: bulkredirectrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: BulkRedirectRule
+    listKind: BulkRedirectRuleList
+    plural: bulkredirectrules
+    shortNames:
+    - cfbulkredirect
+    singular: bulkredirectrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.listName
+      name: List
+      type: string
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A BulkRedirectRule is one of an account's bulk redirect rules
+          (phase `http_request_redirect`). The first rule that matches wins. It applies
+          only to hostnames that have a proxied DNS record.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`BulkRedirectRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the BulkRedirectRule.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the rule belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: 'The requests that the rule applies to. Unset means `KEY
+                  in $LIST`. To narrow that, repeat it: `ip.src.country eq "GB" and
+                  http.request.full_uri in $moved_pages`. The namespace then needs
+                  access to the account.'
+                maxLength: 4096
+                minLength: 1
+                type: string
+              key:
+                default: http.request.full_uri
+                description: The value to look up among the source URLs. The `raw`
+                  one is the URL before normalization.
+                enum:
+                - http.request.full_uri
+                - raw.http.request.full_uri
+                type: string
+              listName:
+                description: 'Name of the list in Cloudflare: the `spec.name` of a
+                  BulkRedirectList in this namespace.'
+                maxLength: 50
+                pattern: ^[a-z0-9_]{1,50}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'listName: must be the spec.name of the list: 1 to 50 lowercase
+                    letters, digits and _'
+                  rule: self.matches("^[a-z0-9_]{1,50}$")
+              position:
+                description: Places the rule directly before or after a rule that
+                  no resource in this cluster manages. Rules with the same position
+                  are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: 'position: set exactly one of before and after'
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among the account's BulkRedirectRules. Lower values
+                  come first, and unset means 0. Ties are ordered by namespace, then
+                  name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+            required:
+            - accountRef
+            - listName
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the BulkRedirectRule.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders
+                  the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on
+                      every change.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml (sha256
-      44854118951648f5c14baca2b90f0880cea404e84b05f031cdb05c5cedf6698e) by kindgen,
+      e42b714c44762377d8010a9582d87e773756602fd65939eed70dce06443c712c) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5724,7 +6551,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775)
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 f0b4a4ffc51d9874edfe0b11e8b43192b96f32f9f30a81ab7caac8aacb6fde99)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6706,7 +7533,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/compression_rule.toml (sha256
-      d70c6a0e0a24ace93482374853ed0dafa7b4737668c4f0141327c6133cd0ec79) by kindgen,
+      3437d7d3ad27644fc92fd9d4a3fd0dfd5b60b1459b57e483e246a361219a57c9) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6974,7 +7801,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256
-      1c5a52a6f5146eea7874a3100dbe6395c1677ebf9f446fe4cc73d204e72f91f8) by kindgen,
+      23560bc3221ee52c671cc6444e29b5e08a9ca065d6e4aae4ddbb0ffb7eba66d3) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7357,7 +8184,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml (sha256
-      72fbcf7e37f6020b11ed1c2033e61e89a3a65608c1fc5de3fdfb14e17a7a0e89) by kindgen,
+      c5cece74c903d384f55c85efca3697611c100ccb5e0f398dc2e58499e8b7527a) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7620,7 +8447,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 1a3c9c80209ce785c8f51da8ca9608611731b384d5ce9fe7a34064cb254d0581)
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 48a5daff53b69f4fc8dc788f1b33be08755c6ac34f01df4bcb70e335cf8817aa)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7865,7 +8692,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 212ce6c242ab3bcb6a9f0948b552d88839b3bf064c6e668a3c51c42feb06a33d)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 5474a57754afd46109aa8db0bd318380edf4f855519c40ead51b90e30f4d83f3)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8265,7 +9092,738 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d)
+    kflare.dev/generated-from: Generated from kinds/email_routing_address.toml (sha256
+      91d38a935acfd3c6dec9807687d13b493ad6fd24127f05a6b2768b47424845fc) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: emailroutingaddresses.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: EmailRoutingAddress
+    listKind: EmailRoutingAddressList
+    plural: emailroutingaddresses
+    shortNames:
+    - cfemailaddress
+    singular: emailroutingaddress
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.email
+      name: Email
+      type: string
+    - jsonPath: .status.cloudflareMetadata.verified
+      name: Verified
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An EmailRoutingAddress is a destination for every zone of the
+          account. Cloudflare sends it a confirmation mail, and forwards nothing to
+          it until its owner has opened the link. `Ready` is true when the address
+          exists, and its message says if it is unconfirmed.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`EmailRoutingAddress`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the EmailRoutingAddress.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the address belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        stops all forwarding to it, and its owner would have to confirm
+                        it again. To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              email:
+                description: The address of the mailbox.
+                maxLength: 90
+                pattern: ^[^\s@]+@[^\s@]+[.][^\s@]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'email: is immutable; delete and recreate the resource
+                    to change it. That deletes its object in Cloudflare, which stops
+                    all forwarding to it, and its owner would have to confirm it again.
+                    To keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
+                  rule: self == oldSelf
+                - message: 'email: must be an email address, such as ada@example.net'
+                  rule: self.matches("^[^\\s@]+@[^\\s@]+[.][^\\s@]+$")
+            required:
+            - accountRef
+            - email
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the EmailRoutingAddress.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The address as last seen in Cloudflare.
+                properties:
+                  addressID:
+                    description: ID of the address.
+                    type: string
+                  verified:
+                    description: The time at which its owner confirmed it.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256
+      c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: emailroutingrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: EmailRoutingRule
+    listKind: EmailRoutingRuleList
+    plural: emailroutingrules
+    shortNames:
+    - cfemailrule
+    singular: emailroutingrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.address
+      name: Address
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An EmailRoutingRule forwards the mail for one address of a zone,
+          passes it to a Worker, or drops it. It takes effect while Email Routing
+          is enabled for the zone. `Ready` is true when the rule matches the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`EmailRoutingRule`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the EmailRoutingRule.
+            properties:
+              actions:
+                description: What to do with the mail. Cloudflare allows one action.
+                items:
+                  properties:
+                    addressRef:
+                      description: An EmailRoutingAddress in the same namespace, instead
+                        of `value`.
+                      properties:
+                        name:
+                          description: Name of the EmailRoutingAddress.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    type:
+                      description: The action.
+                      enum:
+                      - forward
+                      - worker
+                      - drop
+                      type: string
+                    value:
+                      description: One confirmed address, or the name of one Worker
+                        that no other namespace manages.
+                      items:
+                        maxLength: 90
+                        minLength: 1
+                        type: string
+                      maxItems: 1
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    workerScriptRef:
+                      description: A WorkerScript in the same namespace, instead of
+                        `value`.
+                      properties:
+                        name:
+                          description: Name of the WorkerScript.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - type
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'actions: forward needs exactly one of value and addressRef'
+                    rule: self.type != 'forward' || has(self.value) != has(self.addressRef)
+                      && !has(self.workerScriptRef)
+                  - message: 'actions: worker needs exactly one of value and workerScriptRef'
+                    rule: self.type != 'worker' || has(self.value) != has(self.workerScriptRef)
+                      && !has(self.addressRef)
+                  - message: 'actions: drop has no destination; remove it, or change
+                      the type'
+                    rule: self.type != 'drop' || !(has(self.value) || has(self.addressRef)
+                      || has(self.workerScriptRef))
+                maxItems: 1
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              address:
+                description: The recipient to match, in the zone or in one of its
+                  subdomains.
+                maxLength: 90
+                pattern: ^[^\s@*]+@[^\s@*]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'address: must be one full address, such as info@example.com;
+                    for all others, use catchAll of an EmailRouting'
+                  rule: self.matches("^[^\\s@*]+@[^\\s@*]+$")
+              enabled:
+                default: true
+                description: Whether the rule applies.
+                type: boolean
+              name:
+                description: A description of the rule.
+                maxLength: 256
+                type: string
+              priority:
+                description: The rule's priority in Cloudflare.
+                format: int32
+                maximum: 2147483646
+                minimum: 0
+                type: integer
+              zoneRef:
+                description: Reference to the Zone that the address belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        leaves the address''s mail to the catch-all, or makes it bounce.
+                        To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's.
+                      The Zone's `allowedReferences` must allow this namespace and
+                      the address's domain.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'namespace: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        leaves the address''s mail to the catch-all, or makes it bounce.
+                        To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                    - message: 'namespace: must be a namespace name, such as dns'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                required:
+                - name
+                type: object
+                x-kubernetes-validations:
+                - message: 'namespace: is immutable; delete and recreate the resource
+                    to add or remove it. That deletes its object in Cloudflare, which
+                    leaves the address''s mail to the catch-all, or makes it bounce.
+                    To keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
+            required:
+            - actions
+            - address
+            - zoneRef
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the EmailRoutingRule.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 25623c60963018b8d8aa3212ec3cf23a1cbb062673e8ee313cbbb7ad0a05db28)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: emailroutings.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: EmailRouting
+    listKind: EmailRoutingList
+    plural: emailroutings
+    shortNames:
+    - cfemail
+    singular: emailrouting
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.state
+      name: State
+      type: string
+    - jsonPath: .spec.zoneRef.name
+      name: Zone
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An EmailRouting makes Cloudflare receive a zone's mail, for which
+          Cloudflare adds its MX, SPF and DKIM records. It reports `UpdateBlocked`
+          while the zone has another provider's MX records or an SPF record that Cloudflare
+          would replace. Deleting the resource leaves routing on.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`EmailRouting`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the EmailRouting.
+            properties:
+              catchAll:
+                description: The rule for mail that no other rule matches.
+                properties:
+                  actions:
+                    description: What happens to the mail.
+                    items:
+                      properties:
+                        type:
+                          description: The action.
+                          enum:
+                          - forward
+                          - worker
+                          - drop
+                          type: string
+                        value:
+                          description: The verified address, or the name of the Worker.
+                          items:
+                            maxLength: 90
+                            minLength: 1
+                            type: string
+                          maxItems: 1
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - type
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'value: set it for forward and worker, and remove
+                          it for drop'
+                        rule: has(self.value) != (self.type == 'drop')
+                    maxItems: 1
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  enabled:
+                    default: true
+                    description: Whether the rule applies. Without it, such mail is
+                      rejected.
+                    type: boolean
+                  name:
+                    description: Name of the rule.
+                    maxLength: 256
+                    type: string
+                type: object
+              enabled:
+                default: true
+                description: Whether Cloudflare receives the zone's mail. `false`
+                  removes its MX and SPF records, which stops the mail.
+                type: boolean
+              skipWizard:
+                description: Hides the dashboard's setup guide.
+                type: boolean
+              supportSubaddress:
+                description: Whether a rule for `name@` also matches `name+tag@`.
+                type: boolean
+              zoneRef:
+                description: Reference to the Zone to configure, in the same namespace.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'catchAll: add actions, or set catchAll.enabled to false'
+              rule: '!has(self.catchAll) || !self.catchAll.enabled || has(self.catchAll.actions)'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the EmailRouting.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The zone that this resource configures.
+                properties:
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              state:
+                description: 'The state of the zone''s mail records: `ready`, `unconfigured`,
+                  `misconfigured`, `misconfigured/locked` or `unlocked`.'
+                type: string
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 a8b3e0eef13878885960a8c7e0b25e288cd3b2f4bc53acd48c5586a2bbde4be0)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8504,7 +10062,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347)
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 9a48e09608794dd208aa2adc248b9dbda1b002f9d519313f9a941419e567387b)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8689,7 +10247,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml (sha256 394ce903bf72be73abb21ad0995ed9da1459151abf09e82de2eb3e1429137fe9)
+    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml (sha256 853b6d43be288fbe5caf002bc57fecf3829e57b7ad61ed1cbe786f0e5c914a55)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9014,7 +10572,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml
-      (sha256 6308fd692903bb4781b7ee1eba4515d36989662cf9e60274997b7176d436ac84) by
+      (sha256 a55927000c45c341e52891422f35c6b656e5979a859b763149c94a0bcb5c4bab) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9306,7 +10864,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d)
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 62177ecb5ef295cfa8f78de6657a206b472dc1854efcd53e296fdc01d2ddc761)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9704,7 +11262,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256
-      434f6a0a843fd51ad1abff1f9fb03a221bbb9166b16c5bce528d915ba783428a) by kindgen,
+      ec50e1fe33a5ff6a03eb2a8ea315eaa27eb46b8518219832e4832164bf336c2d) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9922,7 +11480,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 3d2f9d06d0e22f572156a86ff94ae10a82de0c565d488727ec4b2ca06ab016d6)
+    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 198588986140eff660338a54f1bad28ccbc5df6127bc04079b80122af7d7b067)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10198,7 +11756,960 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 2d81453c1533e12bee629525da4fe8eb5a181933f0ac88808a8f9c04234cedb5)
+    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 a4abe124bbe7ee47e4ec1fb497d692f97fd5b884b1ef699f18f126a4e83ea4f5)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: pagesdomains.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: PagesDomain
+    listKind: PagesDomainList
+    plural: pagesdomains
+    shortNames:
+    - cfpagesdomain
+    singular: pagesdomain
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Hostname
+      type: string
+    - jsonPath: .status.cloudflareMetadata.status
+      name: Status
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A PagesDomain serves a PagesProject at a hostname, whose DNS
+          may be outside Cloudflare. It creates no DNS record. `Ready` is true when
+          the hostname is attached to the project, and its message names the CNAME
+          record to create until the domain is active.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`PagesDomain`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the PagesDomain.
+            properties:
+              name:
+                description: The full hostname, such as `docs.example.com`. If a Zone
+                  in another namespace covers it, its `allowedReferences` must allow
+                  it.
+                maxLength: 253
+                pattern: ^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z0-9][a-z0-9-]*[a-z0-9]$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare, which takes
+                    the site off the hostname, and leaves its CNAME record. To keep
+                    the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
+                  rule: self == oldSelf
+                - message: 'name: must be a full hostname in lowercase ASCII, without
+                    a scheme, wildcard or path, such as docs.example.com'
+                  rule: self.matches("^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z0-9][a-z0-9-]*[a-z0-9]$")
+              projectRef:
+                description: Reference to the PagesProject that the domain belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the PagesProject.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        takes the site off the hostname, and leaves its CNAME record.
+                        To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - name
+            - projectRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the PagesDomain.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The domain as last seen in Cloudflare.
+                properties:
+                  domainName:
+                    description: The hostname.
+                    type: string
+                  status:
+                    description: '`active` once Cloudflare has found the CNAME record
+                      and issued a certificate.'
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 b534737eb14e11c5e13f4906c316020094c51e86ca600d90d1ad37e1c7e4804a)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: pagesprojects.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: PagesProject
+    listKind: PagesProjectList
+    plural: pagesprojects
+    shortNames:
+    - cfpages
+    singular: pagesproject
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.cloudflareMetadata.subdomain
+      name: Subdomain
+      type: string
+    - jsonPath: .spec.productionBranch
+      name: Branch
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A PagesProject holds the build settings, variables and bindings
+          of a site. Cloudflare builds it from Git, or you upload it with `wrangler
+          pages deploy`. A setting that the spec omits keeps its value. `Ready` is
+          true when the project has the settings in the spec, which apply from its
+          next deployment.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`PagesProject`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the PagesProject.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the project belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        destroys all its deployments and secrets, and frees its pages.dev
+                        name for anyone. To keep the object, first set the annotation
+                        kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              buildConfig:
+                description: How Cloudflare builds the site from Git.
+                properties:
+                  buildCaching:
+                    description: Keeps dependencies and build output between builds.
+                    type: boolean
+                  buildCommand:
+                    description: The command, such as `npm run build`.
+                    maxLength: 8192
+                    type: string
+                  destinationDir:
+                    description: The directory to publish.
+                    maxLength: 4096
+                    type: string
+                  rootDir:
+                    description: The directory in which the command runs.
+                    maxLength: 4096
+                    type: string
+                  webAnalyticsTag:
+                    description: The site's tag in Web Analytics.
+                    maxLength: 256
+                    type: string
+                  webAnalyticsToken:
+                    description: The public token that pages send to Web Analytics.
+                    maxLength: 256
+                    type: string
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              name:
+                description: Name of the project, unique in the account.
+                maxLength: 58
+                pattern: ^[a-z0-9]([a-z0-9-]*[a-z0-9])?$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare, which destroys
+                    all its deployments and secrets, and frees its pages.dev name
+                    for anyone. To keep the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
+                  rule: self == oldSelf
+                - message: 'name: must be lowercase letters, digits and -, starting
+                    and ending with a letter or digit'
+                  rule: self.matches("^[a-z0-9]([a-z0-9-]*[a-z0-9])?$")
+              preview:
+                description: The configuration of preview deployments. It inherits
+                  nothing from `production`.
+                properties:
+                  alwaysUseLatestCompatibilityDate:
+                    description: Uses the newest compatibility date for each deployment.
+                    type: boolean
+                  bindings:
+                    description: The variables of builds and Functions, and the services
+                      that Functions can use. Each has a name and exactly one source.
+                      One that you remove from this list is removed from the project.
+                      One that was added outside kflare is kept.
+                    items:
+                      properties:
+                        d1DatabaseID:
+                          description: Binds the D1 database with this Cloudflare
+                            ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        d1DatabaseRef:
+                          description: Binds a D1Database in the same namespace.
+                          properties:
+                            name:
+                              description: Name of the D1Database.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        kvNamespaceID:
+                          description: Binds the KV namespace with this Cloudflare
+                            ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        kvNamespaceRef:
+                          description: Binds a KVNamespace in the same namespace.
+                          properties:
+                            name:
+                              description: Name of the KVNamespace.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        name:
+                          description: The name under which the code sees it.
+                          maxLength: 256
+                          pattern: ^[^/~]+$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'name: must be a name without / and ~'
+                            rule: self.matches("^[^/~]+$")
+                        plainText:
+                          description: A variable with this value.
+                          maxLength: 65536
+                          type: string
+                        queueName:
+                          description: Binds the queue with this name in Cloudflare.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        queueRef:
+                          description: Binds a Queue in the same namespace.
+                          properties:
+                            name:
+                              description: Name of the Queue.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        r2BucketName:
+                          description: Binds the R2 bucket with this name in Cloudflare.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        r2BucketRef:
+                          description: Binds an R2Bucket in the same namespace.
+                          properties:
+                            name:
+                              description: Name of the R2Bucket.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        r2Jurisdiction:
+                          description: The jurisdiction of the bucket in `r2BucketName`.
+                          enum:
+                          - default
+                          - eu
+                          - us
+                          - fedramp
+                          - fedramp-high
+                          type: string
+                        raw:
+                          description: 'Another binding, with the members that Cloudflare''s
+                            API gives it, such as `{type: vectorize, index_name: docs}`.
+                            The types are `ai`, `analytics_engine`, `browser`, `durable_object_namespace`,
+                            `hyperdrive`, `mtls_certificate` and `vectorize`.'
+                          maxProperties: 16
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        secretKeyRef:
+                          description: An encrypted variable, from a Secret in the
+                            same namespace. kflare sends it again when the value changes.
+                          properties:
+                            key:
+                              description: The key that holds the value, which must
+                                be UTF-8 text.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the Secret.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - key
+                          - name
+                          type: object
+                        service:
+                          description: Binds a Worker of the account.
+                          properties:
+                            entrypoint:
+                              description: The exported class to call, instead of
+                                the default export.
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the Worker in Cloudflare.
+                              maxLength: 255
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'bindings: set exactly one of plainText, secretKeyRef,
+                          kvNamespaceRef, kvNamespaceID, r2BucketRef, r2BucketName,
+                          d1DatabaseRef, d1DatabaseID, queueRef, queueName, service
+                          and raw'
+                        rule: 'size(dyn(self)) == (has(self.r2Jurisdiction) ? 3 :
+                          2)'
+                      - message: 'r2Jurisdiction: applies only to r2BucketName; remove
+                          it'
+                        rule: '!has(self.r2Jurisdiction) || has(self.r2BucketName)'
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  buildImageMajorVersion:
+                    description: The version of Cloudflare's build image.
+                    format: int32
+                    maximum: 100
+                    minimum: 1
+                    type: integer
+                  compatibilityDate:
+                    description: The version of the runtime's behaviour for Pages
+                      Functions, as YYYY-MM-DD.
+                    maxLength: 10
+                    pattern: ^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'compatibilityDate: must be a date as YYYY-MM-DD, such
+                        as 2025-09-01'
+                      rule: self.matches("^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$")
+                  compatibilityFlags:
+                    description: Flags that turn single runtime features on or off,
+                      such as `nodejs_compat`.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  cpuLimitMs:
+                    description: The CPU time of one request in milliseconds, on a
+                      paid plan.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  failOpen:
+                    description: Serves the static files without running Functions
+                      once the daily request limit is reached. It must be the same
+                      for production and preview.
+                    type: boolean
+                  placementMode:
+                    description: '`smart` runs Functions near the services that they
+                      call.'
+                    maxLength: 64
+                    type: string
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              production:
+                description: The configuration of production deployments.
+                properties:
+                  alwaysUseLatestCompatibilityDate:
+                    description: Uses the newest compatibility date for each deployment.
+                    type: boolean
+                  bindings:
+                    description: The variables of builds and Functions, and the services
+                      that Functions can use. Each has a name and exactly one source.
+                      One that you remove from this list is removed from the project.
+                      One that was added outside kflare is kept.
+                    items:
+                      properties:
+                        d1DatabaseID:
+                          description: Binds the D1 database with this Cloudflare
+                            ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        d1DatabaseRef:
+                          description: Binds a D1Database in the same namespace.
+                          properties:
+                            name:
+                              description: Name of the D1Database.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        kvNamespaceID:
+                          description: Binds the KV namespace with this Cloudflare
+                            ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        kvNamespaceRef:
+                          description: Binds a KVNamespace in the same namespace.
+                          properties:
+                            name:
+                              description: Name of the KVNamespace.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        name:
+                          description: The name under which the code sees it.
+                          maxLength: 256
+                          pattern: ^[^/~]+$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'name: must be a name without / and ~'
+                            rule: self.matches("^[^/~]+$")
+                        plainText:
+                          description: A variable with this value.
+                          maxLength: 65536
+                          type: string
+                        queueName:
+                          description: Binds the queue with this name in Cloudflare.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        queueRef:
+                          description: Binds a Queue in the same namespace.
+                          properties:
+                            name:
+                              description: Name of the Queue.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        r2BucketName:
+                          description: Binds the R2 bucket with this name in Cloudflare.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        r2BucketRef:
+                          description: Binds an R2Bucket in the same namespace.
+                          properties:
+                            name:
+                              description: Name of the R2Bucket.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        r2Jurisdiction:
+                          description: The jurisdiction of the bucket in `r2BucketName`.
+                          enum:
+                          - default
+                          - eu
+                          - us
+                          - fedramp
+                          - fedramp-high
+                          type: string
+                        raw:
+                          description: 'Another binding, with the members that Cloudflare''s
+                            API gives it, such as `{type: vectorize, index_name: docs}`.
+                            The types are `ai`, `analytics_engine`, `browser`, `durable_object_namespace`,
+                            `hyperdrive`, `mtls_certificate` and `vectorize`.'
+                          maxProperties: 16
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        secretKeyRef:
+                          description: An encrypted variable, from a Secret in the
+                            same namespace. kflare sends it again when the value changes.
+                          properties:
+                            key:
+                              description: The key that holds the value, which must
+                                be UTF-8 text.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the Secret.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - key
+                          - name
+                          type: object
+                        service:
+                          description: Binds a Worker of the account.
+                          properties:
+                            entrypoint:
+                              description: The exported class to call, instead of
+                                the default export.
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the Worker in Cloudflare.
+                              maxLength: 255
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'bindings: set exactly one of plainText, secretKeyRef,
+                          kvNamespaceRef, kvNamespaceID, r2BucketRef, r2BucketName,
+                          d1DatabaseRef, d1DatabaseID, queueRef, queueName, service
+                          and raw'
+                        rule: 'size(dyn(self)) == (has(self.r2Jurisdiction) ? 3 :
+                          2)'
+                      - message: 'r2Jurisdiction: applies only to r2BucketName; remove
+                          it'
+                        rule: '!has(self.r2Jurisdiction) || has(self.r2BucketName)'
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  buildImageMajorVersion:
+                    description: The version of Cloudflare's build image.
+                    format: int32
+                    maximum: 100
+                    minimum: 1
+                    type: integer
+                  compatibilityDate:
+                    description: The version of the runtime's behaviour for Pages
+                      Functions, as YYYY-MM-DD.
+                    maxLength: 10
+                    pattern: ^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'compatibilityDate: must be a date as YYYY-MM-DD, such
+                        as 2025-09-01'
+                      rule: self.matches("^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$")
+                  compatibilityFlags:
+                    description: Flags that turn single runtime features on or off,
+                      such as `nodejs_compat`.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  cpuLimitMs:
+                    description: The CPU time of one request in milliseconds, on a
+                      paid plan.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  failOpen:
+                    description: Serves the static files without running Functions
+                      once the daily request limit is reached. It must be the same
+                      for production and preview.
+                    type: boolean
+                  placementMode:
+                    description: '`smart` runs Functions near the services that they
+                      call.'
+                    maxLength: 64
+                    type: string
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              productionBranch:
+                description: The branch whose deployments go to production, such as
+                  `main`. All others are previews.
+                maxLength: 255
+                minLength: 1
+                type: string
+              source:
+                description: The Git repository to build. Connect its account in the
+                  dashboard first. A project that was created without a source cannot
+                  get one.
+                properties:
+                  owner:
+                    description: The repository's user or organization.
+                    maxLength: 255
+                    minLength: 1
+                    type: string
+                  pathExcludes:
+                    description: The paths whose changes start no build.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  pathIncludes:
+                    description: The paths whose changes start a build. They may contain
+                      `*`.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  prCommentsEnabled:
+                    description: Comments on pull requests.
+                    type: boolean
+                  previewBranchExcludes:
+                    description: 'With `custom`: the branches to skip.'
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  previewBranchIncludes:
+                    description: 'With `custom`: the branches to deploy. They may
+                      contain `*`.'
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  previewDeploymentSetting:
+                    description: The other branches that are deployed.
+                    enum:
+                    - all
+                    - none
+                    - custom
+                    type: string
+                  productionDeploymentsEnabled:
+                    description: Deploys each commit to the production branch.
+                    type: boolean
+                  repoName:
+                    description: Name of the repository.
+                    maxLength: 255
+                    minLength: 1
+                    type: string
+                  type:
+                    description: The Git provider.
+                    enum:
+                    - github
+                    - gitlab
+                    type: string
+                required:
+                - owner
+                - repoName
+                - type
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+            required:
+            - accountRef
+            - name
+            - productionBranch
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-validations:
+            - message: 'failOpen: Cloudflare needs the same value in production and
+                preview; set it in both or in neither'
+              rule: '(has(self.production) && has(self.production.failOpen)) ? (has(self.preview)
+                && has(self.preview.failOpen) && self.preview.failOpen == self.production.failOpen)
+                : !(has(self.preview) && has(self.preview.failOpen))'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the PagesProject.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedEntries:
+                description: The variables and bindings that kflare manages. It removes
+                  no others.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedReferences:
+                description: The resources that the project binds, as `Kind/name`.
+                  Their deletion waits until an update without them succeeds.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedSecrets:
+                additionalProperties:
+                  type: string
+                description: A hash of each secret that kflare last sent, keyed with
+                  the Secret's UID.
+                type: object
+              cloudflareMetadata:
+                description: The project as last seen in Cloudflare.
+                properties:
+                  projectName:
+                    description: Name of the project.
+                    type: string
+                  subdomain:
+                    description: The project's `pages.dev` hostname, and the target
+                      of its domains' CNAME records. It has a suffix if another account
+                      uses the name.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 7fff9414ac974384b1d15dffbe1b27ebe08dabeecbe1d7a9970108f93a5c0398)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10405,7 +12916,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459)
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10457,8 +12968,8 @@ spec:
       openAPIV3Schema:
         description: An R2Bucket is a bucket in Cloudflare's object storage. kflare
           manages the bucket, and never reads, writes or deletes the objects in it.
-          `Ready` is true when the bucket exists and has the storage class in the
-          spec.
+          `Ready` is true when the bucket exists and has the storage class, CORS rules
+          and lifecycle rules in the spec.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -10490,6 +13001,75 @@ spec:
                 required:
                 - name
                 type: object
+              cors:
+                description: All CORS rules of the bucket. The first that matches
+                  applies. If this has never been set, kflare leaves the rules alone.
+                items:
+                  properties:
+                    allowed:
+                      description: The requests that browsers may make.
+                      properties:
+                        headers:
+                          description: Request headers.
+                          items:
+                            maxLength: 2048
+                            type: string
+                          maxItems: 1000
+                          type: array
+                          x-kubernetes-list-type: set
+                        methods:
+                          description: HTTP methods.
+                          items:
+                            enum:
+                            - GET
+                            - PUT
+                            - POST
+                            - DELETE
+                            - HEAD
+                            type: string
+                          maxItems: 5
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: set
+                        origins:
+                          description: Origins without a path, such as `https://example.com`,
+                            or `*`.
+                          items:
+                            maxLength: 2048
+                            type: string
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: set
+                      required:
+                      - methods
+                      - origins
+                      type: object
+                    exposeHeaders:
+                      description: The response headers that scripts may read, such
+                        as `ETag`.
+                      items:
+                        maxLength: 2048
+                        type: string
+                      maxItems: 1000
+                      type: array
+                      x-kubernetes-list-type: set
+                    id:
+                      description: A name for the rule.
+                      maxLength: 255
+                      type: string
+                    maxAgeSeconds:
+                      description: How long browsers may cache a preflight response.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: 0
+                      type: integer
+                  required:
+                  - allowed
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               jurisdiction:
                 default: default
                 description: The jurisdiction in which the bucket's objects are stored
@@ -10508,6 +13088,153 @@ spec:
                     never empties one. To keep the object, first set the annotation
                     kflare.dev/deletion-policy: retain'
                   rule: self == oldSelf
+              lifecycle:
+                description: All lifecycle rules of the bucket. If this has never
+                  been set, kflare leaves the rules alone. Cloudflare's `Default Multipart
+                  Abort Rule` stays, unless you list a rule with that `id`.
+                items:
+                  properties:
+                    abortMultipartUploadsTransition:
+                      description: Aborts unfinished multipart uploads.
+                      properties:
+                        condition:
+                          description: When it happens.
+                          properties:
+                            maxAge:
+                              description: Age of the upload in seconds.
+                              format: int64
+                              maximum: 315360000000
+                              minimum: 0
+                              type: integer
+                            type:
+                              description: The type of the condition.
+                              enum:
+                              - Age
+                              type: string
+                          required:
+                          - maxAge
+                          - type
+                          type: object
+                      required:
+                      - condition
+                      type: object
+                    conditions:
+                      description: The objects and uploads that the rule applies to.
+                      properties:
+                        prefix:
+                          description: The start of their keys. The empty string selects
+                            the whole bucket.
+                          maxLength: 1024
+                          type: string
+                      required:
+                      - prefix
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    deleteObjectsTransition:
+                      description: Makes Cloudflare delete the objects, including
+                        those that exist already.
+                      properties:
+                        condition:
+                          description: When it happens.
+                          properties:
+                            date:
+                              description: 'For `Date`: a time such as `2030-01-01T00:00:00Z`.
+                                It also applies to objects written later.'
+                              format: date-time
+                              maxLength: 40
+                              type: string
+                            maxAge:
+                              description: 'For `Age`: the age of the object in seconds.
+                                One day is 86400.'
+                              format: int64
+                              maximum: 315360000000
+                              minimum: 0
+                              type: integer
+                            type:
+                              description: The type of the condition.
+                              enum:
+                              - Age
+                              - Date
+                              type: string
+                          required:
+                          - type
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'type: set only maxAge with Age, and only date
+                              with Date'
+                            rule: has(self.maxAge) == (self.type == 'Age') && has(self.date)
+                              == (self.type == 'Date')
+                          - message: 'maxAge: counts seconds and must be at least
+                              3600; multiply days by 86400'
+                            rule: '!has(self.maxAge) || self.maxAge >= 3600'
+                      required:
+                      - condition
+                      type: object
+                    enabled:
+                      description: Whether the rule is in effect.
+                      type: boolean
+                    id:
+                      description: A unique name for the rule.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    storageClassTransitions:
+                      description: Moves the objects to another storage class.
+                      items:
+                        properties:
+                          condition:
+                            description: When it happens.
+                            properties:
+                              date:
+                                description: 'For `Date`: a time such as `2030-01-01T00:00:00Z`.
+                                  It also applies to objects written later.'
+                                format: date-time
+                                maxLength: 40
+                                type: string
+                              maxAge:
+                                description: 'For `Age`: the age of the object in
+                                  seconds. One day is 86400.'
+                                format: int64
+                                maximum: 315360000000
+                                minimum: 0
+                                type: integer
+                              type:
+                                description: The type of the condition.
+                                enum:
+                                - Age
+                                - Date
+                                type: string
+                            required:
+                            - type
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'type: set only maxAge with Age, and only date
+                                with Date'
+                              rule: has(self.maxAge) == (self.type == 'Age') && has(self.date)
+                                == (self.type == 'Date')
+                          storageClass:
+                            description: The new storage class.
+                            enum:
+                            - InfrequentAccess
+                            type: string
+                        required:
+                        - condition
+                        - storageClass
+                        type: object
+                      maxItems: 10
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - conditions
+                  - enabled
+                  - id
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
               locationHint:
                 description: The region in which to create the bucket. A jurisdiction
                   takes precedence.
@@ -10660,7 +13387,272 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 7ceb02d4486e1e81b103bae9f793d6a0d203ef3854c3e860892f4a8797ad6c59)
+    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256
+      6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: r2customdomains.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: R2CustomDomain
+    listKind: R2CustomDomainList
+    plural: r2customdomains
+    shortNames:
+    - cfr2domain
+    singular: r2customdomain
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.domain
+      name: Domain
+      type: string
+    - jsonPath: .spec.bucketRef.name
+      name: Bucket
+      type: string
+    - jsonPath: .status.cloudflareMetadata.ssl
+      name: SSL
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An R2CustomDomain lets anyone read every object of a bucket at
+          a hostname. Cloudflare creates a read-only DNS record and a certificate
+          for it. `Ready` is true when the domain matches the spec, and its message
+          says if Cloudflare waits for you.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`R2CustomDomain`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the R2CustomDomain.
+            properties:
+              bucketRef:
+                description: Reference to the R2Bucket to publish.
+                properties:
+                  name:
+                    description: Name of the R2Bucket.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes the domain''s DNS record. To keep the object,
+                        first set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              ciphers:
+                description: The allowed cipher suites, by their names in BoringSSL.
+                items:
+                  maxLength: 100
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: set
+              domain:
+                description: The full hostname, such as `media.example.com`, or the
+                  name of the zone. It must have no A, AAAA or CNAME record.
+                maxLength: 253
+                pattern: ^[a-z0-9][a-z0-9_-]*(\.[a-z0-9_-]+)+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'domain: is immutable; delete and recreate the resource
+                    to change it. That deletes its object in Cloudflare, which also
+                    deletes the domain''s DNS record. To keep the object, first set
+                    the annotation kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+                - message: 'domain: must be a full hostname in lowercase ASCII or
+                    Punycode, such as media.example.com'
+                  rule: self.matches("^[a-z0-9][a-z0-9_-]*(\\.[a-z0-9_-]+)+$")
+              enabled:
+                description: Whether the bucket is public at the domain. A change
+                  to `false` applies even while the R2Bucket or the Zone is not Ready.
+                type: boolean
+              minTLS:
+                description: The lowest TLS version that clients may use.
+                enum:
+                - "1.0"
+                - "1.1"
+                - "1.2"
+                - "1.3"
+                type: string
+              zoneRef:
+                description: Reference to the Zone that the domain belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes the domain''s DNS record. To keep the object,
+                        first set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's.
+                      The Zone's `allowedReferences` must allow this namespace and
+                      domain.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'namespace: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        also deletes the domain''s DNS record. To keep the object,
+                        first set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                    - message: 'namespace: must be a namespace name, such as dns'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                required:
+                - name
+                type: object
+                x-kubernetes-validations:
+                - message: 'namespace: is immutable; delete and recreate the resource
+                    to add or remove it. That deletes its object in Cloudflare, which
+                    also deletes the domain''s DNS record. To keep the object, first
+                    set the annotation kflare.dev/deletion-policy: retain'
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
+            required:
+            - bucketRef
+            - domain
+            - enabled
+            - zoneRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the R2CustomDomain.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The custom domain as last seen in Cloudflare.
+                properties:
+                  domain:
+                    description: The hostname.
+                    type: string
+                  ownership:
+                    description: '`active` once Cloudflare has verified the hostname.'
+                    type: string
+                  ssl:
+                    description: '`active` once the certificate is in use.'
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 fe7da928404e2f8354657abcb874cd21a7f7280f8239a2fa218e77a3bab7770f)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11024,7 +14016,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0)
+    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 03473a5cbacc1a0d59d984febc512156a4e67b0111dc15508a416ffc218cec39)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11298,7 +14290,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90)
+    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 ea2df925be6906b39ef28345717c630fe13e882a9ae004ea1a401f135bf82645)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11656,7 +14648,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      37cbeef9d154ed7bfdd76bb178b7b477822b80e96b3a76617fa5b017ab2d26da) by kindgen,
+      bc4e9cacbd5777231f7a7306d88c182f6fbdc75370cb1d993499c3224b9d1f88) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12069,7 +15061,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 be1952645958af386e745d9f306c062bad2c67691b6bc4a49976d9fb541f03c2)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 2d4712b68ec619a82b906f11a5142b2b0b41f76303864ee85167cadc1dca9200)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12294,7 +15286,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256
-      0497218b6c2f133614ed2906d719cfd9d55a308b9fb2747aaee966936eb3872f) by kindgen,
+      b67c362e69fb95e8c8fc1fb20083b49e4a95a3e7ca21a7c6a92d474f970708d4) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12560,7 +15552,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 006902c76831b56959249c67667c5afe39c940607396bb95eec25d93a4c447b4)
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 07682c7e375e887300b6acf663c570087d0ee0e18fa115c9bfe48d703cebacef)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12991,7 +15983,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256
-      3d49626725390e1c011ac59ec53988e6c963e1a1161e98e6b84f1cae5c92bf81) by kindgen,
+      fea6881cf63feb3951194c98ab6156587cd95a89974c9116b3f9651e1533f3fd) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13245,7 +16237,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434)
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 b2695eea1c5dbdf3beac2c4a2f1c31833526ecb31086da2e07425924124589ee)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13496,7 +16488,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 440d4fe5bca70504ce6bed6f08c56aa85cb066c79d146f0f6ff7ba1ef29e891e)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 f7ef3695cc52da0b759c32c632366e5dec459bf1fe642dcb76a56b5e78287af6)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14219,7 +17211,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 38d7d7642148b29bef12526df8fa2bc4cfad6137a5f0f56260f8b7b0b03a80c5)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 60e566310168987beec56c78d96a0095a65d601dc8c8fc79649dc70744544cd1)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14576,6 +17568,675 @@ spec:
     subresources:
       status: {}
 ---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: zonesettings.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: ZoneSettings
+    listKind: ZoneSettingsList
+    plural: zonesettings
+    shortNames:
+    - cfsettings
+    singular: zonesetting
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.dnssec.status
+      name: DNSSEC
+      type: string
+    - jsonPath: .spec.zoneRef.name
+      name: Zone
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A ZoneSettings manages the settings of a zone that its spec names,
+          including DNSSEC. A drift check makes one request for each of them. See
+          [Zone settings](../zone-settings.md).
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`ZoneSettings`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the ZoneSettings.
+            properties:
+              aegis:
+                description: Dedicated addresses for connections to the origin. Needs
+                  an Enterprise plan.
+                properties:
+                  enabled:
+                    description: Uses them.
+                    type: boolean
+                  poolID:
+                    description: ID of the address pool.
+                    maxLength: 128
+                    type: string
+                type: object
+              alwaysOnline:
+                description: Serves archived pages while the origin is down.
+                type: boolean
+              alwaysUseHTTPS:
+                description: Redirects every HTTP request to HTTPS.
+                type: boolean
+              automaticHTTPSRewrites:
+                description: Rewrites links in pages from HTTP to HTTPS where that
+                  works.
+                type: boolean
+              automaticPlatformOptimization:
+                description: Caches the pages of a WordPress site. Needs a subscription
+                  or a paid plan.
+                properties:
+                  cacheByDeviceType:
+                    description: Caches a copy for each type of device.
+                    type: boolean
+                  cf:
+                    description: Whether the site is proxied.
+                    type: boolean
+                  enabled:
+                    description: Turns it on.
+                    type: boolean
+                  hostnames:
+                    description: The hosts that it applies to.
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: set
+                  wordpress:
+                    description: Whether the site runs WordPress.
+                    type: boolean
+                  wpPlugin:
+                    description: Whether Cloudflare's plugin is installed.
+                    type: boolean
+                type: object
+              browserCacheTTL:
+                description: How long browsers cache files, in seconds. 0 keeps the
+                  origin's headers.
+                format: int32
+                maximum: 31536000
+                minimum: 0
+                type: integer
+              browserCheck:
+                description: Blocks requests with headers that are typical of abuse.
+                type: boolean
+              cacheLevel:
+                description: How query strings affect caching.
+                enum:
+                - aggressive
+                - basic
+                - simplified
+                type: string
+              challengeTTL:
+                description: How long a solved challenge lasts, in seconds.
+                enum:
+                - 300
+                - 900
+                - 1800
+                - 2700
+                - 3600
+                - 7200
+                - 10800
+                - 14400
+                - 28800
+                - 57600
+                - 86400
+                - 604800
+                - 2592000
+                - 31536000
+                format: int64
+                type: integer
+              chinaNetworkEnabled:
+                description: Serves the zone from the China Network. Needs an Enterprise
+                  plan.
+                type: boolean
+              ciphers:
+                description: The cipher suites offered to visitors. An empty list
+                  selects the default. Needs Advanced Certificate Manager.
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: set
+              contentConverter:
+                description: Converts pages to Markdown for clients that ask for it.
+                type: boolean
+              developmentMode:
+                description: Bypasses the cache. Cloudflare turns it off after three
+                  hours, and kflare then turns it on again.
+                type: boolean
+              dns:
+                description: The DNS settings of the zone.
+                properties:
+                  flattenAllCNAMEs:
+                    description: Flattens every CNAME, not only the one at the apex.
+                      Needs a paid plan.
+                    type: boolean
+                  internalDNS:
+                    description: Settings of an internal zone.
+                    properties:
+                      referenceZoneID:
+                        description: ID of the zone to fall back to.
+                        maxLength: 32
+                        type: string
+                    type: object
+                  multiProvider:
+                    description: Lets the zone have name servers of other providers
+                      too.
+                    type: boolean
+                  nameservers:
+                    description: The name servers. After a change, update them at
+                      the registrar.
+                    properties:
+                      nameserverSetID:
+                        description: ID of the set, for the type `custom`.
+                        maxLength: 64
+                        type: string
+                      nsSet:
+                        description: The number of the account's or tenant's set.
+                        format: int32
+                        maximum: 5
+                        minimum: 1
+                        type: integer
+                      type:
+                        description: Their type.
+                        enum:
+                        - cloudflare.standard
+                        - cloudflare.standard.random
+                        - cloudflare.advanced
+                        - custom
+                        - custom.account
+                        - custom.tenant
+                        - custom.zone
+                        type: string
+                    required:
+                    - type
+                    type: object
+                  nsTTL:
+                    description: The TTL of the NS records, in seconds.
+                    format: int32
+                    maximum: 86400
+                    minimum: 30
+                    type: integer
+                  secondaryOverrides:
+                    description: Lets a secondary zone have proxied records.
+                    type: boolean
+                  soa:
+                    description: The SOA record. Times are in seconds. Needs an Enterprise
+                      plan.
+                    properties:
+                      expire:
+                        description: How long they serve the zone without one.
+                        format: int32
+                        maximum: 2419200
+                        minimum: 86400
+                        type: integer
+                      minTTL:
+                        description: The TTL of negative answers.
+                        format: int32
+                        maximum: 86400
+                        minimum: 60
+                        type: integer
+                      mname:
+                        description: The primary name server.
+                        maxLength: 253
+                        type: string
+                      refresh:
+                        description: How often secondaries check for changes.
+                        format: int32
+                        maximum: 86400
+                        minimum: 600
+                        type: integer
+                      retry:
+                        description: How soon they repeat a failed check.
+                        format: int32
+                        maximum: 86400
+                        minimum: 600
+                        type: integer
+                      rname:
+                        description: The administrator's address, written as a domain
+                          name.
+                        maxLength: 253
+                        type: string
+                      ttl:
+                        description: The TTL of the record.
+                        format: int32
+                        maximum: 86400
+                        minimum: 300
+                        type: integer
+                    type: object
+                  zoneMode:
+                    description: Whether the zone uses DNS, the CDN or both.
+                    enum:
+                    - standard
+                    - cdn_only
+                    - dns_only
+                    type: string
+                type: object
+              dnssec:
+                description: DNSSEC. The DS record for the registrar appears in `status.dnssec`.
+                properties:
+                  multiSigner:
+                    description: Lets other providers sign the zone too.
+                    type: boolean
+                  presigned:
+                    description: Serves the signatures of a secondary zone's primary.
+                    type: boolean
+                  status:
+                    description: Whether the zone is signed.
+                    enum:
+                    - active
+                    - disabled
+                    type: string
+                  useNSEC3:
+                    description: Uses NSEC3.
+                    type: boolean
+                type: object
+              earlyHints:
+                description: Sends 103 responses with cached `Link` headers.
+                type: boolean
+              emailObfuscation:
+                description: Hides email addresses in pages from bots.
+                type: boolean
+              h2Prioritization:
+                description: Reorders HTTP/2 responses. Needs a paid plan.
+                enum:
+                - "on"
+                - "off"
+                - custom
+                type: string
+              hotlinkProtection:
+                description: Keeps other sites from embedding images.
+                type: boolean
+              http2:
+                description: Offers HTTP/2. A Free zone cannot turn it off.
+                type: boolean
+              http3:
+                description: Offers HTTP/3.
+                type: boolean
+              imageResizing:
+                description: Transforms images on request. `open` accepts any source.
+                enum:
+                - "on"
+                - "off"
+                - open
+                type: string
+              ipGeolocation:
+                description: Sends the visitor's country to the origin.
+                type: boolean
+              ipv6:
+                description: Serves proxied hosts over IPv6.
+                type: boolean
+              maxUpload:
+                description: The largest request body, in megabytes. The plan limits
+                  it.
+                format: int32
+                maximum: 5000
+                minimum: 100
+                type: integer
+              minTLSVersion:
+                description: The oldest TLS version that visitors may use. Quote the
+                  value.
+                enum:
+                - "1.0"
+                - "1.1"
+                - "1.2"
+                - "1.3"
+                type: string
+              nel:
+                description: Network Error Logging.
+                properties:
+                  enabled:
+                    description: Asks browsers to report network errors.
+                    type: boolean
+                type: object
+              opportunisticEncryption:
+                description: Lets browsers fetch HTTP URLs over TLS.
+                type: boolean
+              opportunisticOnion:
+                description: Offers an onion service to Tor users.
+                type: boolean
+              originErrorPagePassThru:
+                description: Shows the origin's own 502 and 504 pages. Needs an Enterprise
+                  plan.
+                type: boolean
+              originH2MaxStreams:
+                description: The most concurrent requests on one HTTP/2 connection
+                  to the origin.
+                format: int32
+                maximum: 1000
+                minimum: 1
+                type: integer
+              originMaxHTTPVersion:
+                description: The newest HTTP version used with the origin. Quote the
+                  value.
+                enum:
+                - "1"
+                - "2"
+                type: string
+              polish:
+                description: Compresses images. Needs a paid plan.
+                enum:
+                - "off"
+                - lossless
+                - lossy
+                type: string
+              preRender:
+                description: Serves rendered pages to crawlers.
+                type: boolean
+              prefetchPreload:
+                description: Prefetches the URLs that responses name. Needs an Enterprise
+                  plan.
+                type: boolean
+              proxyReadTimeout:
+                description: How long Cloudflare waits for data from the origin, in
+                  seconds. Needs an Enterprise plan.
+                format: int32
+                maximum: 6000
+                minimum: 1
+                type: integer
+              pseudoIPv4:
+                description: Gives the origin an IPv4 address for IPv6 visitors.
+                enum:
+                - "off"
+                - add_header
+                - overwrite_header
+                type: string
+              redirectsForAITraining:
+                description: Redirects AI training crawlers to each page's canonical
+                  URL.
+                type: boolean
+              replaceInsecureJS:
+                description: Replaces links to compromised JavaScript libraries.
+                type: boolean
+              rocketLoader:
+                description: Defers scripts until the page is rendered.
+                type: boolean
+              searchForAgents:
+                description: Offers a search endpoint to AI agents.
+                type: boolean
+              securityHeader:
+                description: Security headers of responses.
+                properties:
+                  strictTransportSecurity:
+                    description: HTTP Strict Transport Security (HSTS).
+                    properties:
+                      enabled:
+                        description: Sends the header.
+                        type: boolean
+                      includeSubdomains:
+                        description: Applies it to every subdomain.
+                        type: boolean
+                      maxAge:
+                        description: How long browsers remember it, in seconds.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      nosniff:
+                        description: 'Also sends `X-Content-Type-Options: nosniff`.'
+                        type: boolean
+                      preload:
+                        description: Permits browsers to preload it.
+                        type: boolean
+                    type: object
+                type: object
+              securityLevel:
+                description: How readily visitors are challenged. If this is set,
+                  kflare also reverts Under Attack mode from the dashboard.
+                enum:
+                - "off"
+                - essentially_off
+                - low
+                - medium
+                - high
+                - under_attack
+                type: string
+              sortQueryStringForCache:
+                description: Ignores the order of query parameters when caching. Needs
+                  an Enterprise plan.
+                type: boolean
+              ssl:
+                description: How Cloudflare connects to the origin. `strict` uses
+                  TLS and verifies the certificate.
+                enum:
+                - "off"
+                - flexible
+                - full
+                - strict
+                type: string
+              sslRecommender:
+                description: Asks Cloudflare for mails that recommend an SSL mode.
+                type: boolean
+              tls13:
+                description: Offers TLS 1.3. For the API's `zrt`, also set `zeroRTT`.
+                type: boolean
+              tlsClientAuth:
+                description: Presents a client certificate to the origin (Authenticated
+                  Origin Pulls).
+                type: boolean
+              transformations:
+                description: Transforms images and videos on request. `open` accepts
+                  any source.
+                enum:
+                - "on"
+                - "off"
+                - open
+                type: string
+              transformationsAllowedOrigins:
+                description: The sources that `transformations` accepts, separated
+                  by commas.
+                maxLength: 4096
+                type: string
+              trueClientIPHeader:
+                description: Sends the `True-Client-IP` header to the origin. Needs
+                  an Enterprise plan.
+                type: boolean
+              universalSSL:
+                description: Cloudflare's free certificates.
+                properties:
+                  enabled:
+                    description: Issues them. Without them or another certificate,
+                      HTTPS stops working.
+                    type: boolean
+                type: object
+              webmcpEnabled:
+                description: Adds the WebMCP script to pages.
+                type: boolean
+              webmcpPacks:
+                description: The tool packs of that script. Empty selects the default.
+                maxLength: 4096
+                type: string
+              webp:
+                description: Lets `polish` convert images to WebP. Needs a paid plan.
+                type: boolean
+              websockets:
+                description: Allows WebSocket connections to the origin.
+                type: boolean
+              zeroRTT:
+                description: Resumes TLS 1.3 sessions without a round trip.
+                type: boolean
+              zoneRef:
+                description: Reference to the Zone to configure, in the same namespace.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'zeroRTT: it needs TLS 1.3; set tls13 to true, or zeroRTT to
+                false'
+              rule: '!has(self.zeroRTT) || !self.zeroRTT || !has(self.tls13) || self.tls13'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the ZoneSettings.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The zone that this resource configures.
+                properties:
+                  zoneID:
+                    description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              dnssec:
+                description: The state of DNSSEC and the values for the registrar,
+                  if the spec has `dnssec`.
+                properties:
+                  algorithm:
+                    description: Its algorithm.
+                    type: string
+                  digest:
+                    description: Its digest.
+                    type: string
+                  digestType:
+                    description: Its digest type.
+                    type: string
+                  ds:
+                    description: The whole DS record.
+                    type: string
+                  flags:
+                    description: The flags of the key.
+                    format: int64
+                    type: integer
+                  keyTag:
+                    description: Its key tag.
+                    format: int64
+                    type: integer
+                  publicKey:
+                    description: The public key.
+                    type: string
+                  status:
+                    description: '`active`, `disabled` or `error`, or `pending` or
+                      `pending-disabled` until the registrar has followed.'
+                    type: string
+                type: object
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -14630,33 +18291,43 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - list
     - watch
@@ -14670,33 +18341,43 @@ rules:
     - accessgroups/status
     - accesspolicies/status
     - d1databases/status
+    - emailroutingaddresses/status
     - iplists/status
     - kvnamespaces/status
     - queues/status
     - r2buckets/status
+    - pagesprojects/status
     - tunnels/status
     - tunnelconfigurations/status
     - turnstilewidgets/status
     - workerscripts/status
     - zones/status
     - accessapplications/status
+    - botmanagements/status
+    - bulkredirectlists/status
+    - bulkredirectrules/status
     - cacheresponserules/status
     - cacherules/status
     - compressionrules/status
     - configurationrules/status
     - customerrorrules/status
     - dnsrecords/status
+    - emailroutings/status
+    - emailroutingrules/status
     - logfieldsrules/status
     - managedrulesets/status
     - managedrulesetexceptions/status
     - managedtransforms/status
     - originrules/status
+    - pagesdomains/status
+    - r2customdomains/status
     - ratelimitrules/status
     - redirectrules/status
     - transformrules/status
     - wafcustomrules/status
     - workercustomdomains/status
     - workerroutes/status
+    - zonesettings/status
     verbs:
     - patch
   - apiGroups:
@@ -14708,33 +18389,43 @@ rules:
     - accessgroups.kflare.dev
     - accesspolicies.kflare.dev
     - d1databases.kflare.dev
+    - emailroutingaddresses.kflare.dev
     - iplists.kflare.dev
     - kvnamespaces.kflare.dev
     - queues.kflare.dev
     - r2buckets.kflare.dev
+    - pagesprojects.kflare.dev
     - tunnels.kflare.dev
     - tunnelconfigurations.kflare.dev
     - turnstilewidgets.kflare.dev
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - accessapplications.kflare.dev
+    - botmanagements.kflare.dev
+    - bulkredirectlists.kflare.dev
+    - bulkredirectrules.kflare.dev
     - cacheresponserules.kflare.dev
     - cacherules.kflare.dev
     - compressionrules.kflare.dev
     - configurationrules.kflare.dev
     - customerrorrules.kflare.dev
     - dnsrecords.kflare.dev
+    - emailroutings.kflare.dev
+    - emailroutingrules.kflare.dev
     - logfieldsrules.kflare.dev
     - managedrulesets.kflare.dev
     - managedrulesetexceptions.kflare.dev
     - managedtransforms.kflare.dev
     - originrules.kflare.dev
+    - pagesdomains.kflare.dev
+    - r2customdomains.kflare.dev
     - ratelimitrules.kflare.dev
     - redirectrules.kflare.dev
     - transformrules.kflare.dev
     - wafcustomrules.kflare.dev
     - workercustomdomains.kflare.dev
     - workerroutes.kflare.dev
+    - zonesettings.kflare.dev
     resources:
     - customresourcedefinitions
     verbs:
@@ -14873,33 +18564,43 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - get
     - list
@@ -14924,33 +18625,43 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - create
     - delete

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 89d6f763fe3df4cf7d6fa5b705aba1aba49f28ea685fa711cfc7765fd04b63c6) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1
@@ -132,6 +132,27 @@ data:
       return { status = "Healthy", message = ready.message }
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_EmailRoutingAddress: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_IPList: |
     local status = obj.status or {}
     local conditions = {}
@@ -196,6 +217,27 @@ data:
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_R2Bucket: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_PagesProject: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
@@ -342,6 +384,69 @@ data:
       return { status = "Healthy", message = ready.message }
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_BotManagement: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_BulkRedirectList: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_BulkRedirectRule: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_CacheResponseRule: |
     local status = obj.status or {}
     local conditions = {}
@@ -468,6 +573,48 @@ data:
       return { status = "Healthy", message = ready.message }
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_EmailRouting: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_EmailRoutingRule: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_LogFieldsRule: |
     local status = obj.status or {}
     local conditions = {}
@@ -553,6 +700,48 @@ data:
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_OriginRule: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_PagesDomain: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_R2CustomDomain: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
@@ -679,6 +868,27 @@ data:
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_WorkerRoute: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_ZoneSettings: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do

@@ -1,10 +1,10 @@
-# Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941) by kindgen, do not edit.
+# Generated from kinds/access_group.toml (sha256 44fb46b90dc9e4df97af9455fb1a4215a0b29eb3133eabe3d5126394b82374de) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 44fb46b90dc9e4df97af9455fb1a4215a0b29eb3133eabe3d5126394b82374de) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessgroups.kflare.dev
 spec:

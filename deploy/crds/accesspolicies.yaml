@@ -1,10 +1,10 @@
-# Generated from kinds/access_policy.toml (sha256 b9b6dc14d4829f7deb4839d661a07c09c0c75aacc62c5171d6a108a50555e7b5) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b9b6dc14d4829f7deb4839d661a07c09c0c75aacc62c5171d6a108a50555e7b5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accesspolicies.kflare.dev
 spec:

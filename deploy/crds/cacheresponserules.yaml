@@ -1,10 +1,10 @@
-# Generated from kinds/cache_response_rule.toml (sha256 44854118951648f5c14baca2b90f0880cea404e84b05f031cdb05c5cedf6698e) by kindgen, do not edit.
+# Generated from kinds/cache_response_rule.toml (sha256 e42b714c44762377d8010a9582d87e773756602fd65939eed70dce06443c712c) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml (sha256 44854118951648f5c14baca2b90f0880cea404e84b05f031cdb05c5cedf6698e) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml (sha256 e42b714c44762377d8010a9582d87e773756602fd65939eed70dce06443c712c) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cacheresponserules.kflare.dev
 spec:

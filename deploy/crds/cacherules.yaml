@@ -1,10 +1,10 @@
-# Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775) by kindgen, do not edit.
+# Generated from kinds/cache_rule.toml (sha256 f0b4a4ffc51d9874edfe0b11e8b43192b96f32f9f30a81ab7caac8aacb6fde99) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 f0b4a4ffc51d9874edfe0b11e8b43192b96f32f9f30a81ab7caac8aacb6fde99) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cacherules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/configuration_rule.toml (sha256 1c5a52a6f5146eea7874a3100dbe6395c1677ebf9f446fe4cc73d204e72f91f8) by kindgen, do not edit.
+# Generated from kinds/configuration_rule.toml (sha256 23560bc3221ee52c671cc6444e29b5e08a9ca065d6e4aae4ddbb0ffb7eba66d3) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256 1c5a52a6f5146eea7874a3100dbe6395c1677ebf9f446fe4cc73d204e72f91f8) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256 23560bc3221ee52c671cc6444e29b5e08a9ca065d6e4aae4ddbb0ffb7eba66d3) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: configurationrules.kflare.dev
 spec:

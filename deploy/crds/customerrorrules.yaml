@@ -1,10 +1,10 @@
-# Generated from kinds/custom_error_rule.toml (sha256 72fbcf7e37f6020b11ed1c2033e61e89a3a65608c1fc5de3fdfb14e17a7a0e89) by kindgen, do not edit.
+# Generated from kinds/custom_error_rule.toml (sha256 c5cece74c903d384f55c85efca3697611c100ccb5e0f398dc2e58499e8b7527a) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml (sha256 72fbcf7e37f6020b11ed1c2033e61e89a3a65608c1fc5de3fdfb14e17a7a0e89) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml (sha256 c5cece74c903d384f55c85efca3697611c100ccb5e0f398dc2e58499e8b7527a) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: customerrorrules.kflare.dev
 spec:

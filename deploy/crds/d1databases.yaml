@@ -1,10 +1,10 @@
-# Generated from kinds/d1_database.toml (sha256 1a3c9c80209ce785c8f51da8ca9608611731b384d5ce9fe7a34064cb254d0581) by kindgen, do not edit.
+# Generated from kinds/d1_database.toml (sha256 48a5daff53b69f4fc8dc788f1b33be08755c6ac34f01df4bcb70e335cf8817aa) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 1a3c9c80209ce785c8f51da8ca9608611731b384d5ce9fe7a34064cb254d0581) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 48a5daff53b69f4fc8dc788f1b33be08755c6ac34f01df4bcb70e335cf8817aa) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: d1databases.kflare.dev
 spec:

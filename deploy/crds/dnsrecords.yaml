@@ -1,10 +1,10 @@
-# Generated from kinds/dns_record.toml (sha256 212ce6c242ab3bcb6a9f0948b552d88839b3bf064c6e668a3c51c42feb06a33d) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 5474a57754afd46109aa8db0bd318380edf4f855519c40ead51b90e30f4d83f3) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 212ce6c242ab3bcb6a9f0948b552d88839b3bf064c6e668a3c51c42feb06a33d) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 5474a57754afd46109aa8db0bd318380edf4f855519c40ead51b90e30f4d83f3) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnsrecords.kflare.dev
 spec:

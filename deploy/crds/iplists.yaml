@@ -1,10 +1,10 @@
-# Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml (sha256 a8b3e0eef13878885960a8c7e0b25e288cd3b2f4bc53acd48c5586a2bbde4be0) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 a8b3e0eef13878885960a8c7e0b25e288cd3b2f4bc53acd48c5586a2bbde4be0) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: iplists.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347) by kindgen, do not edit.
+# Generated from kinds/kv_namespace.toml (sha256 9a48e09608794dd208aa2adc248b9dbda1b002f9d519313f9a941419e567387b) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 9a48e09608794dd208aa2adc248b9dbda1b002f9d519313f9a941419e567387b) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: kvnamespaces.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset.toml (sha256 62177ecb5ef295cfa8f78de6657a206b472dc1854efcd53e296fdc01d2ddc761) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 2a31c37dcb3659d70f8d68fe4621852aac686b3ea99af186de65d1463a789e8d) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 62177ecb5ef295cfa8f78de6657a206b472dc1854efcd53e296fdc01d2ddc761) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: managedrulesets.kflare.dev
 spec:

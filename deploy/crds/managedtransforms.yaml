@@ -1,10 +1,10 @@
-# Generated from kinds/managed_transform.toml (sha256 434f6a0a843fd51ad1abff1f9fb03a221bbb9166b16c5bce528d915ba783428a) by kindgen, do not edit.
+# Generated from kinds/managed_transform.toml (sha256 ec50e1fe33a5ff6a03eb2a8ea315eaa27eb46b8518219832e4832164bf336c2d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256 434f6a0a843fd51ad1abff1f9fb03a221bbb9166b16c5bce528d915ba783428a) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256 ec50e1fe33a5ff6a03eb2a8ea315eaa27eb46b8518219832e4832164bf336c2d) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: managedtransforms.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/queue.toml (sha256 2d81453c1533e12bee629525da4fe8eb5a181933f0ac88808a8f9c04234cedb5) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 7fff9414ac974384b1d15dffbe1b27ebe08dabeecbe1d7a9970108f93a5c0398) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 2d81453c1533e12bee629525da4fe8eb5a181933f0ac88808a8f9c04234cedb5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 7fff9414ac974384b1d15dffbe1b27ebe08dabeecbe1d7a9970108f93a5c0398) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: queues.kflare.dev
 spec:

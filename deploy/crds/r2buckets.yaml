@@ -1,10 +1,10 @@
-# Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2buckets.kflare.dev
 spec:
@@ -48,7 +48,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An R2Bucket is a bucket in Cloudflare's object storage. kflare manages the bucket, and never reads, writes or deletes the objects in it. `Ready` is true when the bucket exists and has the storage class in the spec.
+        description: An R2Bucket is a bucket in Cloudflare's object storage. kflare manages the bucket, and never reads, writes or deletes the objects in it. `Ready` is true when the bucket exists and has the storage class, CORS rules and lifecycle rules in the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."
@@ -75,6 +75,72 @@ spec:
                 required:
                 - name
                 type: object
+              cors:
+                description: All CORS rules of the bucket. The first that matches applies. If this has never been set, kflare leaves the rules alone.
+                items:
+                  properties:
+                    allowed:
+                      description: The requests that browsers may make.
+                      properties:
+                        headers:
+                          description: Request headers.
+                          items:
+                            maxLength: 2048
+                            type: string
+                          maxItems: 1000
+                          type: array
+                          x-kubernetes-list-type: set
+                        methods:
+                          description: HTTP methods.
+                          items:
+                            enum:
+                            - GET
+                            - PUT
+                            - POST
+                            - DELETE
+                            - HEAD
+                            type: string
+                          maxItems: 5
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: set
+                        origins:
+                          description: Origins without a path, such as `https://example.com`, or `*`.
+                          items:
+                            maxLength: 2048
+                            type: string
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: set
+                      required:
+                      - methods
+                      - origins
+                      type: object
+                    exposeHeaders:
+                      description: The response headers that scripts may read, such as `ETag`.
+                      items:
+                        maxLength: 2048
+                        type: string
+                      maxItems: 1000
+                      type: array
+                      x-kubernetes-list-type: set
+                    id:
+                      description: A name for the rule.
+                      maxLength: 255
+                      type: string
+                    maxAgeSeconds:
+                      description: How long browsers may cache a preflight response.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: 0
+                      type: integer
+                  required:
+                  - allowed
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               jurisdiction:
                 default: default
                 description: The jurisdiction in which the bucket's objects are stored and processed.
@@ -88,6 +154,140 @@ spec:
                 x-kubernetes-validations:
                 - message: "jurisdiction: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
                   rule: self == oldSelf
+              lifecycle:
+                description: All lifecycle rules of the bucket. If this has never been set, kflare leaves the rules alone. Cloudflare's `Default Multipart Abort Rule` stays, unless you list a rule with that `id`.
+                items:
+                  properties:
+                    abortMultipartUploadsTransition:
+                      description: Aborts unfinished multipart uploads.
+                      properties:
+                        condition:
+                          description: When it happens.
+                          properties:
+                            maxAge:
+                              description: Age of the upload in seconds.
+                              format: int64
+                              maximum: 315360000000
+                              minimum: 0
+                              type: integer
+                            type:
+                              description: The type of the condition.
+                              enum:
+                              - Age
+                              type: string
+                          required:
+                          - maxAge
+                          - type
+                          type: object
+                      required:
+                      - condition
+                      type: object
+                    conditions:
+                      description: The objects and uploads that the rule applies to.
+                      properties:
+                        prefix:
+                          description: The start of their keys. The empty string selects the whole bucket.
+                          maxLength: 1024
+                          type: string
+                      required:
+                      - prefix
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    deleteObjectsTransition:
+                      description: Makes Cloudflare delete the objects, including those that exist already.
+                      properties:
+                        condition:
+                          description: When it happens.
+                          properties:
+                            date:
+                              description: "For `Date`: a time such as `2030-01-01T00:00:00Z`. It also applies to objects written later."
+                              format: date-time
+                              maxLength: 40
+                              type: string
+                            maxAge:
+                              description: "For `Age`: the age of the object in seconds. One day is 86400."
+                              format: int64
+                              maximum: 315360000000
+                              minimum: 0
+                              type: integer
+                            type:
+                              description: The type of the condition.
+                              enum:
+                              - Age
+                              - Date
+                              type: string
+                          required:
+                          - type
+                          type: object
+                          x-kubernetes-validations:
+                          - message: "type: set only maxAge with Age, and only date with Date"
+                            rule: has(self.maxAge) == (self.type == 'Age') && has(self.date) == (self.type == 'Date')
+                          - message: "maxAge: counts seconds and must be at least 3600; multiply days by 86400"
+                            rule: "!has(self.maxAge) || self.maxAge >= 3600"
+                      required:
+                      - condition
+                      type: object
+                    enabled:
+                      description: Whether the rule is in effect.
+                      type: boolean
+                    id:
+                      description: A unique name for the rule.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    storageClassTransitions:
+                      description: Moves the objects to another storage class.
+                      items:
+                        properties:
+                          condition:
+                            description: When it happens.
+                            properties:
+                              date:
+                                description: "For `Date`: a time such as `2030-01-01T00:00:00Z`. It also applies to objects written later."
+                                format: date-time
+                                maxLength: 40
+                                type: string
+                              maxAge:
+                                description: "For `Age`: the age of the object in seconds. One day is 86400."
+                                format: int64
+                                maximum: 315360000000
+                                minimum: 0
+                                type: integer
+                              type:
+                                description: The type of the condition.
+                                enum:
+                                - Age
+                                - Date
+                                type: string
+                            required:
+                            - type
+                            type: object
+                            x-kubernetes-validations:
+                            - message: "type: set only maxAge with Age, and only date with Date"
+                              rule: has(self.maxAge) == (self.type == 'Age') && has(self.date) == (self.type == 'Date')
+                          storageClass:
+                            description: The new storage class.
+                            enum:
+                            - InfrequentAccess
+                            type: string
+                        required:
+                        - condition
+                        - storageClass
+                        type: object
+                      maxItems: 10
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - conditions
+                  - enabled
+                  - id
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
               locationHint:
                 description: The region in which to create the bucket. A jurisdiction takes precedence.
                 enum:

@@ -1,10 +1,10 @@
-# Generated from kinds/rate_limit_rule.toml (sha256 7ceb02d4486e1e81b103bae9f793d6a0d203ef3854c3e860892f4a8797ad6c59) by kindgen, do not edit.
+# Generated from kinds/rate_limit_rule.toml (sha256 fe7da928404e2f8354657abcb874cd21a7f7280f8239a2fa218e77a3bab7770f) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 7ceb02d4486e1e81b103bae9f793d6a0d203ef3854c3e860892f4a8797ad6c59) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 fe7da928404e2f8354657abcb874cd21a7f7280f8239a2fa218e77a3bab7770f) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: ratelimitrules.kflare.dev
 spec:

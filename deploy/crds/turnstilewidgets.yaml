@@ -1,10 +1,10 @@
-# Generated from kinds/turnstile_widget.toml (sha256 0497218b6c2f133614ed2906d719cfd9d55a308b9fb2747aaee966936eb3872f) by kindgen, do not edit.
+# Generated from kinds/turnstile_widget.toml (sha256 b67c362e69fb95e8c8fc1fb20083b49e4a95a3e7ca21a7c6a92d474f970708d4) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256 0497218b6c2f133614ed2906d719cfd9d55a308b9fb2747aaee966936eb3872f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256 b67c362e69fb95e8c8fc1fb20083b49e4a95a3e7ca21a7c6a92d474f970708d4) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: turnstilewidgets.kflare.dev
 spec:

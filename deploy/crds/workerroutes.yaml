@@ -1,10 +1,10 @@
-# Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 b2695eea1c5dbdf3beac2c4a2f1c31833526ecb31086da2e07425924124589ee) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 b2695eea1c5dbdf3beac2c4a2f1c31833526ecb31086da2e07425924124589ee) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerroutes.kflare.dev
 spec:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 89d6f763fe3df4cf7d6fa5b705aba1aba49f28ea685fa711cfc7765fd04b63c6) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

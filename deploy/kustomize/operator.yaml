@@ -53,33 +53,43 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - list
     - watch
@@ -93,33 +103,43 @@ rules:
     - accessgroups/status
     - accesspolicies/status
     - d1databases/status
+    - emailroutingaddresses/status
     - iplists/status
     - kvnamespaces/status
     - queues/status
     - r2buckets/status
+    - pagesprojects/status
     - tunnels/status
     - tunnelconfigurations/status
     - turnstilewidgets/status
     - workerscripts/status
     - zones/status
     - accessapplications/status
+    - botmanagements/status
+    - bulkredirectlists/status
+    - bulkredirectrules/status
     - cacheresponserules/status
     - cacherules/status
     - compressionrules/status
     - configurationrules/status
     - customerrorrules/status
     - dnsrecords/status
+    - emailroutings/status
+    - emailroutingrules/status
     - logfieldsrules/status
     - managedrulesets/status
     - managedrulesetexceptions/status
     - managedtransforms/status
     - originrules/status
+    - pagesdomains/status
+    - r2customdomains/status
     - ratelimitrules/status
     - redirectrules/status
     - transformrules/status
     - wafcustomrules/status
     - workercustomdomains/status
     - workerroutes/status
+    - zonesettings/status
     verbs:
     - patch
   - apiGroups:
@@ -131,33 +151,43 @@ rules:
     - accessgroups.kflare.dev
     - accesspolicies.kflare.dev
     - d1databases.kflare.dev
+    - emailroutingaddresses.kflare.dev
     - iplists.kflare.dev
     - kvnamespaces.kflare.dev
     - queues.kflare.dev
     - r2buckets.kflare.dev
+    - pagesprojects.kflare.dev
     - tunnels.kflare.dev
     - tunnelconfigurations.kflare.dev
     - turnstilewidgets.kflare.dev
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - accessapplications.kflare.dev
+    - botmanagements.kflare.dev
+    - bulkredirectlists.kflare.dev
+    - bulkredirectrules.kflare.dev
     - cacheresponserules.kflare.dev
     - cacherules.kflare.dev
     - compressionrules.kflare.dev
     - configurationrules.kflare.dev
     - customerrorrules.kflare.dev
     - dnsrecords.kflare.dev
+    - emailroutings.kflare.dev
+    - emailroutingrules.kflare.dev
     - logfieldsrules.kflare.dev
     - managedrulesets.kflare.dev
     - managedrulesetexceptions.kflare.dev
     - managedtransforms.kflare.dev
     - originrules.kflare.dev
+    - pagesdomains.kflare.dev
+    - r2customdomains.kflare.dev
     - ratelimitrules.kflare.dev
     - redirectrules.kflare.dev
     - transformrules.kflare.dev
     - wafcustomrules.kflare.dev
     - workercustomdomains.kflare.dev
     - workerroutes.kflare.dev
+    - zonesettings.kflare.dev
     resources:
     - customresourcedefinitions
     verbs:
@@ -296,33 +326,43 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - get
     - list
@@ -347,33 +387,43 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - emailroutingaddresses
     - iplists
     - kvnamespaces
     - queues
     - r2buckets
+    - pagesprojects
     - tunnels
     - tunnelconfigurations
     - turnstilewidgets
     - workerscripts
     - zones
     - accessapplications
+    - botmanagements
+    - bulkredirectlists
+    - bulkredirectrules
     - cacheresponserules
     - cacherules
     - compressionrules
     - configurationrules
     - customerrorrules
     - dnsrecords
+    - emailroutings
+    - emailroutingrules
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
     - originrules
+    - pagesdomains
+    - r2customdomains
     - ratelimitrules
     - redirectrules
     - transformrules
     - wafcustomrules
     - workercustomdomains
     - workerroutes
+    - zonesettings
     verbs:
     - create
     - delete

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 89d6f763fe3df4cf7d6fa5b705aba1aba49f28ea685fa711cfc7765fd04b63c6) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -8,5 +8,5 @@ metadata:
 rules:
 # Let users with the edit role write these kflare resources; the other kinds are for cluster admins
 - apiGroups: [kflare.dev]
-  resources: [accessservicetokens, accessgroups, accesspolicies, d1databases, iplists, kvnamespaces, queues, r2buckets, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes]
+  resources: [accessservicetokens, accessgroups, accesspolicies, d1databases, emailroutingaddresses, iplists, kvnamespaces, queues, r2buckets, pagesprojects, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, botmanagements, bulkredirectlists, bulkredirectrules, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, emailroutings, emailroutingrules, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, pagesdomains, r2customdomains, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes, zonesettings]
   verbs: [create, delete, deletecollection, patch, update]

@@ -1,4 +1,4 @@
-# Generated from kinds/access_identity_provider.toml (sha256 48e07c5e35ceae6e3b1564222c043bd836894763034a7e2f38f603fd85f28d72) by kindgen, do not edit.
+# Generated from kinds/access_identity_provider.toml (sha256 2f012b1635b11949104370b2110223906b76d73086686d938fdbf13760022a0f) by kindgen, do not edit.
 apiVersion: v1
 kind: Secret
 metadata:

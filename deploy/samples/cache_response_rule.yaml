@@ -1,4 +1,4 @@
-# Generated from kinds/cache_response_rule.toml (sha256 44854118951648f5c14baca2b90f0880cea404e84b05f031cdb05c5cedf6698e) by kindgen, do not edit.
+# Generated from kinds/cache_response_rule.toml (sha256 e42b714c44762377d8010a9582d87e773756602fd65939eed70dce06443c712c) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: CacheResponseRule
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/cache_rule.toml (sha256 51df7616153879ecee9505c9b293a021a45199b9f9b45101009bd23860103775) by kindgen, do not edit.
+# Generated from kinds/cache_rule.toml (sha256 f0b4a4ffc51d9874edfe0b11e8b43192b96f32f9f30a81ab7caac8aacb6fde99) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: CacheRule
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 212ce6c242ab3bcb6a9f0948b552d88839b3bf064c6e668a3c51c42feb06a33d) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 5474a57754afd46109aa8db0bd318380edf4f855519c40ead51b90e30f4d83f3) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:
@@ -20,7 +20,7 @@ metadata:
 spec:
   zoneRef:
     name: example-com
-  name: "@"
+  name: lists
   type: MX
   content: mail.example.com
   ttl: 3600

@@ -1,4 +1,4 @@
-# Generated from kinds/kv_namespace.toml (sha256 b0fa6de5f5d4321aa4f1977644a220dc9b795b091f8f25968d4d5285e312a347) by kindgen, do not edit.
+# Generated from kinds/kv_namespace.toml (sha256 9a48e09608794dd208aa2adc248b9dbda1b002f9d519313f9a941419e567387b) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: KVNamespace
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/managed_ruleset_exception.toml (sha256 6308fd692903bb4781b7ee1eba4515d36989662cf9e60274997b7176d436ac84) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset_exception.toml (sha256 a55927000c45c341e52891422f35c6b656e5979a859b763149c94a0bcb5c4bab) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ManagedRulesetException
 metadata:

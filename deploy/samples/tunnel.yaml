@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel.toml (sha256 be1952645958af386e745d9f306c062bad2c67691b6bc4a49976d9fb541f03c2) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 2d4712b68ec619a82b906f11a5142b2b0b41f76303864ee85167cadc1dca9200) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Tunnel
 metadata:

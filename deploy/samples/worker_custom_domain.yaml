@@ -1,4 +1,4 @@
-# Generated from kinds/worker_custom_domain.toml (sha256 3d49626725390e1c011ac59ec53988e6c963e1a1161e98e6b84f1cae5c92bf81) by kindgen, do not edit.
+# Generated from kinds/worker_custom_domain.toml (sha256 fea6881cf63feb3951194c98ab6156587cd95a89974c9116b3f9651e1533f3fd) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerCustomDomain
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 440d4fe5bca70504ce6bed6f08c56aa85cb066c79d146f0f6ff7ba1ef29e891e) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 f7ef3695cc52da0b759c32c632366e5dec459bf1fe642dcb76a56b5e78287af6) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

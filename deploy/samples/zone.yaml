@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 38d7d7642148b29bef12526df8fa2bc4cfad6137a5f0f56260f8b7b0b03a80c5) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 60e566310168987beec56c78d96a0095a65d601dc8c8fc79649dc70744544cd1) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

@@ -1,8 +1,8 @@
-# Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 89d6f763fe3df4cf7d6fa5b705aba1aba49f28ea685fa711cfc7765fd04b63c6) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
-REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,kvnamespaces,queues,r2buckets,tunnels,zones
-STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
+REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,workerscripts,zones
+STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/email/routing/addresses[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/pages/projects[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/rules/lists[^"]*' '/email/routing/rules[^"]*' '/domains[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
     edit_until accessidentityprovider/pin '{"spec":{"name":"Email"}}' product_has access-identity-provider '{"name":"Email"}'
@@ -14,9 +14,13 @@ stock_edits() {
     edit_until kvnamespace/sessions '{"spec":{"title":"logins"}}' product_has kv '{"title":"logins"}'
     edit_until queue/jobs '{"spec":{"deliveryDelay":30}}' product_has queue '{"settings":{"delivery_delay":30}}'
     edit_until r2bucket/media '{"spec":{"storageClass":"InfrequentAccess"}}' product_has r2 '{"storage_class":"InfrequentAccess"}'
+    edit_until pagesproject/handbook '{"spec":{"productionBranch":"release"}}' product_has pages-project '{"production_branch":"release"}'
     edit_until turnstilewidget/signup '{"spec":{"mode":"invisible"}}' product_has turnstile '{"mode":"invisible"}'
     edit_until workerscript/hello '{"spec":{"compatibilityDate":"2025-10-01"}}' product_has worker '{"compatibility_date":"2025-10-01"}'
     edit_until accessapplication/grafana '{"spec":{"sessionDuration":"8h"}}' product_has access-application '{"session_duration":"8h"}'
+    edit_until bulkredirectlist/moved-pages '{"spec":{"items":[{"sourceURL":"Example.com","targetURL":"https://example.net"}]}}' product_has list '{"items":[{"redirect":{"preserve_query_string":true,"source_url":"example.com/","target_url":"https://example.net"}}]}'
+    edit_until emailroutingrule/info '{"spec":{"enabled":false}}' product_has email-rule '{"enabled":false}'
+    edit_until r2customdomain/media '{"spec":{"enabled":false}}' product_has r2-domain '{"enabled":false}'
     edit_until workercustomdomain/greetings '{"spec":{"workerScriptRef":{"name":"counter"}}}' product_has worker-domain '{"service":"counter"}'
     edit_until workerroute/hello '{"spec":{"pattern":"hello.example.com/v2/*"}}' product_has worker-route '{"pattern":"hello.example.com/v2/*"}'
 }
@@ -34,11 +38,16 @@ invalid_edits() {
     rejects accesspolicy/staff '{"spec":{"include":[{"everyone":{},"geo":{"countryCode":"DE"}}]}}' 'spec.include[0]'
     rejects accesspolicy/staff '{"spec":{"include":[{"certificate":{"commonName":"ci"}}]}}' 'spec.include[0].certificate'
     rejects d1database/orders '{"spec":{"jurisdiction":"eu"}}' 'jurisdiction'
+    rejects emailroutingaddress/owner '{"spec":{"email":"owner"}}' 'spec.email'
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.5/24"}]}}' 'without host bits'
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.256"}]}}' 'must be an IP address'
     rejects kvnamespace/sessions '{"spec":{"title":""}}' 'spec.title'
     rejects queue/jobs '{"spec":{"name":"other"}}' 'is immutable'
     rejects r2bucket/media '{"spec":{"locationHint":null}}' 'locationHint'
+    rejects r2bucket/media '{"spec":{"lifecycle":[{"id":"logs","enabled":true,"conditions":{"prefx":"logs/"}}]}}' 'conditions.prefix'
+    rejects r2bucket/media '{"spec":{"lifecycle":[{"id":"logs","enabled":true,"conditions":{"prefix":"logs/"},"deleteObjectsTransition":{"condition":{"type":"Age","maxAge":30}}}]}}' 'multiply days by 86400'
+    rejects pagesproject/handbook '{"spec":{"preview":{"bindings":[{"name":"A"}]}}}' 'exactly one of plainText'
+    rejects pagesproject/handbook '{"spec":{"preview":{"failOpen":false}}}' 'set it in both'
     rejects tunnel/edge '{"spec":{"accountRef":{"name":"other"}}}' 'is immutable'
     rejects tunnelconfiguration/edge '{"spec":{"tunnelRef":{"name":"web"}}}' 'is immutable'
     rejects turnstilewidget/signup '{"spec":{"domains":["https://example.com"]}}' 'spec.domains[0]'
@@ -48,6 +57,9 @@ invalid_edits() {
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'
     rejects accessapplication/grafana '{"spec":{"domain":"https://grafana.example.com"}}' 'spec.domain'
     rejects accessapplication/grafana '{"spec":{"policies":[{}]}}' 'set exactly one of policyRef and id'
+    rejects botmanagement/example-com '{"spec":{"aiBotsProtection":"on"}}' 'Unsupported value'
+    rejects bulkredirectlist/moved-pages '{"spec":{"defaults":{"statusCode":303}}}' 'Unsupported value'
+    rejects bulkredirectrule/moved-pages '{"spec":{"key":"http.referer"}}' 'Unsupported value'
     rejects cacheresponserule/stale-on-error '{"spec":{"stripEtags":true}}' 'set_cache_settings goes with'
     rejects cacherule/static-files '{"spec":{"edgeTTL":{"mode":"override_origin","default":null}}}' 'goes with mode override_origin'
     rejects compressionrule/prefer-zstd '{"spec":{"algorithms":[{"name":"auto"},{"name":"gzip"}]}}' 'must come last'
@@ -61,6 +73,9 @@ invalid_edits() {
     rejects dnsrecord/www '{"spec":{"proxied":true}}' 'automatic'
     rejects dnsrecord/www '{"spec":{"ttl":10}}' 'ttl'
     rejects dnsrecord/www '{"spec":{"data":{"flags":0}}}' 'exactly one'
+    rejects emailrouting/example-com '{"spec":{"catchAll":{"actions":[{"type":"forward"}]}}}' 'set it for forward and worker'
+    rejects emailroutingrule/info '{"spec":{"address":"*@example.com"}}' 'spec.address'
+    rejects emailroutingrule/info '{"spec":{"actions":[{"type":"forward"}]}}' 'exactly one of value and addressRef'
     quietly create -f - <<<'{"apiVersion":"kflare.dev/v1alpha1","kind":"LogFieldsRule","metadata":{"name":"request-id"},"spec":{"expression":"true","requestFields":[{"name":"x-request-id"}],"zoneRef":{"name":"missing"}}}'
     rejects logfieldsrule/request-id '{"spec":{"requestFields":null}}' 'logs nothing'
     quietly delete logfieldsrule/request-id
@@ -68,6 +83,9 @@ invalid_edits() {
     rejects managedrulesetexception/security-scanner '{"spec":{"rulesets":null}}' 'skips nothing'
     rejects managedtransform/example-com '{"spec":{"zoneRef":{"name":"other"}}}' 'is immutable'
     rejects originrule/preview-port '{"spec":{"origin":null}}' 'changes nothing'
+    rejects pagesdomain/handbook '{"spec":{"name":"*.example.com"}}' 'spec.name'
+    rejects r2customdomain/media '{"spec":{"enabled":null}}' 'spec.enabled'
+    rejects r2customdomain/media '{"spec":{"domain":"*.example.com"}}' 'spec.domain'
     rejects ratelimitrule/login '{"spec":{"ratelimit":{"characteristics":["ip.src","http.host"]}}}' 'add cf.colo.id'
     rejects redirectrule/old-blog '{"spec":{"expression":true}}' 'must be of type string'
     rejects transformrule/security-txt '{"spec":{"type":"requestHeaders"}}' 'is immutable'
@@ -80,4 +98,5 @@ invalid_edits() {
     rejects workerroute/hello '{"spec":{"pattern":"example.com:8443/*"}}' 'spec.pattern'
     rejects workerroute/hello '{"spec":{"pattern":"https://*.example.com/*.jpg"}}' 'has a * inside its path'
     rejects workerroute/hello '{"spec":{"workerName":"hello"}}' 'cannot be combined with workerScriptRef'
+    rejects zonesetting/example-com '{"spec":{"tls13":false,"zeroRTT":true}}' 'it needs TLS 1.3'
 }

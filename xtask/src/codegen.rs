@@ -14,13 +14,18 @@ const SUMMARY: &str = "docs/SUMMARY.md";
 type Rows = fn(&Kind) -> String;
 
 /// The generated tables of hand-written pages: the page, the table's header, and a kind's rows.
-const TABLES: [(&str, &str, Rows); 2] = [
+const TABLES: [(&str, &str, Rows); 3] = [
     (
         "docs/install.md",
         "| Kind | Permission | Scope | Needed to |\n| --- | --- | --- | --- |\n",
         permission_rows,
     ),
     ("docs/rules.md", "| Kind | Phase |\n| --- | --- |\n", phase_row),
+    (
+        "docs/terraform.md",
+        "| Terraform type | Only in version 4 | Kind |\n| --- | --- | --- |\n",
+        terraform_row,
+    ),
 ];
 
 /// Everything that is generated.
@@ -56,6 +61,16 @@ fn phase_row(kind: &Kind) -> String {
     let phases = ruleset.phase.iter().chain(ruleset.phases.iter().map(|(_, phase)| phase));
     let by = ruleset.phase_field.as_ref().map(|field| format!("By `{field}`: ")).unwrap_or_default();
     format!("| {} | {by}`{}` |\n", link(kind), phases.cloned().collect::<Vec<_>>().join("`, `"))
+}
+
+fn terraform_row(kind: &Kind) -> String {
+    let table = &kind.table;
+    if table.terraform.is_empty() {
+        return String::new();
+    }
+    let cell =
+        |types: &[String]| Vec::from_iter(types.iter().map(|it| format!("`cloudflare_{it}`"))).join(", ");
+    format!("| {} | {} | {} |\n", cell(&table.terraform), cell(&table.terraform_v4), link(kind))
 }
 
 /// Lists the kinds' pages in alphabetical order at the start of the reference. The other lines are hand-written.

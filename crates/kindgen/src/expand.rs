@@ -1,7 +1,8 @@
-//! Expands the keys that stand for several entries of a table: `like` and `or_reference`.
+//! Expands the keys that stand for several entries of a table: `like`, `or_reference` and `routes.settings`.
 
+use crate::names::snake_case;
 use crate::project::parse;
-use crate::table::{Field, Reference, Rule, Table};
+use crate::table::{Field, Reference, Rule, Table, Type};
 use crate::{Source, TableError};
 
 /// The field that `or_reference` adds.
@@ -16,8 +17,13 @@ fields = [
 pub(crate) fn table(table: &mut Table, source: &Source) -> Result<(), TableError> {
     for at in 0..table.spec.len() {
         if let Some(model) = table.spec.iter().find(|it| Some(&it.name) == table.spec[at].like.as_ref()) {
-            table.spec[at].item = model.item.clone();
+            (table.spec[at].item, table.spec[at].fields) = (model.item.clone(), model.fields.clone());
         }
+    }
+    let is_setting = |it: &&mut Field| table.routes.settings.is_some() && !it.required;
+    for field in table.spec.iter_mut().filter(is_setting) {
+        field.wire.get_or_insert_with(|| format!("/{}", snake_case(&field.name)));
+        field.initial = field.initial.take().or((field.type_ == Type::Boolean).then_some(false.into()));
     }
     let template = parse(&Source { path: source.path.clone(), text: REFERENCE.to_owned() })?;
     let mut found = Vec::new();

@@ -19,6 +19,7 @@ pub(crate) fn table<'s>(
     let Some(names) = own.remove("include") else { return Ok((parse(source)?, Vec::new())) };
     let wrong =
         |place: String, problem: String| TableError::BadValue { file: source.path.clone(), place, problem };
+    let without = own.remove("without");
     let mut fragments = Vec::new();
     for name in names.as_array().map_or(std::slice::from_ref(&names), Vec::as_slice) {
         let path = format!("kinds/{}", name.as_str().unwrap_or_default());
@@ -31,15 +32,34 @@ pub(crate) fn table<'s>(
                     ),
                 )
             })?;
-        merge(&mut own, parse(fragment)?)
+        let mut shared = parse(fragment)?;
+        for part in without.iter().filter_map(Value::as_array).flatten().filter_map(Value::as_str) {
+            remove(&mut shared, part).ok_or_else(|| {
+                wrong("without".to_owned(), format!("{path} has no {part}; correct or remove it"))
+            })?;
+        }
+        merge(&mut own, shared)
             .map_err(|key| wrong(format!("with {path}"), format!("both files set `{key}`; remove one")))?;
         fragments.push(fragment);
     }
     let place = format!("with {}", Vec::from_iter(fragments.iter().map(|it| it.path.as_str())).join(", "));
-    let table = own
+    let mut table: Table = own
         .try_into()
         .map_err(|error: toml::de::Error| wrong(place, error.to_string().trim().replace('\n', " ")))?;
+    table.spec.sort_by_key(|field| !table.references.iter().any(|it| it.parent && it.field == field.name));
     Ok((table, fragments))
+}
+
+/// Removes the key at a dotted path, in which the entries of lists go by their `name`.
+fn remove(table: &mut toml::Table, path: &str) -> Option<Value> {
+    let mut parts = path.splitn(3, '.');
+    let (key, Some(name)) = (parts.next()?, parts.next()) else { return table.remove(path) };
+    let entries = table.get_mut(key)?.as_array_mut()?;
+    let at = entries.iter().position(|it| it.get("name").and_then(Value::as_str) == Some(name))?;
+    match parts.next() {
+        Some(rest) => remove(entries[at].as_table_mut()?, rest),
+        None => Some(entries.remove(at)),
+    }
 }
 
 /// Adds the fragment's keys to the table's. Fails with the name of a plain value that both set.

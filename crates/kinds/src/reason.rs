@@ -142,12 +142,23 @@ reasons! {
     WorkerScriptNotFound => Wait,
     /// The referenced WorkerScript is not Ready or has no ID yet. Check the WorkerScript's `Ready` condition.
     WorkerScriptNotReady => Wait,
-    /// The Worker in `spec.workerName` does not exist in Cloudflare. Deploy it, or correct the name. kflare tries again
+    /// The referenced PagesProject does not exist. Create it in the resource's namespace.
+    PagesProjectNotFound => Wait,
+    /// The referenced PagesProject is not Ready. Check its `Ready` condition.
+    PagesProjectNotReady => Wait,
+    /// The referenced EmailRoutingAddress does not exist. Create it in the resource's namespace.
+    EmailRoutingAddressNotFound => Wait,
+    /// The referenced EmailRoutingAddress is not Ready. Check its `Ready` condition.
+    EmailRoutingAddressNotReady => Wait,
+    /// Cloudflare forwards mail only to a confirmed address. Create an EmailRoutingAddress for it, and open the link in
+    /// the confirmation mail. kflare tries again every minute.
+    AddressNotVerified => Wait,
+    /// The Worker that the spec names does not exist in Cloudflare. Deploy it, or correct the name. kflare tries again
     /// every 30 seconds.
     WorkerNotFound => Wait,
     /// The spec names a Worker that a WorkerScript in another namespace manages. Move the resource to that namespace, or
     /// name another Worker. Or it uses an Access policy, group, token or provider of another namespace: ask the owner to
-    /// add your namespace to its `spec.allowedNamespaces`.
+    /// add your namespace to its `spec.allowedNamespaces`. Or it names a list of redirects that its namespace does not manage.
     ReferenceNotAllowed => Wait,
     /// The referenced KVNamespace does not exist. Create it in the resource's namespace.
     KVNamespaceNotFound => Wait,
@@ -193,9 +204,9 @@ reasons! {
     ScriptConfigMapNotFound => Wait,
     /// The ConfigMap in `spec.scriptConfigMapRef` lacks a key that the spec names. Add the key or correct the spec.
     ScriptKeyMissing => Wait,
-    /// The Secret of a Worker's binding does not exist. Create it in the resource's namespace.
+    /// The Secret of a binding does not exist. Create it in the resource's namespace.
     BindingSecretNotFound => Wait,
-    /// The Secret of a Worker's binding lacks the key in `secretKeyRef`. Add the key or correct the spec.
+    /// The Secret of a binding lacks the key in `secretKeyRef`. Add the key or correct the spec.
     BindingSecretKeyMissing => Wait,
     /// The resource references an object in a different Cloudflare account, such as a Tunnel outside its Zone's
     /// account. Reference an object in the same account.
@@ -216,7 +227,7 @@ reasons! {
     /// The R2Bucket is being deleted, but the bucket still holds objects, which kflare never deletes. Empty the bucket,
     /// or annotate the resource with `kflare.dev/deletion-policy: retain`.
     BucketNotEmpty => Wait,
-    /// The IPList is being deleted, but a rule still uses the list. Change the rule, or annotate the resource with
+    /// The IPList or BulkRedirectList is being deleted, but a rule still uses the list. Change the rule, or annotate the resource with
     /// `kflare.dev/deletion-policy: retain`.
     ListInUse => Wait,
     /// Cloudflare is replacing the items of the list, and serves the old ones until it has finished. kflare checks
@@ -225,6 +236,8 @@ reasons! {
     /// A new or edited rule waits, because it or a `skip` rule before it uses an IPList whose first items are not written
     /// yet. If this lasts, check the IPList's `Ready` condition.
     IPListNotReady => Wait,
+    /// A new or edited BulkRedirectRule waits for its BulkRedirectList. If this lasts, check the list's `Ready` condition.
+    ListNotReady => Wait,
     /// A matching object already exists in Cloudflare, and kflare did not create it. To manage it, annotate the
     /// resource with `kflare.dev/adoption-policy: adopt`.
     AlreadyExists => Rejected + Stalled,

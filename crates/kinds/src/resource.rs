@@ -113,8 +113,9 @@ impl Resource {
     #[must_use]
     pub fn label(&self, key: &str) -> Option<&str> {
         let value = self.metadata.labels.get(key)?;
-        let name = value.starts_with(names::HASHED_LABEL).then(|| self.spec_str("/name")).flatten();
-        Some(name.filter(|name| names::id_to_label(name) == *value).unwrap_or(names::id_from_label(value)))
+        let spec = self.spec.as_object().filter(|_| value.starts_with(names::HASHED_LABEL));
+        let mut texts = spec.into_iter().flat_map(|spec| spec.values()).filter_map(Value::as_str);
+        Some(texts.find(|name| names::id_to_label(name) == *value).unwrap_or(names::id_from_label(value)))
     }
 
     /// An annotation's value; an empty one counts as absent.

@@ -17,6 +17,9 @@ pub const HIDDEN: &str = "(hidden)";
 /// an upload without them succeeds.
 pub const APPLIED_REFERENCES: &str = "appliedReferences";
 
+/// The status field with the [named entries](crate::table::Hooks::named_entries) that kflare manages.
+pub const APPLIED_ENTRIES: &str = "appliedEntries";
+
 /// The data of a ConfigMap or Secret.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Data {

@@ -199,3 +199,10 @@ pub const HANDOVER_MAX: Duration = Duration::from_secs(600);
 
 /// The delay before an upload that would lose something is checked again. No watch event signals a fix in the dashboard.
 pub(crate) const REFUSED_UPLOAD_RECHECK: Duration = Duration::from_secs(300);
+
+/// The number of failed settings whose errors a message quotes. A missing permission would repeat one error for dozens.
+pub(crate) const EXPLAINED_SETTINGS_MAX: usize = 3;
+
+/// The longest wait until a refused setting is tried again, as after a change of the zone's plan. Each try reads all the
+/// settings that the spec names.
+pub(crate) const REFUSED_SETTING_RECHECK: Duration = Duration::from_secs(3_600);

@@ -22,7 +22,7 @@ use crate::model::hold::next_poll_delay;
 use crate::model::message::{at_seconds, shortened};
 use crate::model::progress::End;
 use crate::model::step::{MemberStep, Step};
-use crate::model::{lag, policy};
+use crate::model::{context, lag, policy};
 use crate::ownership::synced::{SYNCED_HASH, synced_hash};
 use crate::ownership::{claim, issued_secret, protection, successor};
 use crate::{Event, Hold, Member, MemberId, Observed, Snapshot, limits, shape};
@@ -228,6 +228,7 @@ fn record_conditions(
     let old = &member.object;
     let remark =
         (member.kind.hooks.remark)(&old.spec).or_else(|| (shape::of(member.kind).remark)(snapshot, member));
+    let remark = remark.into_iter().chain(waits_for(member)).reduce(|one, other| format!("{one}; {other}"));
     let remark = remark.filter(|_| hold.is_none());
     let (ready, reason, mut message) = match hold {
         None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark.as_deref())),
@@ -260,7 +261,9 @@ fn record_conditions(
     let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
     let stalled = is_stalled.then(|| condition(names::STALLED, "True"));
     set_conditions(status, condition(names::READY, ready), stalled);
-    let is_new_remark = remark.is_some() && old.condition().is_some_and(|old| old["message"] != message);
+    let old_message = old.condition().and_then(|old| old["message"].as_str());
+    let is_new_remark =
+        remark.as_ref().zip(old_message).is_some_and(|(remark, old)| old != message && !old.contains(remark));
     let normal = ready == "True" && remark.is_none()
         || matches!(
             reason,
@@ -269,6 +272,11 @@ fn record_conditions(
     let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX) };
     let has_changed = old.ready() != Some(ready) || !old.has_reason(reason);
     (reason, (has_changed || is_new_remark).then(event))
+}
+
+/// Returns what a person must do before the member's object works.
+fn waits_for(member: &Member) -> Option<String> {
+    (member.kind.hooks.waits_for)(member.live.seen()?, &context::found_parents(member))
 }
 
 fn synced(member: &Member, remark: Option<&str>) -> String {
@@ -294,6 +302,7 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             None => {
                 let recheck = member.live.seen().and_then(member.kind.hooks.recheck);
                 recheck
+                    .or_else(|| waits_for(member).map(|_| limits::POLL_INTERVAL_MAX))
                     .or(shape::renewal::next_check(member, now))
                     .or(account::next_token_check(member, now))
                     .map_or(NextCheck::Drift, NextCheck::Unsettled)
@@ -306,6 +315,10 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             NextCheck::Throttled(after.max(limits::CATCH_UP_DELAY))
         }
         (Retry::Look, _) if policy::is_observed(member) => NextCheck::Unsettled(next_poll_delay(member, now)),
+        // The other settings still need their drift checks.
+        (Retry::Rejected, after) if member.kind.traits().has_settings && !hold.token_rejected => {
+            NextCheck::Unsettled(after.unwrap_or(limits::REFUSED_SETTING_RECHECK))
+        }
         (Retry::None, _) => NextCheck::Resync,
         (Retry::Wait, Some(after)) => NextCheck::After(after, Class::Retry),
         (Retry::Wait, None) => NextCheck::Wait,

@@ -41,6 +41,42 @@
   facts: document
   why: The root is the target of an MX or SRV record that says that there is no such service.
   source: RFC 7505 and RFC 2782
+- operation: "*/dns_records*"
+  side: answer
+  at: [/result/meta/email_routing, /result/*/meta/email_routing]
+  flaw: unknown
+  why: A record that Email Routing has locked is marked in its metadata.
+  source: Users' scripts that read it
+- operation: "*/email/routing*"
+  side: answer
+  at: [/result/synced, /result/admin_locked, /result/subdomains, /result/priority]
+  flaw: unknown
+  why: The settings and the catch-all rule have more fields than their types.
+  source: Recorded responses in cloudflare/cf-terraforming
+- operation: "GET */email/routing/*"
+  side: answer
+  at: [/result_info/count, /result_info/total_count]
+  flaw: unknown
+  why: The SDK's type has only the fields that it pages with.
+  source: Recorded responses in cloudflare/cf-terraforming
+- operation: "GET */pages/projects"
+  side: answer
+  at: [/result_info/count, /result_info/total_count]
+  flaw: unknown
+  why: The SDK's type has only the fields that it pages with.
+  source: Recorded responses in cloudflare/cf-terraforming
+- operation: "*/email/routing/addresses*"
+  side: answer
+  at: [/result/verified, /result/*/verified]
+  flaw: "null"
+  why: An address that is not confirmed has no time.
+  source: Recorded responses in cloudflare/cf-terraforming
+- operation: "*/settings/{}"
+  side: answer
+  at: [/result/value]
+  flaw: type
+  why: The value of proxy_read_timeout is read as a string.
+  source: A debug log in issue 1397 of Cloudflare's Terraform provider
 - operation: "*/zones*"
   side: answer
   at: [/result/owner/id, /result/*/owner/id]
@@ -563,7 +599,7 @@
   flaw: unknown
   why: One rule can rewrite both the path and the query, which the SDK's types give as alternatives.
   source: Cloudflare's documentation of URL rewrite rules
-- operation: "DELETE /zones/{}/rulesets/{}"
+- operation: "DELETE */rulesets/{}"
   side: answer
   at: [""]
   flaw: unheard
@@ -618,6 +654,18 @@
   flaw: unknown
   why: The record of a Worker's custom domain is marked in its metadata.
   source: Users' scripts that read it
+- operation: "*/dns_records*"
+  side: answer
+  at: [/result/meta/r2_bucket, /result/*/meta/r2_bucket]
+  flaw: unknown
+  why: The record of a bucket's custom domain is marked in its metadata.
+  source: Responses that users published
+- operation: "GET */lifecycle"
+  side: answer
+  at: [/result/rules/*/conditions/prefix]
+  flaw: missing
+  why: An empty prefix is omitted.
+  source: Responses that users published
 - operation: "*/workers/routes*"
   side: request
   at: [/body/request_limit_fail_open]

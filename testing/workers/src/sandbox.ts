@@ -39,6 +39,11 @@ export function shown(name: string, field: string): string {
   return value;
 }
 
+/** Compares the expected members, whose names the compiler checks against the SDK's type. */
+export function has<Found extends object>(found: Found, expected: NoInfer<Partial<Found>>): void {
+  assert.deepEqual(found, { ...found, ...expected });
+}
+
 /** Repeats the check until it throws nothing. */
 export async function eventually(check: () => unknown): Promise<void> {
   const deadline = Date.now() + DEADLINE_MS;

@@ -32,6 +32,18 @@ const PROSE: [&str; 8] =
     ["default", "deprecated", "description", "discriminator", "example", "examples", "externalDocs", "title"];
 /// Where the document keeps its schemas.
 const COMPONENTS: &str = "#/components/schemas/";
+/// Parts of the routes that are checked against the SDK alone, which is two years newer than the document.
+const OUTDATED: [&str; 9] = [
+    "/settings/{}",
+    "/dnssec",
+    "/dns_settings",
+    "/ssl/",
+    "/bot_management",
+    "/email/",
+    "/pages/",
+    "/accounts/{}/rulesets/",
+    "POST /accounts/{}/rulesets",
+];
 
 pub(super) fn facts(file: &Path) -> anyhow::Result<Facts> {
     let text = std::fs::read(file).with_context(|| format!("could not read {}", file.display()))?;
@@ -45,7 +57,8 @@ pub(super) fn facts(file: &Path) -> anyhow::Result<Facts> {
     }
     let mut operations = BTreeMap::new();
     let mut met = BTreeMap::new();
-    for operation in operations::operations() {
+    for operation in operations::operations().filter(|it| !OUTDATED.iter().any(|part| it.name.contains(part)))
+    {
         match find(&document, &operation)? {
             Some(found) => {
                 let facts = operation_facts(found, &operation).with_context(|| operation.name.to_owned())?;

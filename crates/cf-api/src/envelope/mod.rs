@@ -154,6 +154,9 @@ fn value(part: &RawValue) -> Result<Value, FieldError> {
 /// The items of a list, and the `id` of each that has one.
 fn items(result: Option<&RawValue>) -> Result<(Items, Vec<Option<String>>), FieldError> {
     let text = result.map_or("null", RawValue::get);
+    // R2 wraps its lists in an object.
+    let wrapper: Envelope<'_> = serde_json::from_str(text).unwrap_or_default();
+    let text = wrapper.get("buckets").or(wrapper.get("domains")).map_or(text, |list| list.get());
     let Ok(list) = serde_json::from_str::<Vec<&RawValue>>(text) else {
         return Err(match text.as_bytes().first() {
             Some(b'[') => FieldError::Broken,

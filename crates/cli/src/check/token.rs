@@ -24,8 +24,9 @@ const ZONE: &str = "Zone";
 /// How long before its expiry a token gets a warning. It is the operator's default too.
 const EXPIRY_WARNING: SignedDuration = SignedDuration::from_hours(14 * 24);
 
-/// The kinds in use, each with the Cloudflare ID of a parent. The value names that parent for the user.
-pub(super) type Uses = BTreeMap<(&'static str, String), String>;
+/// The kinds in use, each with the Cloudflare ID of a parent. The value names that parent for the user, and has
+/// its headers.
+pub(super) type Uses = BTreeMap<(&'static str, String), (String, Vec<(&'static str, String)>)>;
 
 /// Returns what the resources below an account use. A parent that is not in Cloudflare yet has nothing to read.
 pub(super) fn uses(resources: &Resources, account: &Resource) -> Uses {
@@ -36,7 +37,11 @@ pub(super) fn uses(resources: &Resources, account: &Resource) -> Uses {
     let used = resources.values().filter_map(|entry| {
         let (_, root) = std::iter::successors(Some(entry), |it| parent(it)).last()?;
         let (kind, parent) = parent(entry).filter(|_| root.key() == account.key())?;
-        Some(((entry.0.name, kind.shown_id(parent)?.to_owned()), format!("{} {}", kind.name, parent.key())))
+        let headers = kind.headers(parent).map(|(name, value)| (name, value.to_owned())).collect();
+        Some((
+            (entry.0.name, kind.shown_id(parent)?.to_owned()),
+            (format!("{} {}", kind.name, parent.key()), headers),
+        ))
     });
     used.collect()
 }
@@ -147,7 +152,7 @@ impl TokenCheck {
     }
 
     pub(super) async fn uses_of_ingresses(&self, ingresses: &[Resource]) -> Uses {
-        let mut uses = Uses::from(
+        let mut uses = BTreeMap::from(
             [ZONE, PARAMETERS_KIND].map(|it| ((it, self.account.clone()), "the account".to_owned())),
         );
         for zone in self.zones().await {
@@ -158,14 +163,15 @@ impl TokenCheck {
                 uses.insert((RECORD_KIND, text(&zone["id"]).to_owned()), text(&zone["name"]).to_owned());
             }
         }
-        uses
+        uses.into_iter().map(|(list, title)| (list, (title, Vec::new()))).collect()
     }
 
     /// Reads the first page of each product.
     pub(super) async fn products(&self, report: &mut Report, uses: &Uses) {
         let mut refused: BTreeMap<(&str, String), Vec<String>> = BTreeMap::new();
-        for ((kind, parent), title) in uses {
+        for ((kind, parent), (title, headers)) in uses {
             let Some(list) = self.list(kind, parent) else { continue };
+            let list = list.inheriting(headers.iter().map(|(name, value)| (*name, value.as_str())));
             let Some((request, _)) = list.request() else { continue };
             if let Err(fault) = self.reader.one(&request).await
                 && let Err(fault) = list.objects(ReadResponse::Failed(fault))

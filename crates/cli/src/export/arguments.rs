@@ -95,9 +95,14 @@ impl ExportArguments {
 
     /// Whether `--kinds` selects this kind, or one of its descendants.
     pub(super) fn includes(&self, kind: &Kind) -> bool {
-        let ancestry = |kind| std::iter::successors(Some(kind), |it: &&Kind| kinds::kind(it.parent()?.kind));
-        self.kinds.is_empty() || self.kinds.iter().copied().flat_map(ancestry).any(|it| it.name == kind.name)
+        self.kinds.is_empty() || self.kinds.iter().any(|it| needs(it, kind))
     }
+}
+
+/// Whether a kind is `other`, or has a chain of required references to it.
+fn needs(kind: &Kind, other: &Kind) -> bool {
+    let required = kind.references.iter().filter(|it| !it.optional && it.kind != kind.name);
+    kind.name == other.name || required.filter_map(|it| kinds::kind(it.kind)).any(|it| needs(it, other))
 }
 
 fn zone(text: &str) -> Result<String, String> {

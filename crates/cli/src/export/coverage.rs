@@ -14,10 +14,10 @@ use super::read::{CONCURRENT_READS, described};
 
 /// The products that the export does not read.
 pub(super) const PRODUCTS: [&str; 4] = [
-    "In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum",
-    "In the account: Zero Trust other than Access, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members",
+    "In zones: certificates, Page Rules, Snippets, custom hostnames, Waiting Rooms, Spectrum",
+    "In the account: Zero Trust other than Access, load balancers, Pages deployments, Hyperdrive, Vectorize, Logpush, internal zones, members",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",
-    "The CORS, lifecycle and domains of buckets, all stored data, and any other product that has no kind",
+    "The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind",
 ];
 
 /// The settings that no spec has: the kind, their location, and their name in the summary.
@@ -53,7 +53,14 @@ pub(super) fn settings(object: &Object) -> Vec<&'static str> {
         .iter()
         .filter(|(kind, at, _)| *kind == object.kind().name && object.wire.pointer(at).is_some_and(is_set));
     let entries = |list: &str| object.wire[list].as_array().into_iter().flatten();
+    let configs = ["production", "preview"].map(|it| &object.wire["deployment_configs"][it]);
+    let mut variables = configs.iter().filter_map(|it| it["env_vars"].as_object()).flatten();
     let parts = [
+        variables.any(|(_, it)| it["type"] == "secret_text").then_some("each secret variable"),
+        configs
+            .iter()
+            .any(|it| is_set(&it["wrangler_config_hash"]))
+            .then_some("the configuration from Wrangler's file"),
         entries("consumers").any(|it| it["type"] == "http_pull").then_some("its http_pull consumer"),
         entries("policies").any(|it| it["reusable"] != true).then_some("a policy that is not reusable"),
         entries("destinations").any(|it| it["uri"].is_null()).then_some("a destination that is not public"),
@@ -108,11 +115,11 @@ async fn rulesets(reader: &Reader, scope: &Object) -> Result<Vec<String>, ReadFa
     for ruleset in listed.iter() {
         let [id, kind, phase, name] =
             ["id", "kind", "phase", "name"].map(|it| ruleset[it].as_str().unwrap_or_default());
-        let mut phases = kinds::KINDS.iter().flat_map(|it| it.phases());
+        let mut phases = plan::shape::inventory::children(scope.kind()).flat_map(|it| it.phases());
         let what = match kind {
             // Cloudflare's own rulesets are listed whether or not they are used.
             "managed" => continue,
-            "zone" if phases.any(|covered| covered == phase) => continue,
+            "zone" | "root" if phases.any(|covered| covered == phase) => continue,
             "custom" => format!("the custom ruleset {name:?} of the phase {phase}"),
             _ => format!("the phase {phase}"),
         };

@@ -11,7 +11,7 @@ use super::external_dns::{self, Claim, Records};
 use super::object::{Inventory, Object, RECORD, TUNNEL};
 
 /// The members of `meta` that mark a record as belonging to another Cloudflare product, such as Email Routing.
-const READ_ONLY: [&str; 3] = ["read_only", "email_routing", "managed_by_apps"];
+const READ_ONLY: [&str; 2] = ["read_only", "managed_by_apps"];
 
 const EXTERNAL_DNS: &str = "external-dns owns it";
 pub(super) const INGRESS: &str = "an Ingress controller owns it";

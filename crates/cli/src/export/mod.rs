@@ -15,6 +15,7 @@ mod foreign;
 mod names;
 mod object;
 pub(crate) mod read;
+mod settings;
 mod summary;
 #[cfg(test)]
 mod tests;

@@ -138,6 +138,23 @@ impl Inventory {
         by_name.chain(objects().map(|(at, object)| entry(at, object, object.id()))).collect()
     }
 
+    /// Applies `--zone` to the objects that are in a zone but have another parent, such as a bucket's domains.
+    pub(super) fn select_by_zone(&mut self) {
+        let targets = self.targets();
+        let zone_of = |object: &Object| {
+            let reference = object.kind().references.iter().find(|it| it.kind == ZONE && !it.parent)?;
+            let id = object.wire.pointer(object.kind().field(reference.field)?.wire)?.as_str()?;
+            targets.get(&(ZONE, id.to_owned())).copied().zip(object.parent)
+        };
+        for at in 0..self.objects.len() {
+            let Some((zone, parent)) = zone_of(&self.objects[at]) else { continue };
+            self.objects[at].state = self.objects[zone].state.clone();
+            if self.objects[at].state == State::Selected {
+                self.objects[parent].state = State::Selected;
+            }
+        }
+    }
+
     /// Names an object in a message. A document, such as a tunnel's configuration, goes by its parent.
     pub(super) fn title(&self, object: &Object) -> String {
         match object.parent.filter(|_| object.kind().traits().is_part_of_parent) {

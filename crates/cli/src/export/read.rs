@@ -1,13 +1,13 @@
 //! Reads the objects of an account: one list per kind and parent, and then the details of the selected objects.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::rc::Rc;
 
 use anyhow::{anyhow, bail};
 use cf_api::error::{ApiError, Class};
-use futures::{StreamExt, stream};
+use futures::{StreamExt, TryStreamExt, stream};
 use http::header::CONTENT_TYPE;
 use kinds::export::{Download, DownloadedFile, Export};
 use kinds::hooks::put;
@@ -23,7 +23,7 @@ use serde_json::{Value, json};
 
 use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, RECORD, State, Unread, ZONE};
-use super::{coverage, foreign, names};
+use super::{coverage, foreign, names, settings};
 use crate::output::progress::ProgressHandle;
 use crate::plan::TOKEN;
 
@@ -71,6 +71,9 @@ pub(super) async fn account(
     }
     names::assign(&mut reading.inventory, arguments.account_ref.as_deref());
     foreign::mark(&mut reading.inventory);
+    if !arguments.zone.is_empty() {
+        reading.inventory.select_by_zone();
+    }
     // An object refers only to earlier kinds, so in reverse each kind's selection is final before its details are read.
     for kind in kinds::KINDS.iter().rev() {
         reading.read_details(kind).await?;
@@ -116,7 +119,9 @@ impl Reading<'_> {
         let parents = self.inventory.objects.iter().enumerate();
         let parents = parents.filter(|(_, it)| Some(it.kind().name) == parent_kind && is_read(it));
         let lists = parents.flat_map(|(at, it)| {
-            ObjectList::all(kind, self.account, it.id()).into_iter().map(move |it| (at, it))
+            ObjectList::all(kind, self.account, it.id())
+                .into_iter()
+                .map(move |list| (at, list.inheriting(it.list.headers())))
         });
         let lists: Vec<(usize, ObjectList)> = lists.collect();
         let is_in_zone = kind.name == ZONE || parent_kind == Some(ZONE);
@@ -249,21 +254,27 @@ impl Reading<'_> {
 
     /// Reads what lists do not show of the selected objects of a kind.
     async fn read_details(&mut self, kind: &Kind) -> anyhow::Result<()> {
+        let objects = self.inventory.objects.iter_mut().enumerate();
         let objects =
-            self.inventory.objects.iter_mut().filter(|it| it.kind().name == kind.name && it.is_exportable());
-        let (reader, objects) = (self.reader, objects.collect::<Vec<_>>());
-        let total = objects.len();
-        let read = async |object: &mut Object| {
-            if let Err(fault) = details(reader, object).await {
-                object.obstacle = Some(refusal(object.kind(), &fault)?);
-            }
-            anyhow::Ok(())
+            Vec::from_iter(objects.filter(|(_, it)| it.kind().name == kind.name && it.is_exportable()));
+        let (reader, progress) = (self.reader, self.progress);
+        let (done, total) = (Cell::new(0), objects.len() * kind.settings().endpoints.len().max(1));
+        let tick = || {
+            done.set(done.get() + 1);
+            progress.set_message(|| format!("reading {}: {} of {total}", kind.plural, done.get()));
         };
-        let mut results =
-            std::pin::pin!(stream::iter(objects).map(read).buffered(CONCURRENT_READS).enumerate());
-        while let Some((done, result)) = results.next().await {
-            self.progress.set_message(|| format!("reading {}: {} of {total}", kind.plural, done + 1));
-            result?;
+        let read = async |(at, object): (usize, &mut Object)| {
+            let unread = details(reader, object).await.and(settings::read(reader, object, tick).await);
+            tick();
+            if let Err(fault) = &unread {
+                object.obstacle = Some(refusal(kind, fault)?);
+            }
+            anyhow::Ok(Vec::from_iter(unread.into_iter().flatten().map(|what| (at, what))))
+        };
+        let unread = stream::iter(objects).map(read).buffered(CONCURRENT_READS).try_concat().await?;
+        for (at, what) in unread {
+            let place = format!("{} {}", kind.name, self.inventory.title(&self.inventory.objects[at]));
+            self.inventory.uncovered.entry(what).or_default().push(place);
         }
         Ok(())
     }
@@ -372,7 +383,14 @@ async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> 
                 Err(fault) if call.permission != kind.permissions.read && !is_temporary(&fault) => continue,
                 items => Some(items?.iter().flat_map(|item| (kind.hooks.entries)(item, &id)).collect()),
             },
-            None => reader.one(&request).await?.pointer(read.at).cloned(),
+            None => {
+                let result = reader.one(&request).await;
+                let response = result.clone().map_or_else(ReadResponse::Failed, ReadResponse::One);
+                match plan::shape::means_empty(&read, &response) {
+                    true => Some(json!([])),
+                    false => result?.pointer(read.at).cloned(),
+                }
+            }
         };
         let value = value.filter(|value| value.is_array() == field.is_separate_set());
         put(&mut object.wire, field.wire, value.ok_or_else(unexpected_response)?);

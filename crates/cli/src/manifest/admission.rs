@@ -1,9 +1,11 @@
 //! Applies a manifest to an in-memory API server that has kflare's CRDs, to get the defaulting, pruning, validation and
 //! merging of `kubectl apply` without writing to a real cluster.
 
+use std::sync::LazyLock;
+
 use jiff::Timestamp;
 use sandbox::clock::Clock;
-use sandbox::kubernetes::{ApiServer, Status};
+use sandbox::kubernetes::{ApiServer, SharedCrds, Status};
 use serde_json::{Value, json};
 
 use super::Manifest;
@@ -19,6 +21,9 @@ const CONTENT: [&str; 4] = ["spec", "data", "binaryData", "type"];
 /// The seed for the server's UIDs, which never appear in the output.
 const SEED: u64 = 0;
 
+static CRDS: LazyLock<SharedCrds> =
+    LazyLock::new(|| SharedCrds::new(kinds::CRDS.iter().filter_map(|crd| serde_json::from_str(crd).ok())));
+
 /// An in-memory API server that validates and merges manifests one at a time.
 pub(crate) struct Admission {
     server: ApiServer,
@@ -31,8 +36,7 @@ impl Admission {
     /// Fails if the server rejects the CRDs, which is a bug.
     pub(crate) fn new(now: Timestamp) -> Result<Self, Status> {
         let server = ApiServer::new(Clock::starting_at(now), SEED);
-        let crds: Vec<Value> = kinds::CRDS.iter().filter_map(|crd| serde_json::from_str(crd).ok()).collect();
-        server.install_crds(&crds)?;
+        CRDS.install_in(&server)?;
         Ok(Self { server })
     }
 

@@ -15,6 +15,7 @@ use super::ingresses::IngressPlan;
 use super::losses::Losses;
 use super::overlay::Overlay;
 use super::phases;
+use super::risks::Risks;
 use super::titles::Titles;
 use crate::manifest::Location;
 
@@ -36,6 +37,7 @@ pub(super) struct Finding {
     pub(super) actions: Vec<Action>,
     /// What Cloudflare deletes together with the object, or in its update.
     pub(super) losses: Losses,
+    pub(super) risks: Risks,
     pub(super) blocker: Option<Blocker>,
     /// The condition message, if the resource is paused. A paused resource does not count as blocked.
     pub(super) paused: Option<String>,
@@ -104,7 +106,9 @@ impl Finding {
         }
         let (location, name) = (overlay.named.get(member).cloned(), titles.of(member));
         let losses = preview.lost.get(member).map(Losses::of).unwrap_or_default();
-        Self { member: member.clone(), location, name, actions, losses, blocker, paused }
+        let after = kinds::kind(member.kind).zip(preview.objects.get(member).and_then(Option::as_ref));
+        let risks = after.map(|(kind, after)| Risks::of(kind, after, &actions)).unwrap_or_default();
+        Self { member: member.clone(), location, name, actions, losses, risks, blocker, paused }
     }
 
     pub(super) fn has(&self, wanted: fn(&Action) -> bool) -> bool {
@@ -118,7 +122,8 @@ impl Finding {
 
     /// Says that the update of the Cloudflare object destroys data, if it does.
     pub(super) fn change_warning(&self) -> Option<&'static str> {
-        (self.is_changed() && self.losses.count() > 0).then_some("This change destroys data.")
+        let destroys = self.losses.count() > 0 || !self.risks.expiring.is_empty();
+        (self.is_changed() && destroys).then_some("This change destroys data.")
     }
 
     /// Whether the resource counts as changed. A new or deleted object does not, even if some fields need their own request.

@@ -64,6 +64,7 @@ fn object(object: &Finding) -> Value {
         value["line"] = json!(location.line);
     }
     value["actions"] = object.actions.iter().map(|deed| action(deed, object)).collect();
+    value = with(value, "warnings", Some(object.risks.lines()).filter(|it| !it.is_empty()).map(Value::from));
     if let Some(blocker) = &object.blocker {
         value["held"] = json!({ "reason": blocker.reason, "message": shown(&blocker.message) });
     }

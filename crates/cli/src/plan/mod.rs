@@ -25,6 +25,7 @@ mod notes;
 mod overlay;
 mod phase_table;
 mod phases;
+mod risks;
 mod style;
 #[cfg(test)]
 pub(crate) mod tests;

@@ -12,7 +12,8 @@ use crate::output::terminal::{Tone, harmless};
 
 /// Appends the table of one phase.
 pub(super) fn write(out: &mut String, phase: &PhaseOrder, acts: &[Act], style: Style) {
-    let title = format!("Rule order in {}, phase {}", harmless(&phase.zone), phase.phase);
+    let place = if phase.zone.is_empty() { "the account" } else { &phase.zone };
+    let title = format!("Rule order in {}, phase {}", harmless(place), phase.phase);
     let _ = writeln!(out, "{}\n    before  after", Tone::Strong.paint(&title, style.colour));
     let rows = rows(phase, acts);
     let is_shown = |at: usize| style.verbose || is_in_context(at, &rows, |row| row.sign != ' ');

@@ -110,6 +110,9 @@ fn object_lines(out: &mut String, object: &Finding, findings: &Findings, style: 
             let _ = writeln!(out, "{INDENT}{line}");
         }
     }
+    for warning in object.risks.lines() {
+        let _ = writeln!(out, "{INDENT}{}", paint(Tone::Bad, &harmless(&warning), style));
+    }
     if let Some(blocker) = &object.blocker {
         let text = format!("{}: {}", harmless(&blocker.reason), harmless(&shown(&blocker.message)));
         let _ = writeln!(out, "{INDENT}{}", paint(tone, &text, style));
@@ -283,6 +286,12 @@ pub(super) fn summary(findings: &Findings) -> String {
         0 => {}
         1 => text.push_str("; 1 path becomes public"),
         count => _ = write!(text, "; {count} paths become public"),
+    }
+    if findings.objects.iter().any(|object| object.risks.published.is_some()) {
+        text.push_str("; stored data becomes public");
+    }
+    if findings.objects.iter().any(|object| !object.risks.expiring.is_empty()) {
+        text.push_str("; stored data will expire");
     }
     if findings.lacks_ingresses {
         text.push_str(if findings.served.is_some() { "; Gateways" } else { "; Ingresses" });

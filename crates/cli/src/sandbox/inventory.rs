@@ -9,15 +9,15 @@ use super::products::{self, Summary};
 use crate::output::table::{Cell, TableStyle, lines};
 use crate::output::terminal::Tone;
 
-/// The maximum number of records printed, about one screen. The rest can be fetched with curl.
+/// The maximum number of records printed, which is enough for the samples. The rest can be fetched with curl.
 const RECORDS_SHOWN: usize = 40;
 
 /// The maximum numbers of tunnels and tunnel rules printed.
 const TUNNELS_SHOWN: usize = 20;
 const RULES_SHOWN: usize = 40;
 
-/// The maximum number of objects of other products printed, about one screen.
-const OBJECTS_SHOWN: usize = 40;
+/// The maximum number of objects of other products printed, which is enough for the samples.
+const OBJECTS_SHOWN: usize = 60;
 
 /// TTL 1 means that Cloudflare chooses.
 const TTL_AUTOMATIC: u64 = 1;

@@ -67,6 +67,18 @@ fn details(CloudObject { product, id, json, .. }: &CloudObject) -> String {
             labelled("policies", entries("policies").iter().filter_map(|it| it["name"].as_str()))
                 .unwrap_or_default()
         }
+        "zone-settings" => format!("SSL: {}; minimum TLS: {}", text("ssl"), text("min_tls_version")),
+        "bot-management" => format!("AI bots: {}", text("ai_bots_protection")),
+        "r2-domain" => format!("bucket: {}", text("bucket")),
+        "email-routing" => format!("enabled: {}", json["enabled"]),
+        "email-address" => format!("verified: {}", json["verified"].is_string()),
+        "email-rule" => {
+            let action = &json["actions"][0];
+            Vec::from_iter([&action["type"], &action["value"][0]].into_iter().filter_map(Value::as_str))
+                .join(" ")
+        }
+        "pages-project" => text("subdomain").to_owned(),
+        "pages-domain" => text("status").to_owned(),
         "access-policy" => text("decision").to_owned(),
         "access-identity-provider" => text("type").to_owned(),
         "worker" => {

@@ -7,6 +7,7 @@ mod access;
 mod config_maps;
 mod counts;
 mod environment;
+mod export;
 mod ingresses;
 mod latency;
 mod objects;
@@ -15,6 +16,7 @@ mod routes;
 mod rows;
 mod rules;
 mod scale;
+mod settings;
 mod table;
 mod workload;
 mod zone_file;
@@ -120,6 +122,14 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
     if is_sandbox && order.wants(&access::ROWS) {
         tell("counting the calls of Access applications and policies".to_owned());
         table.rows.extend(crate::scenario::simulate(access::measure()).map_err(BenchError::Runtime)??);
+    }
+    for name in settings::ROWS.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
+        tell(format!("counting the calls of {name}"));
+        table.rows.push(crate::scenario::simulate(settings::measure(name)).map_err(BenchError::Runtime)??);
+    }
+    if is_sandbox && order.wants(&["export"]) {
+        tell("counting the calls of an export".to_owned());
+        table.rows.push(runtime.block_on(export::measure())?);
     }
     runtime.block_on(measured(table, order, tell))
 }

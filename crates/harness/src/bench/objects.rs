@@ -1,4 +1,4 @@
-//! The benchmark targets for the API calls of Workers, storage and IP lists.
+//! The benchmark targets for the API calls of Workers, storage and lists.
 //!
 //! These rows run the operator inside this process, in virtual time. They measure only calls, and the rate limit would
 //! stretch each of them to minutes of real time.
@@ -17,12 +17,13 @@ use crate::scenario::simulate;
 use crate::world::{Options, World};
 
 /// The names of these rows.
-pub(super) const ROWS: [&str; 5] = ["drift-kv", "drift-d1", "drift-workers", "drift-r2", "ip-list"];
+pub(super) const ROWS: [&str; 6] =
+    ["drift-kv", "drift-d1", "drift-workers", "drift-r2", "ip-list", "redirect-list"];
 
 /// The number of objects of one kind in the account. Cloudflare allows an account this many Workers.
 const OBJECTS: u64 = 500;
 
-/// The number of items in the list, which is the most that an IPList accepts.
+/// The number of items in the list, which is the most that a Free account may have.
 const ITEMS: u64 = 10_000;
 
 /// Cloudflare's largest page of list items.
@@ -47,7 +48,10 @@ pub(super) fn measure(name: &'static str) -> Result<Row, BenchError> {
             "drift-workers" => {
                 drift(name, "WorkerScript", 1, |name| json!({ "name": name, "script": WORKER_CODE })).await
             }
-            _ => ip_list(name).await,
+            "ip-list" => {
+                list(name, "IPList", |n| json!({ "ip": format!("10.0.{}.{}", n >> 8, n & 255) })).await
+            }
+            _ => list(name, "BulkRedirectList", redirect).await,
         }
     };
     simulate(row).map_err(BenchError::Runtime)?
@@ -87,15 +91,22 @@ async fn drift(
     })
 }
 
-async fn ip_list(name: &'static str) -> Result<Row, BenchError> {
-    let items: Value = (0..ITEMS).map(|n| json!({ "ip": format!("10.0.{}.{}", n >> 8, n & 255) })).collect();
-    let list = resource("IPList", "long", json!({ "name": "long", "items": items }));
-    let (created, checked) = create_and_check("IPList", [list].into_iter()).await?;
+fn redirect(number: u64) -> Value {
+    json!({
+        "sourceURL": format!("www.example.com/blog/2019/07/the-title-of-post-{number:05}.html"),
+        "targetURL": format!("https://www.example.com/articles/the-title-of-post-{number:05}"),
+    })
+}
+
+async fn list(name: &'static str, kind: &str, item: fn(u64) -> Value) -> Result<Row, BenchError> {
+    let items: Value = (0..ITEMS).map(item).collect();
+    let list = resource(kind, "long", json!({ "name": "long", "items": items }));
+    let (created, checked) = create_and_check(kind, [list].into_iter()).await?;
     let pages = ITEMS.div_ceil(ITEMS_PER_PAGE);
     let (calls, reads) = (pages + LIST_CREATE_CALLS, pages + 1);
     Ok(Row {
         name,
-        what: format!("an IPList with {ITEMS} items"),
+        what: format!("one {kind} with {ITEMS} items"),
         counts: format!(
             "create: {} calls, {} of them writes; drift check: {} reads, {} writes",
             created.calls(),
@@ -117,14 +128,23 @@ async fn ip_list(name: &'static str) -> Result<Row, BenchError> {
 /// Returns the requests for creating the resources, and those of one drift check. The account's own reads are excluded.
 pub(super) async fn create_and_check(
     kind: &str,
-    mut resources: impl Iterator<Item = Value>,
+    resources: impl Iterator<Item = Value>,
 ) -> Result<(Counts, Counts), BenchError> {
     let mut world = World::new(Options { drift_interval: Some(INTERVAL), ..Options::default() })?;
     super::ingresses::add_zones(&world.cloudflare);
     let counts = |world: &World| {
         Counts::cloudflare(&world.cloudflare.log().counts()).and_sandbox(&world.kubernetes.log().counts())
     };
-    resources.try_for_each(|resource| world.kubernetes.apply(resource).map(drop))?;
+    for mut resource in resources {
+        // A long list does not fit in the annotation of a client-side apply.
+        let items = resource["spec"].get_mut("items").map(|items| std::mem::replace(items, json!([])));
+        let stored = world.kubernetes.apply(resource)?;
+        if let Some(items) = items {
+            let [kind, name] =
+                [&stored["kind"], &stored["metadata"]["name"]].map(|it| it.as_str().unwrap_or_default());
+            world.kubernetes.patch(kind, Some("default"), name, json!({ "spec": { "items": items } }))?;
+        }
+    }
     let since = Instant::now();
     world.start();
     world.advance(CREATE_TIME).await;

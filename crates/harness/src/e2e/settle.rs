@@ -37,9 +37,11 @@ struct Checkpoint {
 impl Checkpoint {
     async fn of(setting: &(impl Environment + ?Sized)) -> Self {
         let mut versions = Vec::new();
-        for kind in kinds::KINDS {
+        // One after another, the lists would take longer than the pause between two polls of the operator.
+        for listed in futures::future::join_all(kinds::KINDS.iter().map(|kind| setting.list(kind.name))).await
+        {
             // A kind whose definition was deleted has no versions.
-            let objects = setting.list(kind.name).await.unwrap_or_default();
+            let objects = listed.unwrap_or_default();
             versions.extend(objects.iter().map(|object| object["metadata"]["resourceVersion"].to_string()));
         }
         Self { calls: setting.cloudflare().log().total(), versions }

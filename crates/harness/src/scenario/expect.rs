@@ -80,6 +80,9 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
             let access = token_check(world, application.as_ref()).await?.or(is_public.then_some(Value::Null));
             tunnels::check_url(world.cloudflare(), tunnel, url, service, access.as_ref())
         }
+        Expectation::Order { phase, rules, .. } if phase == sandbox::cloudflare::ACCOUNT_PHASE => {
+            rules::check_order(world.cloudflare(), crate::world::ACCOUNT_ID, phase, rules)
+        }
         Expectation::Order { phase, zone, rules } => {
             let api = world.cloudflare();
             rules::check_order(api, &objects::zone_or_only(api, zone.as_deref())?, phase, rules)

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use sandbox::cloudflare::{CloudObject, Cloudflare, PRODUCTS, is_zone_scoped, key_field};
+use sandbox::cloudflare::{ACCOUNT_PHASE, CloudObject, Cloudflare, PRODUCTS, is_zone_scoped, key_field};
 use serde_json::{Value, json};
 
 use super::perform::zone_id;
@@ -58,11 +58,16 @@ fn scope(api: &Cloudflare, selector: &ObjectSelector) -> Result<Option<String>, 
 /// The account or zone of a new object for which the scenario names none.
 fn default_scope(api: &Cloudflare, product: &str, json: &Value) -> Result<String, String> {
     match product {
-        "worker-route" | "worker-domain" => {
+        "worker-route" | "worker-domain" | "r2-domain" => {
             zone_of_pattern(api, json[key_field(product)].as_str().unwrap_or_default())
         }
-        "managed-transforms" => zone_or_only(api, json["name"].as_str()),
-        _ if is_zone_scoped(product) => zone_or_only(api, None),
+        "email-rule" if json["address"].is_string() => {
+            zone_of_pattern(api, json["address"].as_str().unwrap_or_default())
+        }
+        "managed-transforms" | "zone-settings" | "bot-management" | "email-routing" => {
+            zone_or_only(api, json["name"].as_str())
+        }
+        _ if is_zone_scoped(product) && json["phase"] != ACCOUNT_PHASE => zone_or_only(api, None),
         _ => Ok(ACCOUNT_ID.to_owned()),
     }
 }
@@ -87,9 +92,16 @@ fn address(api: &Cloudflare, selector: &ObjectSelector) -> Result<String, String
     Ok(scope(api, selector)?.map_or_else(|| key.clone(), |scope| format!("{scope}/{key}")))
 }
 
-fn found(api: &Cloudflare, selector: &ObjectSelector) -> Result<Vec<CloudObject>, String> {
+fn found(
+    api: &Cloudflare,
+    selector: &ObjectSelector,
+    with_defaults: bool,
+) -> Result<Vec<CloudObject>, String> {
     let (scope, key) = (scope(api, selector)?, key(selector)?);
     let mut objects = api.objects_of(selector.product);
+    if with_defaults {
+        objects.extend(api.settings_at_default(selector.product));
+    }
     objects.retain(|object| {
         key.as_ref().is_none_or(|key| *key == object.key)
             && scope.as_ref().is_none_or(|scope| *scope == object.scope)
@@ -133,7 +145,7 @@ pub(super) fn check(
     count: Option<usize>,
     fields: &BTreeMap<String, Value>,
 ) -> Result<(), String> {
-    let found = found(api, selector)?;
+    let found = found(api, selector, !fields.is_empty())?;
     if count.map_or(found.is_empty(), |count| found.len() != count) {
         let all: Vec<String> = api.objects_of(selector.product).into_iter().map(|other| other.key).collect();
         return Err(format!("found {} in Cloudflare; all of this product: {}", found.len(), json!(all)));

@@ -61,6 +61,8 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("zero-trust", "on" | "off") => switches.zero_trust_disabled = !on,
         ("team-name", team) => switches.team_name = Some(team.to_owned()),
         ("access-needs-active-zone", "on" | "off") => switches.access_needs_active_zone = on,
+        ("email-needs-active-zone", "on" | "off") => switches.email_needs_active_zone = on,
+        ("email-address-cooldown", "on" | "off") => switches.email_address_cooldown = on,
         ("lag", seconds) => {
             let lag = seconds_of(name, seconds)?;
             switches.lag.list_after_create = lag;
@@ -78,6 +80,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
                  list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
                  workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
                  hostless-rules=refused|accepted, zero-trust=on|off, team-name=NAME, access-needs-active-zone=on|off, \
+                 email-needs-active-zone=on|off, email-address-cooldown=on|off, \
                  tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
                  tunnel-origin-request, tunnel-lists-deleted, \
                  tunnel-tells-connections and tunnel-connections-linger (on, off)"

@@ -14,11 +14,14 @@ const SHOWN_MAX: usize = 12;
 /// Fields that differ from run to run, apart from the times, whose names end in `_on` or `_at`.
 /// A repeated write changes a `version` or `deployment_id`, and is harmless.
 /// A service token whose secret was lost is rotated once more; what counts is that its Secret works.
-const VOLATILE: [&str; 11] = [
+const VOLATILE: [&str; 14] = [
     "id",
     "name_servers",
     "creation_date",
     "last_updated",
+    "created",
+    "modified",
+    "verified",
     "version",
     "deployment_id",
     "connections",

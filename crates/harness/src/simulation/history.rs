@@ -126,9 +126,7 @@ impl History {
         versions.extend(world.kubernetes.history_of(|kind| kind != "Lease"));
         // The record of a custom domain changes only with the domain, which is checked in its place.
         let mut changes = world.cloudflare.history();
-        changes.retain(|it| {
-            it.before.iter().chain(&it.after).all(|json| json["meta"]["origin_worker_id"].is_null())
-        });
+        changes.retain(|it| it.before.iter().chain(&it.after).all(|json| json["meta"]["read_only"] != true));
         Self { keeps_by_default: world.options().retain, ..Self::new(versions, changes) }
     }
 
@@ -202,6 +200,9 @@ impl History {
         if path(object, "/spec/accountRef").is_some() {
             return Some(object);
         }
+        if let Some(project) = object["spec"]["projectRef"]["name"].as_str() {
+            return self.named("PagesProject", text(object, "/metadata/namespace"), project, time);
+        }
         self.named("Zone", text(object, "/metadata/namespace"), text(object, "/spec/zoneRef/name"), time)
     }
 
@@ -239,8 +240,9 @@ impl History {
                 life.versions.iter().find(|version| named_ids(&life.kind, &version.object).contains(&id))?;
             Some(Claim { life, first })
         };
-        // A ManagedTransform names a zone's ID, but does not claim the zone.
-        self.lives.values().filter(|life| life.kind != "ManagedTransform").filter_map(claim).collect()
+        // These kinds name a zone's ID, but do not claim the zone.
+        let of_zone = ["ManagedTransform", "ZoneSettings", "BotManagement", "EmailRouting"];
+        self.lives.values().filter(|life| !of_zone.contains(&life.kind.as_str())).filter_map(claim).collect()
     }
 
     /// Where a DNSRecord's record is or would be: its domain, its name and its type.

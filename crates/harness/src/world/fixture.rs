@@ -6,7 +6,7 @@ use std::time::Duration;
 pub use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 use operator::Portions;
 use sandbox::cloudflare::{Cloudflare, Switches, Token};
-use sandbox::kubernetes::{ApiServer, Status};
+use sandbox::kubernetes::{ApiServer, SharedCrds, Status};
 use serde_json::{Value, json};
 
 use super::gateway::{self, GatewayApi};
@@ -138,8 +138,8 @@ impl Default for Options {
     }
 }
 
-/// The CRDs without descriptions, which only kubectl shows. They are most of a CRD, and thousands of tests install them.
-static BARE_CRDS: LazyLock<Vec<Value>> = LazyLock::new(|| crds().map(without_descriptions).collect());
+/// The CRDs without descriptions, which only kubectl shows. They are most of a CRD.
+static BARE_CRDS: LazyLock<SharedCrds> = LazyLock::new(|| SharedCrds::new(crds().map(without_descriptions)));
 
 fn crds() -> impl Iterator<Item = Value> {
     kinds::CRDS.iter().filter_map(|crd| serde_json::from_str(crd).ok())
@@ -162,7 +162,7 @@ pub(super) fn set(kubernetes: &ApiServer, cloudflare: &Cloudflare, options: &Opt
         kubernetes.install_crds(&crds().collect::<Vec<_>>())?;
     } else {
         kubernetes.forget_owners();
-        kubernetes.install_crds(&BARE_CRDS)?;
+        BARE_CRDS.install_in(kubernetes)?;
     }
     if options.gateway == GatewayApi::On {
         kubernetes.install_crds(&gateway::CRDS)?;

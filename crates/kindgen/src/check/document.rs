@@ -1,14 +1,17 @@
-//! Validates the sections of `parent-document` kinds: `[routes.ruleset]` and `[routes.whole]`.
+//! Validates the sections of `parent-document` kinds: `[routes.ruleset]`, `[routes.settings]` and `[routes.whole]`.
 
 use serde_json::Value;
 
 use crate::TableError;
 use crate::project::Kind;
-use crate::table::{Grouping, Ruleset, Singleton, Update};
+use crate::table::{Grouping, Ruleset, Settings, Singleton, Update};
 
 /// Checks that the table has the section that its grouping needs, and that the section is consistent.
 pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
     let routes = &kind.table.routes;
+    if let Some(section) = &routes.settings {
+        return settings(kind, section);
+    }
     let (file, place) = (kind.path.clone(), "routes".to_owned());
     match (kind.table.grouping == Grouping::ParentDocument, &routes.ruleset, &routes.whole) {
         (false, None, None) => Ok(()),
@@ -60,6 +63,37 @@ fn ruleset(kind: &Kind, ruleset: &Ruleset) -> Result<(), TableError> {
         ),
     ];
     first(kind, "routes.ruleset", problems)
+}
+
+fn settings(kind: &Kind, settings: &Settings) -> Result<(), TableError> {
+    let (table, routes) = (&kind.table, &kind.table.routes);
+    let position =
+        |name: &String| table.spec.iter().filter(|it| it.wire.is_some()).position(|it| it.name == *name);
+    let ordered = settings.after.iter().flat_map(|(later, earlier)| [later, earlier]);
+    let mut named = settings.endpoints.iter().map(|it| &it.field).chain(ordered);
+    let problems = [
+        (
+            table.grouping != Grouping::ParentDocument || routes.ruleset.is_some() || routes.whole.is_some(),
+            "settings need grouping = \"parent-document\", without `ruleset` or `whole`",
+        ),
+        (named.any(|name| position(name).is_none()), "`endpoints` and `after` must name spec fields"),
+        (
+            settings.toggles.iter().enumerate().any(|(at, (name, _))| position(name) != Some(at)),
+            "`toggles` must name the first spec fields, in order",
+        ),
+        (
+            settings
+                .endpoints
+                .iter()
+                .any(|it| table.permissions.iter().all(|known| known.name != it.permission)),
+            "the `permission` of each endpoint must be one of the table's",
+        ),
+        (
+            (routes.update == Update::Put) == routes.read_only.is_empty(),
+            "update = \"put\" and `read_only` go together",
+        ),
+    ];
+    first(kind, "routes.settings", problems)
 }
 
 fn whole(kind: &Kind, whole: &Singleton) -> Result<(), TableError> {

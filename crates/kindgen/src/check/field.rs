@@ -166,7 +166,12 @@ fn wire(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     if is_rule && field.unset.is_some() {
         return Err(misplaced(kind, place, "unset", "a rule is always sent whole"));
     }
-    if field.wire.is_some() && silent && field.unset.is_none() && !is_rule {
+    if field.wire.is_some()
+        && silent
+        && field.unset.is_none()
+        && !is_rule
+        && kind.table.routes.settings.is_none()
+    {
         let fix = "say what leaving the field out means: \"clear\", \"keep\" or \"required\"";
         return Err(missing(kind, place, "unset", fix));
     }

@@ -69,7 +69,8 @@ fn references(kind: &Kind, kinds: &[Kind]) -> Result<(), TableError> {
         if let Some(grants) = &reference.grants {
             spec_path(kind, &place, &format!("/{}/namespace", reference.field))?;
             let mut targets = kinds.iter().filter(|other| other.table.kind == reference.kind);
-            let part = if reference.parent { "hostnames" } else { "names" };
+            let admits_hosts = kind.table.hosts.as_ref().is_some_and(|hosts| hosts.kind == reference.kind);
+            let part = if reference.parent || admits_hosts { "hostnames" } else { "names" };
             targets.try_for_each(|target| spec_path(target, &place, &format!("/{grants}/{part}")))?;
         }
     }

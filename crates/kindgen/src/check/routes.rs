@@ -27,7 +27,7 @@ pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
         ("identity.key", is_named && identity.key.len() != 1, "the name is the ID, so list only its field"),
         (
             "identity.key",
-            !table.hooks && !identity.key.iter().all(is_wired),
+            !table.hooks && routes.settings.is_none() && !identity.key.iter().all(is_wired),
             "a kind without hooks finds objects by comparing these fields; give each a `wire`",
         ),
         (
@@ -59,6 +59,9 @@ pub(super) fn all(kind: &Kind) -> Result<(), TableError> {
         own.iter().chain(&input.keys).try_for_each(|path| spec_path(kind, "inputs", &format!("/{path}")))?;
     }
     secrets(kind)?;
+    if routes.update == Update::Merge {
+        status_path(kind, "routes.update", "/appliedEntries")?;
+    }
     for operation in table.spec.iter().filter_map(|field| field.own_call.as_ref()?.operation.as_ref()) {
         status_path(kind, "own_call.operation", &operation.status)?;
         status_path(kind, "own_call.operation", &operation.generation)?;

@@ -3,7 +3,7 @@
 use super::spec_path;
 use crate::TableError;
 use crate::project::{Kind, Project};
-use crate::table::{Field, Grouping, Lifecycle};
+use crate::table::{Field, Grouping, Lifecycle, Update};
 
 /// Checks one kind, once all tables are known to be valid otherwise.
 pub(crate) fn scenarios(project: &Project, kind: &Kind) -> Result<(), TableError> {
@@ -35,6 +35,9 @@ pub(crate) fn scenarios(project: &Project, kind: &Kind) -> Result<(), TableError
             "{} of the last sample must name a sample of {}",
             reference.field, reference.kind
         ));
+    }
+    if scenarios.edit.is_empty() && table.routes.update == Update::Never {
+        return Ok(());
     }
     scenarios.edit.keys().try_for_each(|name| spec_path(kind, "scenarios.edit", &format!("/{name}")))?;
     let edited: Vec<&Field> =

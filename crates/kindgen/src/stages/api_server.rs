@@ -31,7 +31,9 @@ pub(super) fn files(project: &Project) -> Vec<File> {
         let (name, product) = (&sample.name, &stock.product);
         let patch = quoted(&json!({ "spec": stock.edit }).to_string());
         let after = quoted(&scenarios::states(kind, stock, sample).1.to_string());
-        edits += &format!("    edit_until {singular}/{name} {patch} product_has {product} {after}\n");
+        if !stock.edit.is_empty() {
+            edits += &format!("    edit_until {singular}/{name} {patch} product_has {product} {after}\n");
+        }
         paths.extend(table.routes.collection.rsplit('}').next().map(|path| format!(r#"'{path}[^"]*'"#)));
     }
     let (origin, referenced, paths) = (origin_of_all(project), referenced.join(","), paths.join(" "));

@@ -30,11 +30,14 @@ fn page(project: &Project, kind: &Kind) -> String {
     rules(&mut text, kind);
     text.push_str("\n## Status\n\n| Field | Type | Description |\n| --- | --- | --- |\n");
     table.status.iter().for_each(|field| status_row(&mut text, "", field));
-    if table.has_key() {
+    let has_settings = table.routes.settings.is_some();
+    if table.has_key() && !has_settings {
         text.push_str("| `appliedFields` | set of strings | The optional spec fields that kflare has written to Cloudflare. If you remove one from the spec, kflare resets it in Cloudflare. |\n");
     }
-    if table.lifecycle == Lifecycle::Managed {
+    if table.lifecycle == Lifecycle::Managed && !has_settings {
         text.push_str("| `adoptedID` | string | The ID of the Cloudflare object, if kflare adopted it instead of creating it. Deleting this resource keeps an adopted object, unless the resource is annotated with `kflare.dev/deletion-policy: delete`. |\n");
+    }
+    if table.lifecycle == Lifecycle::Managed {
         text.push_str("| `syncedHash` | string | A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change. |\n");
     }
     text.push_str("| `observedGeneration` | integer | The `metadata.generation` that this status describes. It is -1 until kflare first writes the status, and 0 if the resource has been paused since it was created. |\n");
@@ -338,11 +341,12 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     } else {
         names.push("InvalidAllowedNamespaces");
     }
-    if kind.table.has_key() {
+    if kind.table.has_key() && kind.table.routes.settings.is_none() {
         names.extend(shared.adoption.iter().map(String::as_str));
     }
     if kind.table.is_rule() {
         names.extend(shared.rules.iter().map(String::as_str));
+        names.extend(kind.table.hosts.iter().flat_map(|_| ["ListNotReady", "ReferenceNotAllowed"]));
     }
     if project.dependents(&kind.table.kind).next().is_some() {
         names.extend(shared.parents.iter().map(String::as_str));

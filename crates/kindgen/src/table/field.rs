@@ -238,6 +238,11 @@ pub struct OwnRead {
     pub at: String,
     /// JSON pointer in Cloudflare's object to replace with the length of the list.
     pub count: Option<String>,
+    /// Whether the response may omit an empty list.
+    #[serde(default)]
+    pub omits_empty: bool,
+    /// The error code that stands for an empty list.
+    pub empty_code: Option<i64>,
 }
 
 /// An asynchronous write.

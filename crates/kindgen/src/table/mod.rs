@@ -6,6 +6,7 @@ mod field;
 mod issued;
 mod manager;
 mod routes;
+mod settings;
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -17,6 +18,7 @@ pub use self::routes::{
     ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ParentRead, ReadBy, Routes, Ruleset, Singleton,
     Update, Upload, Usage,
 };
+pub use self::settings::Settings;
 
 const fn yes() -> bool {
     true
@@ -35,6 +37,12 @@ pub struct Table {
     /// kubectl's short names.
     #[serde(default)]
     pub short_names: Vec<String>,
+    /// The types of Terraform's Cloudflare provider that the kind replaces, without `cloudflare_`.
+    #[serde(default)]
+    pub terraform: Vec<String>,
+    /// The types that only version 4 of the provider has.
+    #[serde(default)]
+    pub terraform_v4: Vec<String>,
     /// Cluster or namespaced.
     pub scope: Scope,
     /// Observed or managed.
@@ -412,7 +420,8 @@ pub struct Scenarios {
     /// Commands that create what the edit needs.
     #[serde(default)]
     pub setup: Vec<String>,
-    /// A merge patch for the spec of the last sample.
+    /// A merge patch for the spec of the last sample. A kind that is never updated has none.
+    #[serde(default)]
     pub edit: Map<String, Value>,
     /// Fields of Cloudflare's object before the edit. By default, the sample's values of the edited fields.
     pub before: Option<Map<String, Value>>,

@@ -22,6 +22,8 @@ pub enum Update {
     Patch,
     /// One PATCH per field.
     PatchEach,
+    /// One JSON merge patch.
+    Merge,
     /// One PUT of everything.
     Put,
 }
@@ -78,6 +80,8 @@ pub struct Routes {
     pub ruleset: Option<Ruleset>,
     /// The document of one resource, for `parent-document` kinds.
     pub whole: Option<Singleton>,
+    /// The settings of the parent, for `parent-document` kinds.
+    pub settings: Option<super::Settings>,
 }
 
 /// The entry point rulesets that hold a kind's rules.
@@ -227,6 +231,8 @@ pub struct ErrorRule {
 /// What kflare expects of a kind's API, which depends on its shape.
 #[derive(Debug)]
 pub struct ApiUse<'t> {
+    /// The fields are members of one object, unless they have an `own_call`.
+    pub has_one_body: bool,
     /// `collection` is listed.
     pub lists: bool,
     /// `collection` takes a POST, or the PUT of an upsert.
@@ -251,22 +257,35 @@ impl super::Table {
     /// Returns what kflare expects of the kind's API.
     #[must_use]
     pub fn api_use(&self) -> ApiUse<'_> {
-        let Routes { list, read, whole, upload, .. } = &self.routes;
-        let has_objects = self.lifecycle == super::Lifecycle::Managed && whole.is_none();
+        let Routes { list, read, whole, upload, settings, .. } = &self.routes;
+        let is_document = whole.is_some() || settings.is_some();
+        let has_objects = self.lifecycle == super::Lifecycle::Managed && !is_document;
         let is_switches = whole.as_ref().is_some_and(|whole| whole.switches);
         let requests = upload.iter().flat_map(|it| {
             let reads = [&it.settings, &it.content, &it.versions, &it.version].map(|path| ("GET", path));
             reads.into_iter().chain([("DELETE", &it.secret)])
         });
+        let of_settings = settings.iter().flat_map(|it| {
+            let own = it
+                .endpoints
+                .iter()
+                .map(|it| (if it.read_only.is_empty() { "PATCH" } else { "PUT" }, &it.path));
+            own.chain(it.toggles.iter().flat_map(|(_, path)| [("POST", path), ("DELETE", path)]))
+        });
+        let of_settings = of_settings.map(|(method, path)| ("routes.settings", method, path));
         ApiUse {
-            lists: *list != List::None && !self.is_rule() && whole.is_none(),
+            has_one_body: settings.as_ref().is_none_or(|it| it.endpoints.is_empty()),
+            lists: *list != List::None && !self.is_rule() && !is_document,
             creates: has_objects && upload.is_none(),
             reads: *read == ReadBy::Item && !self.is_rule(),
             deletes: has_objects || is_switches,
             updates_with_json: upload.is_none(),
-            has_id: !is_switches,
+            has_id: !is_switches && settings.is_none(),
             shares_body: self.is_rule(),
-            requests: requests.map(|(method, path)| ("routes.upload", method, path)).collect(),
+            requests: requests
+                .map(|(method, path)| ("routes.upload", method, path))
+                .chain(of_settings)
+                .collect(),
             pointers: upload.iter().map(|it| ("routes.upload", &it.modified)).collect(),
         }
     }

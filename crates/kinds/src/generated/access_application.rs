@@ -1,4 +1,4 @@
-// Generated from kinds/access_application.toml (sha256 476f1db106f477e4dc0820aa4b02c7957b18c90b5898282fc92b45aa1ec7fe37) by kindgen, do not edit.
+// Generated from kinds/access_application.toml (sha256 a70e4e99287fb1ca0b8de6f5305daf4df092a37f5d654f1223bd373b90cda3a9) by kindgen, do not edit.
 //! The metadata of AccessApplication.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/access_group.toml (sha256 c16bffda6a53c83b664b8ff8ab2be7931d152de547341507dbad23051fe6d941) by kindgen, do not edit.
+// Generated from kinds/access_group.toml (sha256 44fb46b90dc9e4df97af9455fb1a4215a0b29eb3133eabe3d5126394b82374de) by kindgen, do not edit.
 //! The metadata of AccessGroup.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/access_service_token.toml (sha256 32370825b3425fe26eb79633c051afeb69afc6357cba28ddcba41a41aa118d7a) by kindgen, do not edit.
+// Generated from kinds/access_service_token.toml (sha256 e21e9d121a15bec58cec257c715c1f03ee5c7893be69f796c4f8e2dc7d1bd00d) by kindgen, do not edit.
 //! The metadata of AccessServiceToken.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/compression_rule.toml (sha256 d70c6a0e0a24ace93482374853ed0dafa7b4737668c4f0141327c6133cd0ec79) by kindgen, do not edit.
+// Generated from kinds/compression_rule.toml (sha256 3437d7d3ad27644fc92fd9d4a3fd0dfd5b60b1459b57e483e246a361219a57c9) by kindgen, do not edit.
 //! The metadata of CompressionRule.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/ip_list.toml (sha256 995a99596c1ef7ebdca6f1beab897c08711ffb1e15c68854d5784a0b26539b3d) by kindgen, do not edit.
+// Generated from kinds/ip_list.toml (sha256 a8b3e0eef13878885960a8c7e0b25e288cd3b2f4bc53acd48c5586a2bbde4be0) by kindgen, do not edit.
 //! The metadata of IPList.
 
 use crate::Reason;
@@ -145,7 +145,13 @@ pub(crate) static KIND: Kind = Kind {
                 permission: Permission { name: "Account Filter Lists: Edit", on: GrantedOn::Account },
                 initial: "[]",
                 first_by_post: false,
-                read: Some(OwnRead { paging: Some(Paging::Cursor(500)), at: "", count: Some("/num_items") }),
+                read: Some(OwnRead {
+                    paging: Some(Paging::Cursor(500)),
+                    at: "",
+                    count: Some("/num_items"),
+                    omits_empty: false,
+                    empty_code: None,
+                }),
                 operation: Some(Operation {
                     path: "/accounts/{parent}/rules/lists/bulk_operations/{id}",
                     status: "/cloudflareMetadata/operationID",

@@ -1,4 +1,4 @@
-// Generated from kinds/log_fields_rule.toml (sha256 394ce903bf72be73abb21ad0995ed9da1459151abf09e82de2eb3e1429137fe9) by kindgen, do not edit.
+// Generated from kinds/log_fields_rule.toml (sha256 853b6d43be288fbe5caf002bc57fecf3829e57b7ad61ed1cbe786f0e5c914a55) by kindgen, do not edit.
 //! The metadata of LogFieldsRule.
 
 use crate::Reason;

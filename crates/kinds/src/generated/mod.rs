@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 e8d743aa97db7f22f2268c7588853bc5ec44dc8f63aec651bea703df93510aa6) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 89d6f763fe3df4cf7d6fa5b705aba1aba49f28ea685fa711cfc7765fd04b63c6) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
@@ -6,6 +6,9 @@ pub(crate) mod access_group;
 pub(crate) mod access_identity_provider;
 pub(crate) mod access_policy;
 pub(crate) mod access_service_token;
+pub(crate) mod bot_management;
+pub(crate) mod bulk_redirect_list;
+pub(crate) mod bulk_redirect_rule;
 pub(crate) mod cache_response_rule;
 pub(crate) mod cache_rule;
 pub(crate) mod cloudflare_account;
@@ -14,6 +17,9 @@ pub(crate) mod configuration_rule;
 pub(crate) mod custom_error_rule;
 pub(crate) mod d1_database;
 pub(crate) mod dns_record;
+pub(crate) mod email_routing;
+pub(crate) mod email_routing_address;
+pub(crate) mod email_routing_rule;
 pub(crate) mod ip_list;
 pub(crate) mod kv_namespace;
 pub(crate) mod log_fields_rule;
@@ -21,8 +27,11 @@ pub(crate) mod managed_ruleset;
 pub(crate) mod managed_ruleset_exception;
 pub(crate) mod managed_transform;
 pub(crate) mod origin_rule;
+pub(crate) mod pages_domain;
+pub(crate) mod pages_project;
 pub(crate) mod queue;
 pub(crate) mod r2_bucket;
+pub(crate) mod r2_custom_domain;
 pub(crate) mod rate_limit_rule;
 pub(crate) mod redirect_rule;
 pub(crate) mod transform_rule;
@@ -34,6 +43,7 @@ pub(crate) mod worker_custom_domain;
 pub(crate) mod worker_route;
 pub(crate) mod worker_script;
 pub(crate) mod zone;
+pub(crate) mod zone_settings;
 
 use crate::Kind;
 
@@ -45,33 +55,43 @@ pub static KINDS: &[&Kind] = &[
     &access_group::KIND,
     &access_policy::KIND,
     &d1_database::KIND,
+    &email_routing_address::KIND,
     &ip_list::KIND,
     &kv_namespace::KIND,
     &queue::KIND,
     &r2_bucket::KIND,
+    &pages_project::KIND,
     &tunnel::KIND,
     &tunnel_configuration::KIND,
     &turnstile_widget::KIND,
     &worker_script::KIND,
     &zone::KIND,
     &access_application::KIND,
+    &bot_management::KIND,
+    &bulk_redirect_list::KIND,
+    &bulk_redirect_rule::KIND,
     &cache_response_rule::KIND,
     &cache_rule::KIND,
     &compression_rule::KIND,
     &configuration_rule::KIND,
     &custom_error_rule::KIND,
     &dns_record::KIND,
+    &email_routing::KIND,
+    &email_routing_rule::KIND,
     &log_fields_rule::KIND,
     &managed_ruleset::KIND,
     &managed_ruleset_exception::KIND,
     &managed_transform::KIND,
     &origin_rule::KIND,
+    &pages_domain::KIND,
+    &r2_custom_domain::KIND,
     &rate_limit_rule::KIND,
     &redirect_rule::KIND,
     &transform_rule::KIND,
     &waf_custom_rule::KIND,
     &worker_custom_domain::KIND,
     &worker_route::KIND,
+    &zone_settings::KIND,
 ];
 
 /// The CRDs as JSON, in the same order as `KINDS`.
@@ -82,31 +102,41 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/accessgroups.json"),
     include_str!("crds/accesspolicies.json"),
     include_str!("crds/d1databases.json"),
+    include_str!("crds/emailroutingaddresses.json"),
     include_str!("crds/iplists.json"),
     include_str!("crds/kvnamespaces.json"),
     include_str!("crds/queues.json"),
     include_str!("crds/r2buckets.json"),
+    include_str!("crds/pagesprojects.json"),
     include_str!("crds/tunnels.json"),
     include_str!("crds/tunnelconfigurations.json"),
     include_str!("crds/turnstilewidgets.json"),
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
     include_str!("crds/accessapplications.json"),
+    include_str!("crds/botmanagements.json"),
+    include_str!("crds/bulkredirectlists.json"),
+    include_str!("crds/bulkredirectrules.json"),
     include_str!("crds/cacheresponserules.json"),
     include_str!("crds/cacherules.json"),
     include_str!("crds/compressionrules.json"),
     include_str!("crds/configurationrules.json"),
     include_str!("crds/customerrorrules.json"),
     include_str!("crds/dnsrecords.json"),
+    include_str!("crds/emailroutings.json"),
+    include_str!("crds/emailroutingrules.json"),
     include_str!("crds/logfieldsrules.json"),
     include_str!("crds/managedrulesets.json"),
     include_str!("crds/managedrulesetexceptions.json"),
     include_str!("crds/managedtransforms.json"),
     include_str!("crds/originrules.json"),
+    include_str!("crds/pagesdomains.json"),
+    include_str!("crds/r2customdomains.json"),
     include_str!("crds/ratelimitrules.json"),
     include_str!("crds/redirectrules.json"),
     include_str!("crds/transformrules.json"),
     include_str!("crds/wafcustomrules.json"),
     include_str!("crds/workercustomdomains.json"),
     include_str!("crds/workerroutes.json"),
+    include_str!("crds/zonesettings.json"),
 ];

@@ -1,4 +1,4 @@
-// Generated from kinds/origin_rule.toml (sha256 3d2f9d06d0e22f572156a86ff94ae10a82de0c565d488727ec4b2ca06ab016d6) by kindgen, do not edit.
+// Generated from kinds/origin_rule.toml (sha256 198588986140eff660338a54f1bad28ccbc5df6127bc04079b80122af7d7b067) by kindgen, do not edit.
 //! The metadata of OriginRule.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/queue.toml (sha256 2d81453c1533e12bee629525da4fe8eb5a181933f0ac88808a8f9c04234cedb5) by kindgen, do not edit.
+// Generated from kinds/queue.toml (sha256 7fff9414ac974384b1d15dffbe1b27ebe08dabeecbe1d7a9970108f93a5c0398) by kindgen, do not edit.
 //! The metadata of Queue.
 
 use crate::Reason;

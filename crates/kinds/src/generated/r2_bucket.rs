@@ -1,4 +1,4 @@
-// Generated from kinds/r2_bucket.toml (sha256 db17aaa563eefa8e3fde4931e2bf3f2b3296cfae00f60175123385dff07e3459) by kindgen, do not edit.
+// Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2) by kindgen, do not edit.
 //! The metadata of R2Bucket.
 
 use crate::Reason;
@@ -154,6 +154,132 @@ pub(crate) static KIND: Kind = Kind {
             listed: true,
             form: Form::Verbatim,
         },
+        Field {
+            name: "cors",
+            wire: "/cors",
+            unset: WhenUnset::Unmanaged { clear: "[]" },
+            initial: None,
+            immutable: false,
+            own_call: Some(OwnCall {
+                path: "/accounts/{parent}/r2/buckets/{id}/cors",
+                body: "/rules",
+                method: OwnMethod::Put,
+                entries: None,
+                permission: Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account },
+                initial: "[]",
+                first_by_post: false,
+                read: Some(OwnRead {
+                    paging: None,
+                    at: "/rules",
+                    count: None,
+                    omits_empty: true,
+                    empty_code: Some(10059),
+                }),
+                operation: None,
+            }),
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            listed: true,
+            form: Form::List(&[
+                Member { name: "id", wire: "/id", form: Form::Verbatim },
+                Member {
+                    name: "allowed",
+                    wire: "/allowed",
+                    form: Form::Object(&[
+                        Member { name: "origins", wire: "/origins", form: Form::Set { keep_order: false } },
+                        Member { name: "methods", wire: "/methods", form: Form::Set { keep_order: false } },
+                        Member { name: "headers", wire: "/headers", form: Form::Set { keep_order: false } },
+                    ]),
+                },
+                Member {
+                    name: "exposeHeaders",
+                    wire: "/expose_headers",
+                    form: Form::Set { keep_order: false },
+                },
+                Member { name: "maxAgeSeconds", wire: "/max_age_seconds", form: Form::Verbatim },
+            ]),
+        },
+        Field {
+            name: "lifecycle",
+            wire: "/lifecycle",
+            unset: WhenUnset::Unmanaged { clear: "[]" },
+            initial: None,
+            immutable: false,
+            own_call: Some(OwnCall {
+                path: "/accounts/{parent}/r2/buckets/{id}/lifecycle",
+                body: "/rules",
+                method: OwnMethod::Put,
+                entries: None,
+                permission: Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account },
+                initial: "[{\"abortMultipartUploadsTransition\":{\"condition\":{\"maxAge\":604800,\"type\":\"Age\"}},\"conditions\":{\"prefix\":\"\"},\"enabled\":true,\"id\":\"Default Multipart Abort Rule\"}]",
+                first_by_post: false,
+                read: Some(OwnRead {
+                    paging: None,
+                    at: "/rules",
+                    count: None,
+                    omits_empty: true,
+                    empty_code: None,
+                }),
+                operation: None,
+            }),
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            listed: true,
+            form: Form::List(&[
+                Member { name: "id", wire: "/id", form: Form::Verbatim },
+                Member { name: "enabled", wire: "/enabled", form: Form::Verbatim },
+                Member {
+                    name: "conditions",
+                    wire: "/conditions",
+                    form: Form::Object(&[Member { name: "prefix", wire: "/prefix", form: Form::Verbatim }]),
+                },
+                Member {
+                    name: "deleteObjectsTransition",
+                    wire: "/delete_objects_transition",
+                    form: Form::Object(&[Member {
+                        name: "condition",
+                        wire: "/condition",
+                        form: Form::Object(&[
+                            Member { name: "type", wire: "/type", form: Form::Verbatim },
+                            Member { name: "maxAge", wire: "/max_age", form: Form::Verbatim },
+                            Member { name: "date", wire: "/date", form: Form::Verbatim },
+                        ]),
+                    }]),
+                },
+                Member {
+                    name: "abortMultipartUploadsTransition",
+                    wire: "/abort_multipart_uploads_transition",
+                    form: Form::Object(&[Member {
+                        name: "condition",
+                        wire: "/condition",
+                        form: Form::Object(&[
+                            Member { name: "type", wire: "/type", form: Form::Verbatim },
+                            Member { name: "maxAge", wire: "/max_age", form: Form::Verbatim },
+                        ]),
+                    }]),
+                },
+                Member {
+                    name: "storageClassTransitions",
+                    wire: "/storage_class_transitions",
+                    form: Form::List(&[
+                        Member { name: "storageClass", wire: "/storage_class", form: Form::Verbatim },
+                        Member {
+                            name: "condition",
+                            wire: "/condition",
+                            form: Form::Object(&[
+                                Member { name: "type", wire: "/type", form: Form::Verbatim },
+                                Member { name: "maxAge", wire: "/max_age", form: Form::Verbatim },
+                                Member { name: "date", wire: "/date", form: Form::Verbatim },
+                            ]),
+                        },
+                    ]),
+                },
+            ]),
+        },
     ],
     status: &[
         StatusField { status: "/cloudflareMetadata/bucketName", wire: "/name", json_type: JsonType::Text },
@@ -167,5 +293,5 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
-    hooks: crate::hooks::derived::derived_hooks!(KIND),
+    hooks: crate::hooks::r2_bucket::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/redirect_rule.toml (sha256 53f342690eeeb1d0ee79e3aa01cb6c8f6e67729d931878eb27fe0a17e81aa6d0) by kindgen, do not edit.
+// Generated from kinds/redirect_rule.toml (sha256 03473a5cbacc1a0d59d984febc512156a4e67b0111dc15508a416ffc218cec39) by kindgen, do not edit.
 //! The metadata of RedirectRule.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/transform_rule.toml (sha256 7dbb45c90a9d298abd3f3d0b09ec05b056327ccacad218e795f980b70854cd90) by kindgen, do not edit.
+// Generated from kinds/transform_rule.toml (sha256 ea2df925be6906b39ef28345717c630fe13e882a9ae004ea1a401f135bf82645) by kindgen, do not edit.
 //! The metadata of TransformRule.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel_configuration.toml (sha256 37cbeef9d154ed7bfdd76bb178b7b477822b80e96b3a76617fa5b017ab2d26da) by kindgen, do not edit.
+// Generated from kinds/tunnel_configuration.toml (sha256 bc4e9cacbd5777231f7a7306d88c182f6fbdc75370cb1d993499c3224b9d1f88) by kindgen, do not edit.
 //! The metadata of TunnelConfiguration.
 
 use crate::Reason;

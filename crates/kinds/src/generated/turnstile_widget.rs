@@ -1,4 +1,4 @@
-// Generated from kinds/turnstile_widget.toml (sha256 0497218b6c2f133614ed2906d719cfd9d55a308b9fb2747aaee966936eb3872f) by kindgen, do not edit.
+// Generated from kinds/turnstile_widget.toml (sha256 b67c362e69fb95e8c8fc1fb20083b49e4a95a3e7ca21a7c6a92d474f970708d4) by kindgen, do not edit.
 //! The metadata of TurnstileWidget.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/waf_custom_rule.toml (sha256 006902c76831b56959249c67667c5afe39c940607396bb95eec25d93a4c447b4) by kindgen, do not edit.
+// Generated from kinds/waf_custom_rule.toml (sha256 07682c7e375e887300b6acf663c570087d0ee0e18fa115c9bfe48d703cebacef) by kindgen, do not edit.
 //! The metadata of WAFCustomRule.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/worker_route.toml (sha256 36eafb64da987a8345b5503f9a83178fb882e4bc45c1065b4a984d7ce10ae434) by kindgen, do not edit.
+// Generated from kinds/worker_route.toml (sha256 b2695eea1c5dbdf3beac2c4a2f1c31833526ecb31086da2e07425924124589ee) by kindgen, do not edit.
 //! The metadata of WorkerRoute.
 
 use crate::Reason;

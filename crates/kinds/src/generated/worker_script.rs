@@ -1,4 +1,4 @@
-// Generated from kinds/worker_script.toml (sha256 440d4fe5bca70504ce6bed6f08c56aa85cb066c79d146f0f6ff7ba1ef29e891e) by kindgen, do not edit.
+// Generated from kinds/worker_script.toml (sha256 f7ef3695cc52da0b759c32c632366e5dec459bf1fe642dcb76a56b5e78287af6) by kindgen, do not edit.
 //! The metadata of WorkerScript.
 
 use crate::Reason;
@@ -374,7 +374,13 @@ pub(crate) static KIND: Kind = Kind {
                 permission: Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account },
                 initial: "[]",
                 first_by_post: false,
-                read: Some(OwnRead { paging: None, at: "/schedules", count: None }),
+                read: Some(OwnRead {
+                    paging: None,
+                    at: "/schedules",
+                    count: None,
+                    omits_empty: false,
+                    empty_code: None,
+                }),
                 operation: None,
             }),
             sent: Sent::Always,
@@ -402,7 +408,13 @@ pub(crate) static KIND: Kind = Kind {
                 permission: Permission { name: "Queues: Edit", on: GrantedOn::Account },
                 initial: "[]",
                 first_by_post: false,
-                read: Some(OwnRead { paging: Some(Paging::Pages(100)), at: "", count: None }),
+                read: Some(OwnRead {
+                    paging: Some(Paging::Pages(100)),
+                    at: "",
+                    count: None,
+                    omits_empty: false,
+                    empty_code: None,
+                }),
                 operation: None,
             }),
             sent: Sent::Always,
@@ -426,7 +438,13 @@ pub(crate) static KIND: Kind = Kind {
                 permission: Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account },
                 initial: "false",
                 first_by_post: false,
-                read: Some(OwnRead { paging: None, at: "/enabled", count: None }),
+                read: Some(OwnRead {
+                    paging: None,
+                    at: "/enabled",
+                    count: None,
+                    omits_empty: false,
+                    empty_code: None,
+                }),
                 operation: None,
             }),
             sent: Sent::Always,

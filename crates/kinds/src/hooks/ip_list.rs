@@ -11,7 +11,8 @@ use crate::generated::ip_list::KIND;
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for IPList.
-pub static HOOKS: Hooks = Hooks { body, canonical, incompatible, ..derived_hooks!(KIND) };
+pub static HOOKS: Hooks =
+    Hooks { body, canonical, incompatible: |wire| other_type(wire, IP), ..derived_hooks!(KIND) };
 
 /// Cloudflare's `kind` of an IP list. Lists of hostnames, ASNs and redirects share its endpoints and names.
 const IP: &str = "ip";
@@ -49,9 +50,10 @@ fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
     json!({ "name": name, "kind": kind, "description": description, "items": sorted })
 }
 
-fn incompatible(wire: &Value) -> Option<String> {
+/// Returns a message unless a list has this `kind`.
+pub(super) fn other_type(wire: &Value, wanted: &str) -> Option<String> {
     let (name, kind) = (text(wire, "name"), text(wire, "kind"));
-    (kind != IP).then(|| format!("the name {name} belongs to a list of type {kind:?}; use another name"))
+    (kind != wanted).then(|| format!("the name {name} belongs to a list of type {kind:?}; use another name"))
 }
 
 fn item(ip: &str, comment: &str) -> Value {

@@ -8,17 +8,17 @@ use crate::Kind;
 use crate::export::Export;
 use crate::table::{Form, Parents, Reference, SpecError};
 
-/// The spec fields that are not sent.
-const UNSENT: [&str; 2] = ["accountRef", "allowedNamespaces"];
+/// The spec fields that are not sent, besides the reference to the parent.
+const UNSENT: [&str; 1] = ["allowedNamespaces"];
 
 /// Builds a request. A reference whose target is not given gets an empty ID, because a deletion or a rename needs only the
 /// key. Nothing is written until every target is Ready.
 pub(super) fn body(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
-    let known = || kind.fields.iter().map(|field| field.name).chain(UNSENT);
-    let mut given = spec.as_object().into_iter().flat_map(|it| it.keys());
-    if let Some(name) = given.find(|name| !known().any(|known| known == *name)) {
-        return Err(unknown(name, name, known()));
-    }
+    ensure_only(
+        spec,
+        "",
+        &kind.fields.iter().map(|field| field.name).chain(kind.parent().map(|it| it.field)).chain(UNSENT),
+    )?;
     let mut resolved = spec.clone();
     for reference in kind.references {
         let (name, id) = names(reference);
@@ -50,6 +50,17 @@ pub(super) fn ensure_convertible(form: Form, value: &Value, path: &str) -> Resul
         }),
         _ => Ok(()),
     }
+}
+
+/// Fails if an object has another field than these. `prefix` is its path, with the final dot.
+pub(super) fn ensure_only(
+    object: &Value,
+    prefix: &str,
+    known: &(impl Iterator<Item = &'static str> + Clone),
+) -> Result<(), SpecError> {
+    let mut given = object.as_object().into_iter().flat_map(|it| it.keys());
+    let other = given.find(|name| !known.clone().any(|known| known == *name));
+    other.map_or(Ok(()), |name| Err(unknown(&format!("{prefix}{name}"), name, known.clone())))
 }
 
 /// Builds the error for a field that the table lacks.

@@ -18,9 +18,10 @@ pub static HOOKS: Hooks = Hooks {
     ..derived_hooks!(KIND)
 };
 
-fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
-    let invalid = |problem| SpecError { field: "hostname".to_owned(), problem };
-    let hostname = domain_name::parse(text(spec, "hostname")).map_err(|error| invalid(error.to_string()))?;
+/// Returns the normalized hostname in a field of the spec, unless it is outside the zone of `zoneRef`.
+pub(super) fn host_in_zone(spec: &Value, field: &str, parents: &Parents<'_>) -> Result<String, SpecError> {
+    let invalid = |problem| SpecError { field: field.to_owned(), problem };
+    let hostname = domain_name::parse(text(spec, field)).map_err(|error| invalid(error.to_string()))?;
     let zone = parents.get("zoneRef").map(|zone| domain_name::canonical(text(&zone.spec, "name")));
     if let Some(zone) = zone.filter(|zone| !format!(".{hostname}").ends_with(&format!(".{zone}"))) {
         return Err(invalid(format!(
@@ -28,6 +29,11 @@ fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
              another zoneRef"
         )));
     }
+    Ok(hostname)
+}
+
+fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
+    let hostname = host_in_zone(spec, "hostname", parents)?;
     let mut body = derived::body(&KIND, spec, parents);
     body["hostname"] = hostname.into();
     Ok(body)

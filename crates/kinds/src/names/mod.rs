@@ -114,7 +114,7 @@ pub const STALLED: &str = "Stalled";
 /// Default name of the leader election Lease.
 pub const LEASE: &str = "a634e97e.kflare.dev";
 
-/// Follows an ID that ends in `-` or `_`, as a label's value must not. No ID contains a dot.
+/// Follows an ID that ends in `-` or `_`, as a label's value must not. No ID has a dot after either.
 const ID_LABEL_END: &str = ".id";
 
 /// Kubernetes' limit on the value of a label.

@@ -169,6 +169,10 @@ pub struct OwnRead {
     pub at: &'static str,
     /// JSON pointer in Cloudflare's object to replace with the length of the list.
     pub count: Option<&'static str>,
+    /// Whether a response may omit an empty list.
+    pub omits_empty: bool,
+    /// The error code that stands for an empty list. Such a list is emptied with a DELETE.
+    pub empty_code: Option<i64>,
 }
 
 /// An asynchronous write. Its response has an `operation_id`, which is polled until its `status` is `completed` or

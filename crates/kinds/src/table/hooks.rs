@@ -47,10 +47,15 @@ pub struct Hooks {
     pub rejects_duplicates: fn(canonical: &Value) -> bool,
     /// Returns a message if a Cloudflare object has the right key but cannot be used, such as a zone that has moved.
     pub unusable: fn(wire: &Value) -> Option<String>,
+    /// Returns a message if Cloudflare answered with only a part of the object. That counts as a failed read.
+    pub incomplete: fn(wire: &Value) -> Option<&'static str>,
     /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
     pub described: fn(wire: &Value) -> Option<String>,
     /// Returns a requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
     pub recheck: fn(wire: &Value) -> Option<Duration>,
+    /// Says what a person must do before an object that is in sync works. The resource is Ready with this warning, and
+    /// is polled.
+    pub waits_for: fn(wire: &Value, parents: &Parents<'_>) -> Option<String>,
     /// Describes a prerequisite that Cloudflare may require for this object. If there is one, a rejected create is
     /// retried instead of being treated as terminal.
     pub awaits: fn(canonical: &Value) -> Option<&'static str>,
@@ -62,7 +67,7 @@ pub struct Hooks {
     pub unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String>,
     /// Whether adoption may overwrite an object that has the same loose key but another key.
     pub may_overwrite: fn(canonical: &Value, wire: &Value) -> bool,
-    /// Adds to the body of a PUT what the existing object has and no spec can express.
+    /// Adds to the body of a PUT or a merge patch what the existing object has and no spec can express.
     pub preserve: fn(body: &mut Value, wire: &Value),
     /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
     pub compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]>,
@@ -73,7 +78,10 @@ pub struct Hooks {
     /// For a kind with [`super::Kind::hosts`]: returns the normalized hostnames of a spec or a Cloudflare object. They may
     /// contain `*` anywhere.
     pub hosts: fn(object: &Value) -> Vec<String>,
+    /// For a rule kind with [`super::Kind::hosts`]: returns the name of the list that has the hostnames of a spec or a rule.
+    pub applied_list: fn(object: &Value) -> Option<&str>,
     /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
+    /// For settings, `wire` is the list of [`super::Kind::parent_read`].
     pub unsafe_to_update: fn(body: &Value, wire: &Value) -> Option<String>,
     /// Writes the status fields that others rely on even while the resource is not Ready. `wire` is null if the object is
     /// gone, and `parent` is null unless [`super::Kind::parent_read`] succeeded.
@@ -82,6 +90,14 @@ pub struct Hooks {
     pub remark: fn(spec: &Value) -> Option<String>,
     /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
     pub incompatible: fn(wire: &Value) -> Option<String>,
+    /// Whether another tool can make an object [`Self::incompatible`]. A deletion then reads it, and leaves it to that tool.
+    pub may_be_taken_over: bool,
+    /// Whether an item of the kind's list only reflects a setting of its parent. It is not exported, and is no loss.
+    pub ignores: fn(wire: &Value) -> bool,
+    /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
+    pub named_entries: fn(body: &Value) -> Vec<String>,
+    /// The kind whose objects, in any zone of the account, hold up a deletion while they [use](Self::binds) this one.
+    pub used_in_zones_by: Option<&'static str>,
     /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
     pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
     /// Returns the ID of another object that created this one, and whose deletion removes it.
@@ -91,7 +107,7 @@ pub struct Hooks {
     /// Returns the parts of an object, or of an upload's settings, that a deletion destroys although the resource did
     /// not set them. Each has a word for its type, and its name.
     pub unmanaged: fn(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)>,
-    /// For a kind with [`super::Shape::Upload`]: whether the settings bind the object `id` of a resource of `kind`.
+    /// Whether an object, or an upload's settings, use the object `id` of a resource of `kind`.
     pub binds: fn(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool,
     /// Names a normalized object for people, if the values of its key do not.
     pub title: fn(canonical: &Value) -> Option<String>,
@@ -107,6 +123,12 @@ pub struct Hooks {
     pub needs_version: fn(wire: &Value, settings: &Value) -> bool,
     /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
     pub destroys: fn(body: &Value) -> Vec<(&'static str, String)>,
+    /// Describes the stored data that Cloudflare will delete over time once a field changes `from` one value `to` another.
+    pub expires: fn(from: &Value, to: &Value) -> Vec<String>,
+    /// Returns a warning if creating or updating the object with these fields makes data public.
+    pub publishes: fn(spec: &Value, written: &Value) -> Option<String>,
+    /// Whether the spec takes public access away, so that an existing object does not wait for its references.
+    pub withdraws: fn(spec: &Value) -> bool,
     /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
     pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
     /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.
@@ -127,8 +149,10 @@ impl Hooks {
         loose_key: |_| BTreeMap::new(),
         rejects_duplicates: |_| true,
         unusable: |_| None,
+        incomplete: |_| None,
         described: |_| None,
         recheck: |_| None,
+        waits_for: |_, _| None,
         awaits: |_| None,
         refused: |_, _| None,
         uncreatable: |_| None,
@@ -139,10 +163,15 @@ impl Hooks {
         is_pending: |_, _, _| false,
         host: |_, _| None,
         hosts: |_| Vec::new(),
+        applied_list: |_| None,
         unsafe_to_update: |_, _| None,
         record: |_, _, _| (),
         remark: |_| None,
         incompatible: |_| None,
+        may_be_taken_over: false,
+        ignores: |_| false,
+        named_entries: |_| Vec::new(),
+        used_in_zones_by: None,
         excludes: |_, _, _| false,
         made_by: |_| None,
         attached: |_| Vec::new(),
@@ -154,6 +183,9 @@ impl Hooks {
         replace: |_, _| Ok(Vec::new()),
         needs_version: |_, _| false,
         destroys: |_| Vec::new(),
+        expires: |_, _| Vec::new(),
+        publishes: |_, _| None,
+        withdraws: |_| false,
         takes_from: |_, _| Vec::new(),
         privileged: |_, _, _| Vec::new(),
         entries: |item, _| vec![item],

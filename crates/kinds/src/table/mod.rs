@@ -5,6 +5,7 @@ mod field;
 mod hooks;
 mod references;
 mod routes;
+mod settings;
 mod shape;
 
 use std::fmt;
@@ -18,6 +19,7 @@ pub use self::field::{
 pub use self::hooks::{Hooks, Parents, SpecError};
 pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};
 pub use self::routes::{Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage};
+pub use self::settings::{Endpoint, Settings};
 pub use self::shape::{Ruleset, Shape, Singleton, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
 use crate::{Key, Reason, Resource};
@@ -217,6 +219,12 @@ impl Kind {
         self.references.iter().find(|reference| reference.parent)
     }
 
+    /// The parent's kind if its ID is a name, which other accounts and partitions can have too.
+    #[must_use]
+    pub fn named_parent(&self) -> Option<&'static Self> {
+        crate::kind(self.parent()?.kind).filter(|parent| parent.identity.format == IdFormat::Name)
+    }
+
     /// Returns every resource that a resource depends on: those that its spec references, followed by those that only
     /// its last upload still references.
     #[must_use]
@@ -235,6 +243,7 @@ impl Kind {
     /// Returns the other kinds whose resources a reconcile of this one reads.
     pub fn needed_kinds(&self) -> impl Iterator<Item = &'static str> + use<> {
         let named = self.references.iter().map(|it| it.kind).chain(self.hosts.map(|it| it.kind));
+        let named = named.chain(crate::KINDS.iter().filter(|it| self.applies(it)).map(|it| it.name));
         std::collections::BTreeSet::from_iter(named.filter(|it| *it != self.name)).into_iter()
     }
 
@@ -258,7 +267,9 @@ impl Kind {
     #[must_use]
     pub fn lists(&self, resource: &Resource) -> Vec<String> {
         if self.traits().uses_lists {
-            return crate::hooks::rule::lists(&resource.spec);
+            let mut names = std::collections::BTreeSet::from_iter(crate::hooks::rule::lists(&resource.spec));
+            names.extend((self.hooks.applied_list)(&resource.spec).map(str::to_owned));
+            return Vec::from_iter(names);
         }
         let name = self.list_name.and_then(|field| resource.spec.get(field)?.as_str());
         name.map(str::to_owned).into_iter().collect()

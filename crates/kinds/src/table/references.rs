@@ -203,10 +203,11 @@ impl Reference {
         self.holders(spec).filter_map(|(place, holder)| Some((place, holder[self.by_id?].as_str()?)))
     }
 
-    /// Returns the value of [`Self::by_name`].
+    /// Returns the value of [`Self::by_name`], which may be a list of one.
     #[must_use]
     pub fn plain_name<'r>(&self, resource: &'r Resource) -> Option<&'r str> {
-        resource.spec[self.by_name?].as_str()
+        let (_, value) = places(&resource.spec, self.by_name?).next()?;
+        value.get(0).unwrap_or(value).as_str()
     }
 
     /// Returns the target's namespace if it is not the resource's own.
@@ -230,10 +231,11 @@ fn named(
     })
 }
 
-/// Returns the values at a path of the form `field`, `list[]` or `list[].outer.inner`, each with its concrete path.
+/// Returns the values at a path of the form `field`, `outer.list[]` or `list[].outer.inner`, each with its concrete path.
 fn places<'s>(spec: &'s Value, path: &'static str) -> impl Iterator<Item = (Cow<'static, str>, &'s Value)> {
-    let listed = path.split_once("[]").into_iter().flat_map(|(list, field)| {
-        let items = spec.get(list).and_then(Value::as_array).into_iter().flatten().enumerate();
+    let listed = path.split_once("[]").into_iter().flat_map(move |(list, field)| {
+        let items = list.split('.').try_fold(spec, |outer, name| outer.get(name));
+        let items = items.and_then(Value::as_array).into_iter().flatten().enumerate();
         items.filter_map(move |(at, item)| {
             let value = field.split('.').skip(1).try_fold(item, |outer, name| outer.get(name))?;
             Some((format!("{list}[{at}]{field}").into(), value))

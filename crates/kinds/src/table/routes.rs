@@ -33,6 +33,8 @@ pub enum Update {
     Patch,
     /// One PATCH per changed field, for APIs that accept one property per call (zones).
     PatchEach,
+    /// One JSON merge patch. At any depth, only what the spec names is compared.
+    Merge,
     /// One PUT of the whole object.
     Put,
 }

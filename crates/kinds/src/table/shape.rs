@@ -8,6 +8,8 @@ pub enum Shape {
     Object,
     /// A document that each parent has once.
     Singleton(Singleton),
+    /// Settings of the parent, each of which is managed only if the spec names it.
+    Settings(super::Settings),
     /// A rule in a ruleset.
     Ruleset(Ruleset),
     /// Files and settings that are uploaded together.
@@ -29,6 +31,8 @@ pub struct Traits {
     pub is_part_of_parent: bool,
     /// A resource manages only the entries that it lists, and the others keep their state.
     pub is_partly_managed: bool,
+    /// The object consists of independent settings: none is ever reset, and the failure of one leaves the others managed.
+    pub has_settings: bool,
     /// The object has content that a reconcile builds with [`super::Hooks::upload`] and never reads back.
     pub has_opaque_content: bool,
     /// The object binds other objects, and uses them until its next write even if the spec has dropped them.
@@ -56,6 +60,7 @@ impl Traits {
         has_dry_run: false,
         is_part_of_parent: false,
         is_partly_managed: false,
+        has_settings: false,
         has_opaque_content: false,
         has_bindings: false,
         detects_replacement: false,
@@ -72,7 +77,9 @@ impl super::Kind {
     #[must_use]
     pub const fn traits(&self) -> Traits {
         match self.shape {
-            Shape::Object => Traits::PLAIN,
+            Shape::Object => {
+                Traits { has_bindings: matches!(self.routes.update, super::Update::Merge), ..Traits::PLAIN }
+            }
             Shape::Singleton(Singleton::List { .. }) => Traits {
                 is_part_of_parent: true,
                 deletion: |title| format!("clear the configuration of {title}"),
@@ -86,6 +93,13 @@ impl super::Kind {
                 verbs: ["change", "change", "reset"],
                 created: "set",
                 deletion: |_| "reset these settings in Cloudflare".to_owned(),
+                ..Traits::PLAIN
+            },
+            Shape::Settings(_) => Traits {
+                is_part_of_parent: true,
+                has_settings: true,
+                noun: "settings",
+                this: "these settings",
                 ..Traits::PLAIN
             },
             Shape::Ruleset(_) => Traits {
@@ -123,18 +137,44 @@ impl super::Kind {
         self.shape.ruleset().into_iter().flat_map(|it| it.phases).map(|(_, phase)| *phase)
     }
 
-    /// Whether the objects of both kinds are in one list, as those of one kind and the rules of one phase are.
+    /// Whether this is a kind of rule that takes its hostnames from a list of the other kind.
+    #[must_use]
+    pub const fn applies(&self, list: &Self) -> bool {
+        self.hosts.is_some() && self.traits().uses_lists && list.lists_hosts()
+    }
+
+    /// Whether an object is a list whose items act on hostnames.
+    #[must_use]
+    pub const fn lists_hosts(&self) -> bool {
+        self.hosts.is_some() && self.list_name.is_some()
+    }
+
+    /// Whether the objects of both kinds are in one list, as the rules of a phase and the custom lists of an account are.
     #[must_use]
     pub fn shares_list_with(&self, other: &Self) -> bool {
         let rulesets = self.shape.ruleset().zip(other.shape.ruleset());
-        rulesets.map_or(self.name == other.name, |(own, other)| own.phases == other.phases)
+        rulesets.map_or(self.collection_name() == other.collection_name(), |(own, other)| {
+            own.phases == other.phases
+        })
     }
 
-    /// Whether an object in the kind's list is of this kind. An exception is known by its action.
+    /// Names the collection of the kind's objects. All kinds of list have one, which goes by the first of them.
+    #[must_use]
+    pub fn collection_name(&self) -> &'static str {
+        let first = self.list_name.and_then(|_| crate::KINDS.iter().find(|it| it.list_name.is_some()));
+        first.map_or(self.name, |it| it.name)
+    }
+
+    /// Whether an object in the kind's list is of this kind. An exception is known by its action. The first
+    /// kind of list also stands for the types that have no kind.
     #[must_use]
     pub fn covers(&self, object: &serde_json::Value) -> bool {
-        let Some(own) = self.shape.ruleset() else { return true };
-        let sharing = crate::KINDS.iter().filter(|other| self.shares_list_with(other));
+        let mut sharing = crate::KINDS.iter().filter(|other| self.shares_list_with(other));
+        if self.list_name.is_some() {
+            let fitting = sharing.find(|it| (it.hooks.incompatible)(object).is_none());
+            return fitting.map_or(self.collection_name(), |it| it.name) == self.name;
+        }
+        let Some(own) = self.shape.ruleset() else { return !(self.hooks.ignores)(object) };
         let mut rulesets = sharing.filter_map(|kind| kind.shape.ruleset());
         own.exempts == rulesets.any(|it| it.exempts && it.action == object["action"].as_str())
     }
@@ -148,7 +188,7 @@ impl Shape {
     }
 }
 
-/// Describes a rule kind: each resource is one rule in its zone's entry point ruleset for a phase. In the kind's paths,
+/// Describes a rule kind: each resource is one rule in its parent's entry point ruleset for a phase. In the kind's paths,
 /// `{ruleset}` is the entry point's ID.
 #[derive(Clone, Copy, Debug)]
 pub struct Ruleset {
@@ -158,7 +198,7 @@ pub struct Ruleset {
     pub phase_field: Option<&'static str>,
     /// The action of every rule, if the spec does not choose one.
     pub action: Option<&'static str>,
-    /// Whether the entry point is deleted with its last rule, because an empty one disables Cloudflare's default.
+    /// Whether the entry point is deleted with its last rule, as when an empty one disables Cloudflare's default.
     pub deletes_emptied: bool,
     /// Whether the rules are exceptions to those of another kind in the phase, which they must precede.
     pub exempts: bool,

@@ -1,10 +1,24 @@
 //! Connects the resources that use a Cloudflare object by its plain name with those that describe that object.
 
+use kinds::{Key, Kind, Resource};
 use plan::MemberId;
 
 use super::{Cache, Change, ObjectSummary};
 
 impl Cache {
+    /// Returns the scope in which the name of a resource's object is unique, such as an account and a jurisdiction.
+    pub(crate) fn scope(&self, kind: &Kind, resource: &Resource) -> Option<String> {
+        let (_, key) = kind.parent()?.targets(resource).next()?;
+        Some(self.parent_id(kind, &key)? + &kind.partition(resource))
+    }
+
+    /// Identifies the object of a kind's parent resource across accounts: by its ID, or by its name and scope.
+    pub(crate) fn parent_id(&self, kind: &Kind, parent: &Key) -> Option<String> {
+        let id = self.external_id(kind.parent()?.kind, parent)?;
+        let Some(named) = kind.named_parent() else { return Some(id.to_owned()) };
+        Some(format!("{id}/{}", self.scope(named, self.get(named.name, parent).found()?)?))
+    }
+
     /// Returns the resources of a kind that have this [`ObjectSummary::name`], in any namespace.
     pub(crate) fn with_name(&self, kind: &'static str, name: &str) -> Vec<MemberId> {
         let rows = self.stores.get(kind).into_iter().flat_map(|store| &store.rows);

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cf_api::budget::Class;
-use cf_api::envelope::{self, ListResponse};
+use cf_api::envelope;
 use cf_api::error::{ApiError, Class as ErrorClass};
 use cf_api::items::Items;
 use cf_api::request::Request;
@@ -83,8 +83,9 @@ impl Reader {
             let mut pages = pages(request.clone(), paging);
             let mut next = Some(pages.first());
             while let Some(request) = next {
-                next =
-                    pages.next(self.send(&request, parse_page).await?).map_err(|_| unexpected_response())?;
+                next = pages
+                    .next(self.send(&request, envelope::parse_list).await?)
+                    .map_err(|_| unexpected_response())?;
             }
             let listed = pages.finish();
             if listed.complete {
@@ -129,23 +130,4 @@ pub fn is_temporary(fault: &ReadFault) -> bool {
         ReadFault::Api(error) => matches!(error.class(), ErrorClass::Transient | ErrorClass::RateLimited),
         ReadFault::Cause(_) => true,
     }
-}
-
-/// Parses one page of a list. R2 wraps its list in an object that has no other member.
-fn parse_page(
-    status: u16,
-    headers: &HeaderMap,
-    body: &[u8],
-    now: Timestamp,
-) -> Result<ListResponse, ApiError> {
-    envelope::parse_list(status, headers, body, now).or_else(|error| {
-        let response = envelope::parse(status, headers, body, now)?;
-        let members = response.result.as_object().filter(|members| members.len() == 1);
-        let items = members.and_then(|members| members.values().next()?.as_array()).ok_or(error)?;
-        Ok(ListResponse {
-            items: items.iter().cloned().collect(),
-            ids: vec![None; items.len()],
-            page: response.page,
-        })
-    })
 }

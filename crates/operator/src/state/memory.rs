@@ -81,7 +81,20 @@ impl Memories {
         }
         forget_old(&mut memory, now);
         let since = since.max(kept.lost);
+        memory.other_kind_operates = self.other_kind_operates(unit, now);
         Memory { since: since.map(|since| now.checked_sub(elapsed_since(since)).unwrap_or(now)), ..memory }
+    }
+
+    /// Whether the unit of another kind of list in the same account has a running operation.
+    fn other_kind_operates(&self, unit: &UnitKey, now: Timestamp) -> bool {
+        let UnitKey::Children { kind, parent } = unit else { return false };
+        let age = |other: &&kinds::Kind| {
+            let kept = self.units.get(&UnitKey::Children { kind: other.name, parent: parent.clone() })?;
+            let memory = kept.memory.as_ref()?;
+            Some(now.duration_since(*memory.written.get(memory.operating.as_ref()?)?).unsigned_abs())
+        };
+        let others = kinds::KINDS.iter().filter(|it| it.list_name.is_some() && it.name != *kind);
+        others.filter_map(age).any(|age| age < plan::limits::READS_MAY_LAG)
     }
 
     /// Returns the number of objects in the unit's last list from Cloudflare.

@@ -297,7 +297,9 @@ impl State {
                 UnitKey::Children { kind, parent } | UnitKey::Phase { kind, zone: parent, .. } => {
                     let above = kinds::kind(kind).and_then(|kind| kind.parent());
                     above.is_some_and(|above| {
-                        parents.get(above.kind).is_some_and(|ids| ids.contains(parent.as_str()))
+                        parents
+                            .get(above.kind)
+                            .is_some_and(|ids| ids.contains(parent.split('/').next().unwrap_or(parent)))
                     })
                 }
             });

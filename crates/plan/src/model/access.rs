@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Lookup, Member, has_managed};
-use crate::model::{hosts, policy};
+use crate::model::{applied_list, hosts, policy};
 
 /// The account's spec field that selects the namespaces that may use it.
 const ALLOWED_NAMESPACES: &str = "allowedNamespaces";
@@ -30,17 +30,26 @@ pub(crate) fn ensure_watched(member: &Member) -> Result<(), Hold> {
 
 /// Fails unless the member may use the account: its namespace is allowed, or Zones grant it all its hostnames.
 pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
+    let Member { kind, object, .. } = member;
+    // Otherwise any namespace could use up the account's names and quotas with objects that have no hostname.
+    let has_hosts = || {
+        has_managed(kind, object)
+            || applied_list::is_own(member)
+            || !(kind.hooks.hosts)(&object.spec).is_empty()
+    };
     ensure_listed(member, account).or_else(|hold| match member.kind.hosts {
-        Some(_) if hosts::outside_zones(member, &member.object.spec).is_ok() => {
+        // A Zone grants hostnames, but not the bucket or project behind them.
+        _ if member.kind.named_parent().is_some() => Err(hold),
+        Some(_) if has_hosts() && hosts::outside_zones(member, &member.object.spec).is_ok() => {
             hosts::ensure_admitted(member, &member.object.spec)
         }
         _ => Err(hold),
     })
 }
 
-/// Whether the member's right to its object depends on the object's hostnames, which a deletion must therefore read.
-pub(crate) fn depends_on_hosts(member: &Member) -> bool {
-    parent_namespace(member).is_some() || member.kind.hosts.is_some()
+/// Whether the member's right to its object depends on the object's hostnames or manager, which a deletion must therefore read.
+pub(crate) fn depends_on_object(member: &Member) -> bool {
+    parent_namespace(member).is_some() || member.kind.hosts.is_some() || member.kind.hooks.may_be_taken_over
 }
 
 /// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.

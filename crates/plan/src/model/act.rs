@@ -231,8 +231,8 @@ pub enum Proof {
     AdoptionPolicy(String),
     /// The rule has this ref, which is derived from the resource's kind, namespace and name.
     RuleRef(String),
-    /// The entry point with this ID has no rules. It may be deleted even if kflare did not create it, because it keeps
-    /// Cloudflare's default protection turned off.
+    /// The entry point with this ID has no rules. It may be deleted even if kflare did not create it, because it holds
+    /// nothing, and can keep Cloudflare's default protection turned off.
     EmptyEntryPoint(String),
     /// The resource manages the settings of the parent with this ID, so it may reset all of them, listed or not.
     SettingsHolder(String),

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 
 use cf_api::error::{ApiError, Class};
 use kinds::Reason;
-use kinds::table::{Call, ErrorRule, Field, ParentRead, Permission, Traits};
+use kinds::table::{Call, Endpoint, ErrorRule, Field, ParentRead, Permission, Traits};
 
 use crate::limits;
 use crate::model::act::{Part, Write};
@@ -42,6 +42,22 @@ pub(crate) fn hold_from_fault(member: &Member, fault: &ReadFault, doing: &str) -
 pub(crate) fn hold_from_own_read(member: &Member, fault: &ReadFault, field: &Field) -> Hold {
     let (doing, needs) = (&format!("read the {}", field.name), field.own_call.map(|call| call.permission));
     from_fault(member, fault, &FailedCall { call: Some(Call::Read), doing, needs, advice: None })
+}
+
+/// Builds the hold for a failed read or write of the settings that `what` names.
+pub(crate) fn hold_from_setting(
+    member: &Member,
+    fault: &ReadFault,
+    call: Call,
+    what: &str,
+    at: &Endpoint,
+) -> Hold {
+    let doing = &format!("{} {what}", if call == Call::Read { "read" } else { "change" });
+    from_fault(
+        member,
+        fault,
+        &FailedCall { call: Some(call), doing, needs: Some(at.permission), advice: None },
+    )
 }
 
 /// Builds the hold for the failed read of a parent's document. The token still works for the objects themselves.

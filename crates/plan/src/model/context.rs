@@ -20,7 +20,7 @@ use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
-use crate::model::{grants, inputs, namesakes, policy, secret_input};
+use crate::model::{applied_list, grants, inputs, namesakes, policy, secret_input};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -40,7 +40,9 @@ pub struct Context<'m> {
 impl<'m> Context<'m> {
     fn new(member: &'m Member, cred: &'m CredId, account: &'m Resource, parents: Parents<'m>) -> Self {
         let (account, parent) = (account_id(account).unwrap_or_default(), parent_id(member.kind, &parents));
-        Self { cred, account, parent, parents, headers: member.kind.headers(&member.object).collect() }
+        let inherited = member.named_parent().into_iter().flat_map(|(kind, parent)| kind.headers(parent));
+        let headers = member.kind.headers(&member.object).chain(inherited).collect();
+        Self { cred, account, parent, parents, headers }
     }
 }
 
@@ -110,6 +112,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
         let (place, resource) = named(member, reference, place, key)?;
         let serves = resource.ready() == Some("True")
             || lacks_only_its_secret(reference, resource)
+            || (member.kind.hooks.withdraws)(&member.object.spec) && has_managed(member.kind, &member.object)
             || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
         if !serves || external_id(reference, resource).is_none() {
             let state = if resource.is_deleting() {
@@ -127,10 +130,16 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     for (reference, place, _) in given.iter().filter(|(reference, ..)| reference.same_account) {
         leads_to(member, reference, place, account)?;
     }
+    applied_list::ensure_admitted(member)?;
     allowed(member, account)?;
     access::ensure_secrets_allowed(member, account)?;
     namesakes::ensure_not_foreign(member, account)?;
     Ok(Context::new(member, usable(&member.credential)?, account, parents))
+}
+
+/// Returns the referenced resources that exist, without any check.
+pub(crate) fn found_parents(member: &Member) -> Parents<'_> {
+    member.references.iter().filter_map(|(place, it)| Some((&**place, &**it.found()?))).collect()
 }
 
 /// Whether a referenced object works, although its Secret has a problem. That must not hold up a revocation of access.

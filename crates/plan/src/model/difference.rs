@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use kinds::hooks::put;
-use kinds::table::{Field, Parents, Sent, WhenUnset};
+use kinds::table::{Field, Parents, Sent, Update, WhenUnset};
 use kinds::{Kind, Reason, Resource};
 use serde_json::{Map, Value};
 
@@ -27,6 +27,9 @@ pub fn differences(
     live: &Value,
     parents: &Parents<'_>,
 ) -> Vec<FieldDiff> {
+    if kind.routes.update == Update::Merge {
+        return super::merge_patch::differences(kind, resource, &desired.body, live);
+    }
     let (canonical, wanted) = match (kind.hooks.compared)(live, &desired.body) {
         Some([live, wanted]) => (live, Cow::Owned(wanted)),
         None => ((kind.hooks.canonical)(live, parents), Cow::Borrowed(&desired.canonical)),
@@ -40,14 +43,17 @@ pub fn differences(
         let wants = match field.unset {
             WhenUnset::Kept if !is_set => continue,
             WhenUnset::Unmanaged { .. } if !is_set && !applied.contains(field.name) => continue,
-            WhenUnset::Unmanaged { clear } if !is_set => cleared(kind, field.wire, clear, parents),
+            WhenUnset::Unmanaged { clear } if !is_set && !field.is_separate_set() => {
+                cleared(kind, field.wire, clear, parents)
+            }
             _ => wanted.pointer(field.wire).cloned().unwrap_or_default(),
         };
         if wants == has || (kind.hooks.is_pending)(field.name, &wants, live) {
             continue;
         }
-        let (from, to) =
-            if field.is_separate_set() { (only(&has, &wants), only(&wants, &has)) } else { (has, wants) };
+        let entries = field.is_separate_set().then(|| (only(&has, &wants), only(&wants, &has)));
+        // Lists that differ only in their order are shown whole.
+        let (from, to) = entries.filter(|(from, to)| from != to).unwrap_or((has, wants));
         diffs.push(FieldDiff { field: field.name, from, to });
     }
     diffs

@@ -1,6 +1,7 @@
 //! Admits the hostnames of an object that belongs to the account but acts on zones, such as an Access application. The
 //! spec names no Zone, so the Zones are found by their domains.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use std::sync::Arc;
 
@@ -119,35 +120,57 @@ pub(crate) fn ensure_admitted(member: &Member, object: &Value) -> Result<(), Hol
         .map_err(|hold| Hold { message: format!("{}, and no Zone grants it {host}", hold.message), ..hold })
 }
 
+/// Whether the member may use every hostname of its account.
+pub(crate) fn may_use_all(member: &Member) -> bool {
+    let Some(account) = member.account.found() else { return false };
+    let mut domains: BTreeMap<&str, Vec<&HostZone>> = BTreeMap::new();
+    for zone in member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account_id(account)) {
+        domains.entry(&zone.suffix).or_default().push(zone);
+    }
+    access::ensure_listed(member, account).is_ok()
+        && domains.into_values().all(|zones| admit(member, "*", zones).is_ok())
+        && route_refusal(member, "*").is_none()
+}
+
 /// Fails unless the member may make `live`, or a new object if that is null, match its spec. A route that came later does
 /// not take away a host that the member already manages.
 pub(crate) fn ensure_may_take(member: &Member, live: &Value) -> Result<(), Hold> {
     let Member { kind, object, .. } = member;
-    ensure_admitted(member, live).map_err(|hold| Hold {
-        message: format!("the object in Cloudflare covers more than the spec: {}", hold.message),
-        ..hold
+    ensure_admitted(member, if is_own_list(member, live) { &Value::Null } else { live }).map_err(|hold| {
+        Hold {
+            message: format!("the object in Cloudflare covers more than the spec: {}", hold.message),
+            ..hold
+        }
     })?;
-    let (mut added, present) = ((kind.hooks.hosts)(&object.spec), (kind.hooks.hosts)(live));
+    let (mut added, present) =
+        ((kind.hooks.hosts)(&object.spec), BTreeSet::from_iter((kind.hooks.hosts)(live)));
     if manages(member, live) {
         added.retain(|host| !present.contains(host));
     } else {
         added.extend(present);
     }
-    let refusal = |host: &String| match &member.host_owners.routes {
+    added.iter().find_map(|host| route_refusal(member, host)).map_or(Ok(()), Err)
+}
+
+fn route_refusal(member: &Member, host: &str) -> Option<Hold> {
+    match &member.host_owners.routes {
         Lookup::Found(routes) => {
-            Some(Hold::new(Reason::HostNotAllowed, routes.refusal(&object.metadata.namespace, host)?))
+            Some(Hold::new(Reason::HostNotAllowed, routes.refusal(&member.object.metadata.namespace, host)?))
         }
         Lookup::Unknown(why) => {
             Some(Hold::new(Reason::APIError, format!("cannot check who owns {host}: {why}")))
         }
         Lookup::Missing | Lookup::Unread => None,
-    };
-    added.iter().find_map(refusal).map_or(Ok(()), Err)
+    }
 }
 
 /// Whether a deleted member takes `live` with it. For an object that it has managed, only a Zone's refusal counts, so that
 /// the Zone can be deleted first.
 pub(crate) fn may_delete(member: &Member, live: &Value) -> Result<bool, Hold> {
+    // A revoked grant must not leave a tenant's own bucket public.
+    if manages(member, live) && member.kind.named_parent().is_some() {
+        return Ok(true);
+    }
     let admitted = if manages(member, live) {
         outside_zones(member, live).map(drop)
     } else {
@@ -155,8 +178,13 @@ pub(crate) fn may_delete(member: &Member, live: &Value) -> Result<bool, Hold> {
     };
     match admitted {
         Err(hold) if matches!(hold.reason, Reason::APIError | Reason::ZoneNotReady) => Err(hold),
-        admitted => Ok(admitted.is_ok() && (member.kind.hooks.incompatible)(live).is_none()),
+        admitted => Ok(admitted.is_ok()),
     }
+}
+
+/// Whether `live` is a list that the member manages. It may remove any item, also one whose host it no longer has.
+pub(crate) fn is_own_list(member: &Member, live: &Value) -> bool {
+    member.kind.lists_hosts() && manages(member, live)
 }
 
 fn manages(member: &Member, live: &Value) -> bool {

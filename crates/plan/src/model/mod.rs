@@ -4,6 +4,7 @@
 pub mod access;
 pub mod act;
 pub(crate) mod api_error;
+pub(crate) mod applied_list;
 pub(crate) mod batch;
 pub mod context;
 pub mod create_intent;
@@ -14,6 +15,7 @@ pub mod host_proof;
 pub mod hosts;
 pub(crate) mod inputs;
 pub(crate) mod lag;
+pub(crate) mod merge_patch;
 pub mod message;
 pub mod namesakes;
 pub mod owner;

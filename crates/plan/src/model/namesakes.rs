@@ -14,8 +14,10 @@ use crate::{Hold, Member};
 #[must_use]
 pub fn used(member: &Member) -> Option<(&'static Reference, &str)> {
     let reference = member.kind.named_reference()?;
-    let of_target =
-        || kinds::kind(reference.kind)?.shown_id(member.references.get(reference.field)?.found()?);
+    let of_target = || {
+        let (place, _) = reference.targets(&member.object).next()?;
+        kinds::kind(reference.kind)?.shown_id(member.references.get(&place)?.found()?)
+    };
     Some((reference, reference.plain_name(&member.object).or_else(of_target)?))
 }
 

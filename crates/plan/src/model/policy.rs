@@ -125,6 +125,7 @@ pub fn adoption(resource: &Resource) -> Result<Adoption, Hold> {
 /// precedence. Without it, adopted objects are retained and other objects follow `default`.
 pub fn retains_object(member: &Member, default: Deletion) -> Result<bool, Hold> {
     match member.object.annotation(names::DELETION_POLICY) {
+        _ if member.kind.traits().has_settings => Ok(true),
         Some("retain") => Ok(true),
         None if is_adopted(member.kind, &member.object) || default == Deletion::Retain => Ok(true),
         None | Some("delete") => {

@@ -35,6 +35,7 @@ pub struct Progress {
     pub(crate) update: UpdateProgress,
     pub(crate) delete: DeleteProgress,
     pub(crate) rule: RuleProgress,
+    pub(crate) settings: SettingsProgress,
     pub(crate) upload: UploadProgress,
     pub(crate) secret: SecretProgress,
 }
@@ -117,6 +118,15 @@ pub(crate) struct RuleProgress {
     pub(crate) read_again: bool,
 }
 
+/// State that only `shape::settings` uses.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct SettingsProgress {
+    /// The fields whose write has failed in this reconcile.
+    pub(crate) failed: BTreeMap<&'static str, Hold>,
+    /// Cloudflare has refused a write of several fields, so each is now written by itself.
+    pub(crate) is_split: bool,
+}
+
 /// State that only `shape::upload` uses.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct UploadProgress {
@@ -192,6 +202,8 @@ pub struct Memory {
     /// The member whose asynchronous write is running. It counts only while the member is in `written`, so that an
     /// operation that is stuck does not hold up the others for long.
     pub operating: Option<MemberId>,
+    /// Whether such a write was running for another kind of list in the account when this reconcile began.
+    pub other_kind_operates: bool,
 }
 
 impl Memory {

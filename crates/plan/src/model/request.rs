@@ -37,7 +37,7 @@ pub(crate) fn is_id_of(kind: &Kind, text: &str) -> bool {
             let groups = text.split('-');
             is_placeholder_id(text) || groups.clone().all(is_hex) && groups.map(str::len).eq([8, 4, 4, 4, 12])
         }
-        IdFormat::Name => !text.is_empty() && text.bytes().all(is_id_byte),
+        IdFormat::Name => text.split('.').all(|label| !label.is_empty() && label.bytes().all(is_id_byte)),
     }
 }
 

@@ -206,7 +206,7 @@ pub struct Member {
     pub references: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
     /// The CloudflareAccount of each referenced resource that must be in the member's own account, by the same path.
     pub accounts: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
-    /// For a kind with bindings: the claims on the objects of the referenced resources, by Cloudflare ID.
+    /// For a kind with bindings or a named parent: the claims on the objects of the referenced resources, by Cloudflare ID.
     pub bound_claims: BTreeMap<String, Vec<Claim>>,
     /// The resources that manage the objects in [`grants::used_ids`](super::grants::used_ids), by Cloudflare ID.
     pub managers: BTreeMap<String, Arc<Resource>>,
@@ -335,6 +335,18 @@ impl Member {
     /// Returns the ID of the member's Cloudflare object, including one that it has only just observed.
     pub(crate) fn external_id(&self) -> Option<&str> {
         self.progress.observed.as_deref().or_else(|| self.kind.external_id(&self.object))
+    }
+
+    /// Returns the [`Kind::named_parent`] and its resource.
+    #[must_use]
+    pub fn named_parent(&self) -> Option<(&'static Kind, &Resource)> {
+        Some((self.kind.named_parent()?, self.references.get(self.kind.parent()?.field)?.found()?))
+    }
+
+    /// Returns the [`Kind::partition`] of the member's object, which may be its parent's.
+    pub(crate) fn partition(&self) -> String {
+        let (kind, resource) = self.named_parent().unwrap_or((self.kind, &self.object));
+        kind.partition(resource)
     }
 
     /// Returns the Cloudflare ID in the status.

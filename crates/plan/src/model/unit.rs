@@ -111,14 +111,14 @@ pub enum UnitKey {
     Children {
         /// The kind's name.
         kind: &'static str,
-        /// The parent's Cloudflare ID.
+        /// The parent's Cloudflare ID. A name is followed by its scope, as in `name/account/eu`.
         parent: String,
     },
     /// All rules of one zone and Rulesets API phase.
     Phase {
         /// The name of the phase's first kind. The members can be of others.
         kind: &'static str,
-        /// The zone's Cloudflare ID.
+        /// The Cloudflare ID of the zone, or of the account for one of its phases.
         zone: String,
         /// The phase's name.
         phase: &'static str,
@@ -145,7 +145,9 @@ impl UnitKey {
     pub fn exclusion_key(&self) -> Option<(&'static str, &str)> {
         match self {
             Self::Object(_) | Self::Phase { .. } => None,
-            Self::Children { kind, parent } => Some((kind, parent)),
+            Self::Children { kind, parent } => {
+                Some((kinds::kind(kind).map_or(*kind, Kind::collection_name), parent))
+            }
             Self::Projection { of, place } => Some((of.beside()?, &place.name)),
         }
     }

@@ -91,13 +91,15 @@ pub(crate) fn ensure_valid_id(member: &Member, external: &str) -> Result<(), Hol
     Err(Hold::new(Reason::AdoptionMismatch, message))
 }
 
-/// Returns whether the object's parent and immutable fields match the spec. If the spec is invalid, only the parent is
-/// compared. Fails if the parent or the token is unavailable: a shared list can show the object even then.
+/// Returns whether the object's parent and immutable fields match the spec. If the spec is invalid, only the parent and
+/// a name are compared. Fails if the parent or the token is unavailable: a shared list can show the object even then.
 pub(crate) fn matches_spec(member: &Member, live: &Value) -> Result<bool, Hold> {
     let context = reading_context(member)?;
     let is_same = |desired: &Desired| has_key(member, &context, desired, live);
+    let has_name =
+        member.kind.name_id(&member.object).is_none_or(|name| member.kind.id_of(live) == Some(name));
     Ok(is_below(member.kind, live, context.parent)
-        && context::desired(member, &context).map_or(true, is_same))
+        && context::desired(member, &context).map_or(has_name, is_same))
 }
 
 /// Returns the object ID of a member that is being deleted, if the object must be read and checked first.

@@ -96,7 +96,10 @@ impl Successors {
 /// Whether a new object would lack something of the old one: its data, or the token and ID that others use. A gap
 /// between the two also counts if the object guards hostnames or serves the whole account.
 pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
-    kind.holds_data || kind.issued.is_some() || kind.hosts.is_some() || kind.restricted_to.is_some()
+    kind.holds_data
+        || kind.issued.is_some()
+        || kind.hosts.is_some() && kind.has_key()
+        || kind.restricted_to.is_some()
 }
 
 /// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.
@@ -118,10 +121,7 @@ fn asked_by_name(member: &Member) -> Option<String> {
 }
 
 fn asked_by_id(member: &Member, external: Option<&str>) -> Option<String> {
-    Some(
-        json!([external?, account_id(member.account.found()?)?, member.kind.partition(&member.object)])
-            .to_string(),
-    )
+    Some(json!([external?, account_id(member.account.found()?)?, member.partition()]).to_string())
 }
 
 /// Identifies the object that a member describes.
@@ -145,10 +145,16 @@ fn described(member: &Member) -> Option<String> {
     }
     let (parent_kind, parent) = referenced.get(kind.parent()?.field)?;
     let parents: Parents<'_> = referenced.iter().map(|(field, (_, found))| (*field, found)).collect();
-    let canonical = (kind.hooks.canonical)(&(kind.hooks.body)(&object.spec, &parents).ok()?, &parents);
+    // A mistake elsewhere in the spec must not turn a rename or a move into a deletion.
+    let of_key = || {
+        let key = kind.identity.key.iter().map(|field| (*field, object.spec[field].clone())).collect();
+        (kind.hooks.body)(&key, &parents).ok().filter(|_| kind.identity.key.len() == 1)
+    };
+    let body = (kind.hooks.body)(&object.spec, &parents).ok().or_else(of_key)?;
+    let canonical = (kind.hooks.canonical)(&body, &parents);
     // The key of a CNAME lacks its content, which must be equal too.
     let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
-    let place = (account, parent_kind.shown_id(parent)?, kind.partition(object));
+    let place = (account, parent_kind.shown_id(parent)?, member.partition());
     // A rule has no key, and switches that a successor does not list would stay on.
     let content = (!kind.hands_over() || kind.traits().is_partly_managed).then_some(&canonical);
     Some(json!([place, (kind.hooks.key)(&canonical), fields.collect::<Vec<_>>(), content]).to_string())

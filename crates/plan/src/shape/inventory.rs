@@ -25,6 +25,8 @@ pub struct ObjectList {
     pub parent: String,
     /// The spec fields whose values follow from the list, such as a bucket's jurisdiction.
     pub fields: Map<String, Value>,
+    /// The parent's headers, which its children need too.
+    inherited: Vec<(&'static str, String)>,
     /// The path template and the ID of the document that holds the objects, if they are not in a collection.
     document: Option<(&'static str, String)>,
 }
@@ -34,7 +36,27 @@ impl ObjectList {
     #[must_use]
     pub fn all(kind: &'static Kind, account: &str, parent: &str) -> Vec<Self> {
         let (account, parent) = (account.to_owned(), parent.to_owned());
-        (shape::of(kind).lists)(Self { kind, account, parent, fields: Map::new(), document: None })
+        (shape::of(kind).lists)(Self {
+            kind,
+            account,
+            parent,
+            fields: Map::new(),
+            inherited: Vec::new(),
+            document: None,
+        })
+    }
+
+    /// Adds the headers of the parent, such as a bucket's jurisdiction.
+    #[must_use]
+    pub fn inheriting<'h>(self, headers: impl Iterator<Item = (&'static str, &'h str)>) -> Self {
+        Self { inherited: headers.map(|(name, value)| (name, value.to_owned())).collect(), ..self }
+    }
+
+    /// Returns the headers of every request for these objects.
+    pub fn headers(&self) -> impl Iterator<Item = (&'static str, &str)> {
+        let own = self.kind.routes.headers.iter();
+        let own = own.filter_map(|(header, field)| Some((*header, self.fields.get(*field)?.as_str()?)));
+        own.chain(self.inherited.iter().map(|(header, value)| (*header, value.as_str())))
     }
 
     /// Returns the list of the objects in one document.
@@ -63,10 +85,7 @@ impl ObjectList {
     #[must_use]
     pub fn get(&self, template: &'static str, id: &str) -> Option<Request> {
         let request = fill(Method::Get, template, [&self.account, &self.parent, id])?;
-        let headers = self.kind.routes.headers.iter();
-        let headers =
-            headers.filter_map(|(header, field)| Some((*header, self.fields.get(*field)?.as_str()?)));
-        Some(headers.fold(request, |request, (header, value)| request.header(header, value)))
+        Some(self.headers().fold(request, |request, (header, value)| request.header(header, value)))
     }
 
     /// Returns the request for the list, and its paging unless the result is a single document.

@@ -1,12 +1,13 @@
 //! Reads and writes objects in the way that their kind's [`Shape`] requires.
 //!
 //! [`of`] chooses a [`Driver`], through which the rest of the crate reaches a shape. `object` has the lifecycle of a plain
-//! JSON object. `singleton` and `upload` change parts of it, and `ruleset` replaces it.
+//! JSON object. `singleton` and `upload` change parts of it, and `ruleset` and `settings` replace it.
 
 pub mod inventory;
 mod object;
 mod reading;
 mod ruleset;
+mod settings;
 mod singleton;
 mod status;
 mod switches;
@@ -30,7 +31,7 @@ pub use self::object::listing::List;
 pub use self::object::losses::{Losses, Lost, losses};
 pub(crate) use self::object::read::is_about_to_create;
 pub(crate) use self::object::renewal;
-pub use self::object::sub_resource::{detail_after, initial_detail};
+pub use self::object::sub_resource::means_empty;
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::status::{record_last_seen, record_object};
 
@@ -86,6 +87,7 @@ pub const fn of(kind: &Kind) -> &'static Driver {
     match kind.shape {
         Shape::Object => &object::DRIVER,
         Shape::Singleton(_) => &singleton::DRIVER,
+        Shape::Settings(_) => &settings::DRIVER,
         Shape::Ruleset(_) => &ruleset::DRIVER,
         Shape::Upload(_) => &upload::DRIVER,
     }
@@ -94,4 +96,16 @@ pub const fn of(kind: &Kind) -> &'static Driver {
 /// Returns the driver for a unit, whose members are all of one kind.
 pub(crate) fn of_unit(snapshot: &Snapshot) -> &'static Driver {
     snapshot.members.values().next().map_or(&object::DRIVER, |member| of(member.kind))
+}
+
+/// Predicts the response of a field's own endpoint for a new object.
+#[must_use]
+pub fn initial_detail(kind: &Kind, path: &str) -> Option<Value> {
+    settings::initial_detail(kind, path).or_else(|| object::sub_resource::initial_detail(kind, path))
+}
+
+/// For the write of a field that has its own endpoint, returns the path template of its read, and predicts the response.
+#[must_use]
+pub fn detail_after(member: &Member, part: &Part) -> Option<(&'static str, Value)> {
+    settings::detail_after(member, part).or_else(|| object::sub_resource::detail_after(member, part))
 }

@@ -10,13 +10,17 @@ use serde_json::{Value, json};
 
 use crate::model::difference::{remove, set_fields};
 use crate::model::request::reading_context;
-use crate::model::{lag, policy, secret_input};
+use crate::model::{lag, merge_patch, policy, secret_input};
 use crate::shape::object::{parent_read, sub_resource};
-use crate::shape::{self, upload};
+use crate::shape::{self, settings, upload};
 use crate::{Hold, Member, Observed, Snapshot, limits};
 
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     let hold = hold.filter(|hold| parent_read::finish(member).err().as_ref() != Some(hold));
+    if member.kind.traits().has_settings {
+        // One failed setting does not hide the state of the others.
+        return mirror_object(member, status);
+    }
     if policy::is_observed(member) {
         // The object is recorded as soon as it is found, so that it is not looked up and annotated again.
         if hold.is_none_or(|hold| hold.reason == Reason::DriftDetected) || member.progress.observed.is_some()
@@ -31,6 +35,7 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
         (shape::of(member.kind).record)(member, status);
     }
     secret_input::record(member, status);
+    merge_patch::record(member, hold, status);
     if hold.is_none() {
         record_applied_fields(member, status);
     }
@@ -69,7 +74,7 @@ fn mirror_object(member: &Member, status: &mut Value) {
     let is_current = member.kind.content_routes().is_none()
         || member.progress.upload.done
         || !policy::is_observed(member) && upload::is_as_exported(member, &live);
-    for field in member.kind.status.iter().filter(|_| is_current) {
+    for field in member.kind.status.iter().filter(|it| is_current && !settings::is_unread(member, it.wire)) {
         let shown = match field.wire {
             "{parent}" => Some(Value::String(parent.clone())),
             pointer => live.pointer(pointer).and_then(|value| fit(field.json_type, value)),

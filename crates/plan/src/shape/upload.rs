@@ -272,17 +272,19 @@ fn prepare(
 
 /// Fails if the upload that creates the object would cross a boundary between tenants.
 pub(crate) fn ensure_may_create(task: &ApplyTask<'_>) -> Result<(), Hold> {
-    let Some(upload) = &task.desired.upload else { return Ok(()) };
+    let Some(upload) = &task.desired.upload else {
+        return ensure_may_bind(task.member, &Upload::default(), &Value::Null);
+    };
     ensure_nothing_is_taken(task, &Value::Null)?;
     ensure_may_bind(task.member, upload, &Value::Null)
 }
 
-fn ensure_may_bind(member: &Member, upload: &Upload, settings: &Value) -> Result<(), Hold> {
+pub(super) fn ensure_may_bind(member: &Member, upload: &Upload, settings: &Value) -> Result<(), Hold> {
     let mut bindings = (member.kind.hooks.privileged)(&member.object.spec, upload, settings).into_iter();
     let is_allowed = |of_type| member.account.found().is_some_and(|it| allows_binding(it, of_type));
     let Some([name, of_type]) = bindings.find(|[_, of_type]| !is_allowed(*of_type)) else { return Ok(()) };
     Err(refusal(format!(
-        "spec.bindings adds or changes the raw binding {name:?}, but the CloudflareAccount is restricted to some \
+        "the spec adds or changes the raw binding {name:?}, but the CloudflareAccount is restricted to some \
          namespaces; ask its owner to add {of_type:?} to its spec.allowedRawBindings"
     )))
 }

@@ -43,7 +43,7 @@ use serde_json::Value;
 
 pub use self::conformance::{Checked, SchemaViolation, Side, ViolationKind};
 pub use self::envelope::{ApiError, ApiErrors, Link, Source};
-pub use self::objects::{CloudObject, PRODUCTS, examples, is_zone_scoped, key_field};
+pub use self::objects::{ACCOUNT_PHASE, CloudObject, PRODUCTS, examples, is_zone_scoped, key_field};
 pub use self::plan::Plan;
 pub use self::service::{CloudflareService, STALE_FOR};
 pub use self::state::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};

@@ -25,6 +25,9 @@ pub const PRODUCTS: [&str; READ_ONLY.len() + products::ALL.len()] = {
     names
 };
 
+/// The phase whose entry point and rules belong to an account, although their products are those of zones.
+pub const ACCOUNT_PHASE: &str = "http_request_redirect";
+
 /// The member that holds the key of a product's objects.
 #[must_use]
 pub fn key_field(product: &str) -> &'static str {
@@ -79,11 +82,17 @@ impl Cloudflare {
         objects
     }
 
+    /// The settings of each zone that has only defaults for this product, which [`Cloudflare::objects_of`] omits.
+    #[must_use]
+    pub fn settings_at_default(&self, product: &str) -> Vec<CloudObject> {
+        products::at_default(&self.world(), product)
+    }
+
     /// Creates an object from JSON in the shape of [`CloudObject::json`], and returns its ID.
     pub fn put_object(&self, product: &str, scope: &str, json: &Value) -> Result<String, String> {
         let product = editable(product)?;
         let mut world = self.world();
-        let (noun, exists) = match product.is_zone_scoped {
+        let (noun, exists) = match product.is_zone_scoped && json["phase"] != ACCOUNT_PHASE {
             true => ("zone", world.zones.contains_key(scope)),
             false => ("account", world.accounts.contains_key(scope)),
         };
@@ -177,8 +186,8 @@ fn only(world: &World, product: &Product, name: &str) -> Result<CloudObject, Str
         let unscoped = name.strip_prefix(&object.scope).and_then(|rest| rest.strip_prefix('/'));
         unscoped.unwrap_or(name) == word
     };
-    let (mut found, mut others): (Vec<_>, Vec<_>) =
-        (product.objects)(world).into_iter().partition(|object| is_named(object, &object.key));
+    let all = (product.objects)(world).into_iter().chain(products::at_default(world, product.name));
+    let (mut found, mut others): (Vec<_>, Vec<_>) = all.partition(|object| is_named(object, &object.key));
     if found.is_empty() {
         others.retain(|object| is_named(object, &object.id));
         found = others;

@@ -251,6 +251,12 @@ pub struct Switches {
     /// An Access application is refused while its zone is pending, as users report. Off: no registrar activates zones here.
     #[serde(default)]
     pub access_needs_active_zone: bool,
+    /// The same for enabling Email Routing.
+    #[serde(default)]
+    pub email_needs_active_zone: bool,
+    /// A new destination address cannot be deleted for a while.
+    #[serde(default)]
+    pub email_address_cooldown: bool,
     /// Eventual consistency.
     pub lag: Lag,
 }
@@ -309,6 +315,8 @@ impl Default for Switches {
             zero_trust_disabled: false,
             team_name: None,
             access_needs_active_zone: false,
+            email_needs_active_zone: false,
+            email_address_cooldown: false,
             lag: Lag::default(),
         }
     }

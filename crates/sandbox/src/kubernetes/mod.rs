@@ -39,6 +39,7 @@ mod scale;
 pub mod schema;
 mod selector;
 mod service;
+mod shared_crds;
 mod status;
 mod store;
 mod strategic;
@@ -60,6 +61,7 @@ use bytes::Bytes;
 
 pub use history::{Author, Version};
 pub use service::KubernetesService;
+pub use shared_crds::SharedCrds;
 pub use status::{Details, Reason, Status, StatusCause};
 
 use crate::clock::Clock;

@@ -78,12 +78,9 @@ impl Resource {
     }
 
     fn answers_to(&self, word: &str) -> bool {
-        let word = word.to_lowercase();
-        let short = word.split_once('.').map_or(word.as_str(), |(noun, _)| noun);
-        let group_fits = word.split_once('.').is_none_or(|(_, group)| group == self.group);
-        let names = [self.kind.to_lowercase(), self.plural.clone(), self.singular.clone()];
-        group_fits
-            && (names.iter().any(|name| name == short) || self.short_names.iter().any(|name| name == short))
+        let (noun, group) = word.split_once('.').unwrap_or((word, &self.group));
+        let mut names = [&self.kind, &self.plural, &self.singular].into_iter().chain(&self.short_names);
+        names.any(|name| name.eq_ignore_ascii_case(noun)) && group.eq_ignore_ascii_case(&self.group)
     }
 }
 
@@ -126,7 +123,7 @@ impl Endpoint {
 }
 
 /// All resources that are served.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Registry {
     resources: BTreeMap<ResourceId, Arc<Resource>>,
     by_path: BTreeMap<(String, String), ResourceId>,

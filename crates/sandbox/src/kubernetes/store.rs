@@ -260,6 +260,18 @@ impl State {
         }
     }
 
+    /// Takes over the CRDs of a server that has nothing else. The counters advance as if they had been created here.
+    pub(crate) fn share_crds(&mut self, other: &Self, crds: ResourceId) {
+        for (id, it) in &other.collections {
+            if *id == crds || !self.collections.contains_key(id) {
+                let (objects, window) = (it.objects.clone(), it.window.clone());
+                self.collections.insert(*id, Collection { objects, window, ..Collection::new(it.since) });
+            }
+        }
+        self.registry = other.registry.clone();
+        (self.version, self.uids, self.addresses) = (other.version, other.uids, other.addresses);
+    }
+
     /// Forgets all events so far.
     pub(crate) fn compact(&mut self) {
         self.compacted = self.version;

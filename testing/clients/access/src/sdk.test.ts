@@ -4,7 +4,7 @@ import { before, test } from 'node:test';
 import Cloudflare from 'cloudflare';
 import type { ApplicationGetResponse } from 'cloudflare/resources/zero-trust/access/applications/applications';
 import type { AccessRule } from 'cloudflare/resources/zero-trust/access/applications/policies';
-import { account, apiURL, applySynced, control, createToken, eventually, fixture, kubectl, reports, shown } from './sandbox.js';
+import { account, apiURL, applySynced, control, createToken, eventually, fixture, has, kubectl, reports, shown } from './sandbox.js';
 
 /** One rule of each of the SDK's types, so that the compiler notices a new one. */
 type EveryRule = { [Rule in AccessRule as keyof Rule]: Rule[keyof Rule] };
@@ -18,11 +18,6 @@ const POLICY = 'accesspolicy/approved';
 const GROUP = 'accessgroup/every-rule';
 const PROVIDER = 'accessidentityprovider/sso';
 const TOKEN = 'accessservicetoken/ci';
-
-/** Compares the expected members, whose names the compiler checks against the SDK's type. */
-function has<Found extends object>(found: Found, expected: NoInfer<Partial<Found>>): void {
-  assert.deepEqual(found, { ...found, ...expected });
-}
 
 /** An object with the secrets that no read returns. */
 async function stored(product: string, wanted: string) {

@@ -4,21 +4,35 @@ import type { V4PagePaginationArrayResponse } from 'cloudflare/core/pagination';
 import type * as Accounts from 'cloudflare/resources/accounts/accounts';
 import type * as AccountGroups from 'cloudflare/resources/accounts/tokens/permission-groups';
 import type * as AccountTokens from 'cloudflare/resources/accounts/tokens/tokens';
+import type * as Bots from 'cloudflare/resources/bot-management/bot-management';
 import type * as Cache from 'cloudflare/resources/cache/cache';
 import type * as D1 from 'cloudflare/resources/d1/d1';
 import type * as Databases from 'cloudflare/resources/d1/database/database';
+import type * as DNSSEC from 'cloudflare/resources/dns/dnssec/dnssec';
 import type * as Records from 'cloudflare/resources/dns/records';
+import type * as DNSSettings from 'cloudflare/resources/dns/settings/zone';
 import type * as AccountUsage from 'cloudflare/resources/dns/usage/account';
 import type * as ZoneUsage from 'cloudflare/resources/dns/usage/zone';
 import type * as Namespaces from 'cloudflare/resources/durable-objects/namespaces/namespaces';
+import type * as Addresses from 'cloudflare/resources/email-routing/addresses';
+import type * as EmailDNS from 'cloudflare/resources/email-routing/dns';
+import type * as Email from 'cloudflare/resources/email-routing/email-routing';
+import type * as CatchAlls from 'cloudflare/resources/email-routing/rules/catch-alls';
+import type * as EmailRules from 'cloudflare/resources/email-routing/rules/rules';
 import type * as Transforms from 'cloudflare/resources/managed-transforms/managed-transforms';
 import type * as Memberships from 'cloudflare/resources/memberships/memberships';
+import type * as PagesDomains from 'cloudflare/resources/pages/projects/domains';
+import type * as Projects from 'cloudflare/resources/pages/projects/projects';
 import type * as Consumers from 'cloudflare/resources/queues/consumers';
 import type * as Queues from 'cloudflare/resources/queues/queues';
 import type * as Buckets from 'cloudflare/resources/r2/buckets/buckets';
+import type * as CORS from 'cloudflare/resources/r2/buckets/cors';
+import type * as BucketDomains from 'cloudflare/resources/r2/buckets/domains/custom';
+import type * as Lifecycle from 'cloudflare/resources/r2/buckets/lifecycle';
 import type * as Rules from 'cloudflare/resources/rulesets/rules';
 import type * as Rulesets from 'cloudflare/resources/rulesets/rulesets';
 import type * as Shared from 'cloudflare/resources/shared';
+import type * as UniversalSSL from 'cloudflare/resources/ssl/universal/settings';
 import type * as Widgets from 'cloudflare/resources/turnstile/widgets';
 import type * as User from 'cloudflare/resources/user/user';
 import type * as UserGroups from 'cloudflare/resources/user/tokens/permission-groups';
@@ -36,6 +50,7 @@ import type * as Subdomains from 'cloudflare/resources/workers/subdomains';
 import type * as Workflows from 'cloudflare/resources/workflows/workflows';
 import type * as Activation from 'cloudflare/resources/zones/activation-check';
 import type * as Holds from 'cloudflare/resources/zones/holds';
+import type * as Settings from 'cloudflare/resources/zones/settings';
 import type * as Subscriptions from 'cloudflare/resources/zones/subscriptions';
 import type * as Zones from 'cloudflare/resources/zones/zones';
 import type * as Applications from 'cloudflare/resources/zero-trust/access/applications/applications';
@@ -77,8 +92,15 @@ interface Refusal {
 type InZone = 'zone_id';
 type InAccount = 'account_id';
 type Unscoped<Params> = Without<Params, InAccount | InZone>;
+type OfBucket<Params> = Without<Params, InAccount | 'bucket_name' | 'cf-r2-jurisdiction'>;
 /** The applications that the sandbox simulates. The SDK's union cannot tell them apart: each allows every `type`. */
 type Application = Partial<Applications.ApplicationGetResponse.SelfHostedApplication> & { saas_app?: unknown };
+/** The SDK has one type per plan, but a spec can name the fields of any plan. */
+type BotFields = Bots.BotFightModeConfigurationParam &
+  Bots.SuperBotFightModeLikelyConfigurationParam &
+  Bots.SubscriptionConfigurationParam;
+/** `value` is required here, because an optional `unknown` is extracted as an object. */
+type SettingBody = Unscoped<Settings.SettingEditParams.Variant0> | { value: unknown };
 type ConsumerBody = Without<Consumers.ConsumerCreateParams, InAccount>;
 type NotInRulesetBody = InZone | InAccount | 'ruleset_id' | 'dry_run';
 type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
@@ -411,6 +433,120 @@ export interface Operations {
     answer: Single<ServiceTokens.ServiceTokenRotateResponse>;
   };
   'GET /accounts/{}/access/organizations': { answer: Single<Organizations.Organization> };
+  'GET /zones/{}/settings/{}': { answer: Single<Settings.SettingGetResponse> };
+  'PATCH /zones/{}/settings/{}': {
+    body: SettingBody;
+    answer: Single<Settings.SettingGetResponse>;
+  };
+  'GET /zones/{}/dnssec': { answer: Single<DNSSEC.DNSSEC> };
+  'PATCH /zones/{}/dnssec': { body: Unscoped<DNSSEC.DNSSECEditParams>; answer: Single<DNSSEC.DNSSEC> };
+  'GET /zones/{}/dns_settings': { answer: Single<DNSSettings.ZoneGetResponse> };
+  'PATCH /zones/{}/dns_settings': {
+    body: Unscoped<DNSSettings.ZoneEditParams>;
+    answer: Single<DNSSettings.ZoneGetResponse>;
+  };
+  'GET /zones/{}/ssl/universal/settings': { answer: Single<UniversalSSL.UniversalSSLSettings> };
+  'PATCH /zones/{}/ssl/universal/settings': {
+    body: Unscoped<UniversalSSL.SettingEditParams>;
+    answer: Single<UniversalSSL.UniversalSSLSettings>;
+  };
+  'GET /zones/{}/bot_management': { answer: Single<Bots.BotManagementGetResponse> };
+  'PUT /zones/{}/bot_management': {
+    body: BotFields;
+    answer: Single<Bots.BotManagementGetResponse>;
+  };
+  'GET /zones/{}/email/routing': { answer: Single<Email.Settings> };
+  'PATCH /zones/{}/email/routing': { body: Unscoped<Email.EmailRoutingEditParams>; answer: Single<Email.Settings> };
+  'GET /zones/{}/email/routing/rules/catch_all': { answer: Single<CatchAlls.CatchAllGetResponse> };
+  'PUT /zones/{}/email/routing/rules/catch_all': {
+    body: Unscoped<CatchAlls.CatchAllUpdateParams>;
+    answer: Single<CatchAlls.CatchAllGetResponse>;
+  };
+  'POST /zones/{}/email/routing/dns': { body: Unscoped<EmailDNS.DNSCreateParams>; answer: Single<Email.Settings> };
+  'DELETE /zones/{}/email/routing/dns': { answer: Single<Email.Settings> };
+  'GET /zones/{}/email/routing/rules': {
+    query: Unscoped<EmailRules.RuleListParams>;
+    answer: Page<EmailRules.EmailRoutingRule>;
+  };
+  'POST /zones/{}/email/routing/rules': {
+    body: Unscoped<EmailRules.RuleCreateParams>;
+    answer: Single<EmailRules.EmailRoutingRule>;
+  };
+  'GET /zones/{}/email/routing/rules/{}': { answer: Single<EmailRules.EmailRoutingRule> };
+  'PUT /zones/{}/email/routing/rules/{}': {
+    body: Unscoped<EmailRules.RuleUpdateParams>;
+    answer: Single<EmailRules.EmailRoutingRule>;
+  };
+  'DELETE /zones/{}/email/routing/rules/{}': { answer: Single<EmailRules.EmailRoutingRule> };
+  'GET /accounts/{}/email/routing/addresses': {
+    query: Unscoped<Addresses.AddressListParams>;
+    answer: Page<Addresses.Address>;
+  };
+  'POST /accounts/{}/email/routing/addresses': {
+    body: Unscoped<Addresses.AddressCreateParams>;
+    answer: Single<Addresses.Address>;
+  };
+  'GET /accounts/{}/email/routing/addresses/{}': { answer: Single<Addresses.Address> };
+  'DELETE /accounts/{}/email/routing/addresses/{}': { answer: Single<Addresses.Address> };
+  'GET /accounts/{}/r2/buckets/{}/cors': { answer: Single<CORS.CORSGetResponse> };
+  'PUT /accounts/{}/r2/buckets/{}/cors': {
+    body: OfBucket<CORS.CORSUpdateParams>;
+    answer: Single<CORS.CORSUpdateResponse>;
+  };
+  'DELETE /accounts/{}/r2/buckets/{}/cors': { answer: Single<CORS.CORSDeleteResponse> };
+  'GET /accounts/{}/r2/buckets/{}/lifecycle': { answer: Single<Lifecycle.LifecycleGetResponse> };
+  'PUT /accounts/{}/r2/buckets/{}/lifecycle': {
+    body: OfBucket<Lifecycle.LifecycleUpdateParams>;
+    answer: Single<Lifecycle.LifecycleUpdateResponse>;
+  };
+  'GET /accounts/{}/r2/buckets/{}/domains/custom': { answer: Single<BucketDomains.CustomListResponse> };
+  'POST /accounts/{}/r2/buckets/{}/domains/custom': {
+    body: OfBucket<BucketDomains.CustomCreateParams>;
+    answer: Single<BucketDomains.CustomCreateResponse>;
+  };
+  'GET /accounts/{}/r2/buckets/{}/domains/custom/{}': { answer: Single<BucketDomains.CustomGetResponse> };
+  'PUT /accounts/{}/r2/buckets/{}/domains/custom/{}': {
+    body: OfBucket<BucketDomains.CustomUpdateParams>;
+    answer: Single<BucketDomains.CustomUpdateResponse>;
+  };
+  'DELETE /accounts/{}/r2/buckets/{}/domains/custom/{}': { answer: Single<BucketDomains.CustomDeleteResponse> };
+  'GET /accounts/{}/pages/projects': { query: Unscoped<Projects.ProjectListParams>; answer: Page<Projects.Project> };
+  'POST /accounts/{}/pages/projects': {
+    body: Unscoped<Projects.ProjectCreateParams>;
+    answer: Single<Projects.Project>;
+  };
+  'GET /accounts/{}/pages/projects/{}': { answer: Single<Projects.Project> };
+  'PATCH /accounts/{}/pages/projects/{}': {
+    body: Unscoped<Projects.ProjectEditParams>;
+    answer: Single<Projects.Project>;
+  };
+  'DELETE /accounts/{}/pages/projects/{}': { answer: Single<Projects.ProjectDeleteResponse> };
+  'GET /accounts/{}/pages/projects/{}/domains': { answer: Many<PagesDomains.DomainListResponse> };
+  'POST /accounts/{}/pages/projects/{}/domains': {
+    body: Unscoped<PagesDomains.DomainCreateParams>;
+    answer: Single<PagesDomains.DomainCreateResponse>;
+  };
+  'GET /accounts/{}/pages/projects/{}/domains/{}': { answer: Single<PagesDomains.DomainGetResponse> };
+  'DELETE /accounts/{}/pages/projects/{}/domains/{}': { answer: Single<PagesDomains.DomainDeleteResponse> };
+  'POST /accounts/{}/rulesets': {
+    query: DryRun;
+    body: Without<Rulesets.RulesetCreateParams, NotInRulesetBody>;
+    answer: Ruleset;
+  };
+  'GET /accounts/{}/rulesets/phases/{}/entrypoint': { answer: Ruleset };
+  'GET /accounts/{}/rulesets/{}': { answer: Ruleset };
+  'DELETE /accounts/{}/rulesets/{}': { query: DryRun; answer: Single<null> };
+  'POST /accounts/{}/rulesets/{}/rules': {
+    query: DryRun;
+    body: Without<Rules.RuleCreateParams, NotInRulesetBody>;
+    answer: Ruleset;
+  };
+  'PATCH /accounts/{}/rulesets/{}/rules/{}': {
+    query: DryRun;
+    body: Without<Rules.RuleEditParams, NotInRulesetBody>;
+    answer: Ruleset;
+  };
+  'DELETE /accounts/{}/rulesets/{}/rules/{}': { query: DryRun; answer: Ruleset };
   /** What every operation answers that refuses. */
   refusal: { answer: Refusal };
 }

@@ -40,7 +40,9 @@ pub(super) fn report(kind: &Kind, document: &Document) -> Result<Report> {
     let endpoints = comparison.main_routes()?;
     comparison.other_routes()?;
     comparison.parameters(&endpoints);
-    fields::compare(&kind.table, &endpoints, &mut comparison.report);
+    if kind.table.api_use().has_one_body {
+        fields::compare(&kind.table, &endpoints, &mut comparison.report);
+    }
     Ok(comparison.report)
 }
 

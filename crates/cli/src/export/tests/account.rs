@@ -59,10 +59,10 @@ fn a_zone_is_exported_with_what_it_uses() {
               Zone example.org
 
             Not covered by kflare, and not read:
-              In zones: zone settings, DNSSEC, certificates, Page Rules, Snippets, Email Routing, custom hostnames, Waiting Rooms, Spectrum
-              In the account: Zero Trust other than Access, load balancers, Pages, Hyperdrive, Vectorize, Logpush, internal zones, members
+              In zones: certificates, Page Rules, Snippets, custom hostnames, Waiting Rooms, Spectrum
+              In the account: Zero Trust other than Access, load balancers, Pages deployments, Hyperdrive, Vectorize, Logpush, internal zones, members
               In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported
-              The CORS, lifecycle and domains of buckets, all stored data, and any other product that has no kind
+              The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind
 
             The CloudflareAccount needs a token in this Secret, unless you have created it already:
               kubectl -n kflare-system create secret generic cloudflare-token --from-literal=CF_API_TOKEN="${CLOUDFLARE_API_TOKEN:?}"

@@ -49,7 +49,8 @@ fn rules_and_settings_that_no_kind_covers_are_named() {
                 ruleset("covered", "zone", "http_request_origin"),
             ],
             format!("{ACCOUNT_ID}/rulesets"): [
-                ruleset("full", "root", "http_request_redirect"), ruleset("one", "custom", "http_ratelimit"),
+                ruleset("covered", "root", "http_request_redirect"), ruleset("full", "root", "http_ratelimit"),
+                ruleset("one", "custom", "http_ratelimit"),
             ],
             format!("{unreadable}/rulesets"): null,
             "/full": {"rules": [{}, {}]}, "/one": {"rules": [{}]}, "/empty": {}, "/closed": null,
@@ -59,7 +60,7 @@ fn rules_and_settings_that_no_kind_covers_are_named() {
             Not exported, because no kind or field covers it:
               In the account: 1 rule in the custom ruleset "Shared" of the phase http_ratelimit
               In example.com: 2 rules in the phase ddos_l7
-              In the account: 2 rules in the phase http_request_redirect
+              In the account: 2 rules in the phase http_ratelimit
               In example.org: any rules in phases that have no kind; the rulesets could not be listed (not authorized)
               In example.com: any rules in the phase http_request_sanitize, which could not be read (not authorized)
               In Queue jobs: delivery_paused, which kflare leaves as it is

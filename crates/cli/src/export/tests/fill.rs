@@ -2,7 +2,7 @@
 
 use harness::random::Random;
 use kinds::table::Parents;
-use sandbox::cloudflare::{examples, is_zone_scoped};
+use sandbox::cloudflare::{ACCOUNT_PHASE, examples, is_zone_scoped};
 
 use super::*;
 
@@ -77,6 +77,8 @@ impl Filler<'_> {
                 &zone,
                 json!({"hostname": format!("worker.{name}"), "service": worker}),
             );
+            let domain = json!({"domain": format!("r2.{name}"), "bucket": "eu/media", "enabled": name == "example.com"});
+            put(self.world, "r2-domain", &zone, domain);
             for (product, example, _) in examples().filter(|_| name == "example.com") {
                 put(self.world, product, if is_zone_scoped(product) { &zone } else { ACCOUNT_ID }, example);
             }
@@ -94,9 +96,26 @@ impl Filler<'_> {
                 json!({"enabled": ["add_visitor_location_headers"]}),
             );
         }
-        // A custom domain stands for its read-only record.
+        self.settings();
+        // A custom domain stands for its read-only record, and Email Routing also for its SPF record.
         let objects = self.world.cloudflare.objects();
         objects.iter().filter(|it| it.product != "ruleset" && it.json["meta"]["read_only"] != true).count()
+            - 1
+    }
+
+    /// Only this zone has settings, so the others show that defaults are left out.
+    fn settings(&mut self) {
+        let zone = add_zone(self.world, "settings.example");
+        let settings = json!({
+            "min_tls_version": "1.2", "tls_1_3": "zrt", "ssl": self.pick(&["off", "strict"]), "proxy_read_timeout": 200,
+            "ciphers": ["ECDHE-RSA-AES128-GCM-SHA256", "AES128-SHA"], "dnssec": {"status": "active"}, "dns": {"soa": {"ttl": 600}},
+            "security_header": {"strict_transport_security": {"enabled": true, "max_age": 60}},
+        });
+        put(self.world, "zone-settings", &zone, settings);
+        put(self.world, "bot-management", &zone, json!({"enable_js": true}));
+        let catch_all =
+            json!({"enabled": self.random.chance(50), "name": self.text(), "actions": [{"type": "drop"}]});
+        put(self.world, "email-routing", &zone, json!({"enabled": true, "catch_all": catch_all}));
     }
 
     /// Returns a binding for each.
@@ -120,9 +139,26 @@ impl Filler<'_> {
                 json!({"name": "media", "jurisdiction": jurisdiction, "storage_class": class}),
             );
         }
+        let rules = json!({
+            "cors": [{"allowed": {"origins": ["https://b.example", "https://a.example"], "methods": ["PUT", "GET"]}}],
+            "lifecycle": [{"id": "all", "enabled": false, "conditions": {"prefix": ""},
+                "deleteObjectsTransition": {"condition": {"type": "Date", "date": "2030-01-01T00:00:00Z"}}}],
+        });
+        world.cloudflare.set_object("r2", "eu/media", &rules).unwrap();
+        let production = json!({
+            "env_vars": {"A": {"value": "1"}, "KEY": {"type": "secret_text", "value": "kept"}},
+            "kv_namespaces": {"KV": {"namespace_id": kv}}, "browsers": {"BROWSER": {}},
+            "r2_buckets": {"R2": {"name": "media", "jurisdiction": "eu"}},
+        });
+        let source = json!({"type": "github", "config": {"owner": "acme", "repo_name": "site"}});
+        let project =
+            json!({"name": "site", "source": source, "deployment_configs": {"production": production}});
+        put(world, "pages-project", ACCOUNT_ID, project);
+        put(world, "pages-domain", ACCOUNT_ID, json!({"name": "site.example.com"}));
         let items = json!([{"ip": "192.0.2.0/24", "comment": self.text()}, {"ip": "2001:db8::1"}]);
         put(world, "list", ACCOUNT_ID, json!({"name": "office", "description": self.text(), "items": items}));
         put(world, "list", ACCOUNT_ID, json!({"name": "empty"}));
+        self.redirects();
         vec![
             json!({"name": "KV", "type": "kv_namespace", "namespace_id": kv}),
             json!({"name": "DB", "type": "d1", "database_id": d1}),
@@ -133,6 +169,19 @@ impl Filler<'_> {
             json!({"name": "JSON", "type": "json", "json": {self.text(): [self.text(), 1, 0.5, true]}}),
             json!({"name": "API_KEY", "type": "secret_text", "text": SECRET}),
         ]
+    }
+
+    fn redirects(&mut self) {
+        let items = [("example.com", 302), ("https://example.com/a", 302), ("other.example/", 301)].map(|(source, status)| {
+            let redirect = json!({"source_url": source, "target_url": "https://example.net", "status_code": status, "include_subdomains": status == 301});
+            json!({"redirect": redirect, "comment": self.text()})
+        });
+        put(self.world, "list", ACCOUNT_ID, json!({"name": "moved", "kind": "redirect", "items": items}));
+        for expression in ["http.request.full_uri in $moved", "ssl and http.request.full_uri in $moved"] {
+            let list = json!({"from_list": {"name": "moved", "key": "http.request.full_uri"}});
+            let rule = json!({"phase": ACCOUNT_PHASE, "action": "redirect", "expression": expression, "action_parameters": list});
+            put(self.world, "rule", ACCOUNT_ID, rule);
+        }
     }
 
     fn tunnels(&mut self) -> String {
@@ -260,7 +309,9 @@ impl Filler<'_> {
             let object = manifests.swap_remove(self.random.below(manifests.len())).object;
             let Some(kind) = object["kind"].as_str().and_then(kinds::kind) else { continue };
             let resource = kinds::Resource { spec: object["spec"].clone(), ..Default::default() };
-            let Some(phase) = kind.phase(&resource).filter(|_| !deployed.contains(&resource.spec["id"]))
+            let Some(phase) = kind
+                .phase(&resource)
+                .filter(|it| *it != ACCOUNT_PHASE && !deployed.contains(&resource.spec["id"]))
             else {
                 continue;
             };

@@ -2,6 +2,7 @@
 
 mod access_routes;
 mod attribution;
+mod buckets;
 mod exported;
 pub(crate) mod gateways;
 mod hostile;

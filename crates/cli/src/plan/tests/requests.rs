@@ -73,6 +73,11 @@ fn as_planned(body: &[u8]) -> Value {
     if let Some(secret) = body.pointer_mut("/config/client_secret") {
         *secret = HIDDEN.into();
     }
+    let variables =
+        body.pointer_mut("/deployment_configs/production/env_vars").and_then(Value::as_object_mut);
+    for (_, variable) in variables.into_iter().flatten().filter(|(_, it)| it["type"] == "secret_text") {
+        variable["value"] = HIDDEN.into();
+    }
     let bindings = body.get_mut("bindings").and_then(Value::as_array_mut).into_iter().flatten();
     for binding in bindings.filter(|binding| binding["type"] == "secret_text") {
         binding["text"] = HIDDEN.into();

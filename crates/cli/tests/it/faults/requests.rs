@@ -47,7 +47,7 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
     let routes = &kind.routes;
     let update = match routes.update {
         Update::Never => None,
-        Update::Patch | Update::PatchEach => Some("PATCH"),
+        Update::Patch | Update::PatchEach | Update::Merge => Some("PATCH"),
         Update::Put => Some("PUT"),
     };
     let (create, updated) = if routes.upsert { ("PUT", routes.collection) } else { ("POST", routes.item) };
@@ -79,10 +79,11 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
     calls.chain(to_kubernetes(kind)).collect()
 }
 
-/// The Kubernetes requests for the rule kinds and ManagedTransform. Their Cloudflare requests are in `routes.txt`.
+/// The Kubernetes requests for the rule kinds, settings and ManagedTransform. Their Cloudflare requests are in `routes.txt`.
 pub(super) fn of_rule_kinds() -> BTreeSet<Request> {
-    let kinds =
-        kinds::KINDS.iter().filter(|kind| kind.traits().is_ordered || kind.name == "ManagedTransform");
+    let kinds = kinds::KINDS.iter().filter(|kind| {
+        kind.traits().is_ordered || kind.traits().has_settings || kind.name == "ManagedTransform"
+    });
     kinds.flat_map(|kind| to_kubernetes(kind)).collect()
 }
 
@@ -104,8 +105,9 @@ fn every_route_of_a_kind_without_stock_scenarios_is_listed() {
         let routes = &kind.routes;
         let batch = routes.batch.iter().map(|batch| batch.path);
         let own_calls = kind.fields.iter().filter_map(|field| field.own_call.as_ref()).map(|call| call.path);
-        // What users name by its ID is never listed.
-        let collection = (!kind.identity.status.is_empty()).then_some(routes.collection);
+        // What users name by its ID is never listed, and the collection of settings is one of their items.
+        let collection =
+            (!kind.identity.status.is_empty() && !kind.traits().has_settings).then_some(routes.collection);
         let all = collection.into_iter().chain([routes.item]).chain(batch).chain(own_calls);
         missing.extend(all.filter(|route| !route.is_empty() && !listed.contains(&shape(route))));
     }

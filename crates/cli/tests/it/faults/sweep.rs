@@ -141,14 +141,18 @@ fn written_plan((scenario, routes): (&str, &[&str])) -> FaultPlan {
     })
 }
 
-/// The requests for rules and managed transforms. The other rule kinds add only their own Kubernetes requests.
-fn rule_plans() -> [FaultPlan; 2] {
+/// The requests for rules, settings and managed transforms. The other rule kinds add only their own Kubernetes requests.
+fn rule_plans() -> [FaultPlan; 4] {
     let (folder, own) = (root().join("scenarios/faults"), of_rule_kinds());
     let is_patch = |method: &str, route: &str| method == "PATCH" && own.contains(&request(method, route));
     let is_call = |route: &str| route.contains("/rulesets") || route.ends_with("/managed_headers");
     [
         plan(&folder.join("rules.txt"), |method, route| is_call(route) || is_patch(method, route)),
+        plan(&folder.join("account_rules.txt"), |method, route| is_call(route) || is_patch(method, route)),
         plan(&folder.join("other_rules.txt"), is_patch),
+        plan(&folder.join("settings.txt"), |method, route| {
+            route.starts_with("/zones/{zone_id}/") || is_patch(method, route)
+        }),
     ]
 }
 

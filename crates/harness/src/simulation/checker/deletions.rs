@@ -8,9 +8,9 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
-use super::oracle::{MANAGED_TRANSFORM, Model, listed};
+use super::oracle::{MANAGED_TRANSFORM, Model, SettingsModel, listed};
 use super::ownership::UNDER_WAY;
-use super::products::{has_exact_reads, json, runs};
+use super::products::{has_exact_reads, json, publishes, runs};
 use super::tenants;
 use super::transforms::TRANSFORMS;
 use crate::simulation::history::{History, before, named_ids};
@@ -78,7 +78,7 @@ fn kind_of(change: &Change) -> Option<&'static str> {
         ObjectKind::Tunnel => Some("Tunnel"),
         ObjectKind::TunnelConfiguration => Some("TunnelConfiguration"),
         TRANSFORMS => Some(MANAGED_TRANSFORM),
-        ObjectKind::Product(product) => Some(Model::of_product(product)?.kind),
+        ObjectKind::Product(product) => Some(Model::of_object(product, json(change))?.kind),
         _ => None,
     }
 }
@@ -141,14 +141,20 @@ fn depends_on(other: &Change, own: &Change) -> bool {
     let binds = |is_it: &dyn Fn(&Value) -> bool| items(json(other), "/bindings").iter().any(is_it);
     match (own.object, other.object) {
         (ObjectKind::Zone, ObjectKind::Zone | ObjectKind::Product("ruleset")) => false,
+        (_, object) if SettingsModel::of_object(object).is_some() => false,
         (ObjectKind::Zone, _) => other.zone_id == own.id,
         (ObjectKind::Tunnel, ObjectKind::TunnelConfiguration) => {
             other.id == own.id && items(json(other), "/config/ingress").len() > 1
         }
         (ObjectKind::Product("worker"), _) => runs(other, &own.id),
+        (ObjectKind::Product("pages-project"), _) => json(other)["project"] == own.id,
+        (ObjectKind::Product("email-address"), _) => [json(other), &json(other)["catch_all"]]
+            .iter()
+            .any(|rule| rule["enabled"] == true && rule["actions"][0]["value"][0] == json(own)["email"]),
         (ObjectKind::Product("kv"), _) => binds(&|it| it["namespace_id"] == own.id),
         (ObjectKind::Product("d1"), _) => binds(&|it| it["database_id"] == own.id),
         (ObjectKind::Product("queue"), _) => binds(&|it| it["queue_name"] == json(own)["queue_name"]),
+        (ObjectKind::Product("r2"), ObjectKind::Product("r2-domain")) => publishes(other, own),
         (ObjectKind::Product("r2"), _) => binds(&|it| {
             it["bucket_name"] == own.id && (it["jurisdiction"] == "eu") == (json(own)["jurisdiction"] == "eu")
         }),

@@ -11,7 +11,7 @@ use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::super::object::{is_going, ready, text};
-use super::oracle::{Model, QUOTA_MESSAGE};
+use super::oracle::{Model, QUOTA_MESSAGE, SettingsModel};
 use crate::simulation::history::named_ids;
 use crate::world::World;
 
@@ -82,7 +82,11 @@ impl Excused {
             let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason)
                 || super::is_undeletable(world, &object);
             let is_retried = ["APIError", "WorkerNotFound", "ApplicationRejected"].contains(&reason);
-            if is_refused || lacks_room || is_retried {
+            // The other settings are still checked for drift, and each check retries the refused one.
+            let settings = SettingsModel::of_kind(kind)
+                .filter(|_| ["TerminalError", "AddressNotVerified"].contains(&reason));
+            self.retried.extend(settings.map(|model| model.path));
+            if settings.is_some() || is_refused || lacks_room || is_retried {
                 self.uids.insert(text(&object, "/metadata/uid").to_owned());
             }
             self.awaits |= reason == "APIError" && text(&object, "/spec/type") == "DS";

@@ -19,6 +19,7 @@ mod products;
 mod ready;
 mod reasons;
 mod rules;
+mod settings;
 mod status;
 mod tenants;
 mod traffic;
@@ -35,8 +36,8 @@ pub(super) use self::known_limits::KnownLimits;
 pub(super) use self::leaks::SECRET_MARKER;
 use self::oracle::Subject;
 pub(super) use self::oracle::{
-    Draw, INPUT_NAME, LIST, MANAGED_TRANSFORM, MODELS, Model, Planned, RULE_MODELS, RuleModel, TRANSFORMS,
-    UNBALANCED, config_map, ref_of, secret,
+    Draw, INBOX, INPUT_NAME, LIST, MANAGED_TRANSFORM, MODELS, Model, Planned, RULE_MODELS, RuleModel,
+    SETTINGS_MODELS, SettingsModel, TRANSFORMS, UNBALANCED, config_map, redirects_manifest, ref_of, secret,
 };
 use super::generate::{GeneratedWorld, JUMPS};
 use super::history::History;
@@ -97,6 +98,7 @@ pub(super) fn drawn_promises(world: &World, drawn: &GeneratedWorld) -> Vec<Strin
     broken.extend(ownership::duplicates(&facts, lists.as_deref(), world.clock.now()));
     broken.extend(ownership::surplus(&facts, late_commits || clock_was_wrong(drawn)));
     broken.extend(deletions::collateral(world, &facts));
+    broken.extend(settings::unmanaged_writes(world, &facts));
     let watches_hang = watches_may_hang(drawn);
     broken.extend(paused::forbidden_writes(&facts, watches_hang));
     broken.extend(status::changed_while_paused(&facts, watches_hang));

@@ -6,7 +6,8 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
 use super::super::object::text;
-use super::{products, reasons, rules, tenants, transforms};
+use super::oracle::SettingsModel;
+use super::{products, reasons, rules, settings, tenants, transforms};
 use crate::simulation::history::{History, Versions, before, named_ids};
 
 /// What was under way when people forbade it may still be carried out: a request for two and a half minutes. Where a
@@ -66,6 +67,9 @@ fn responsible_resources<'f>(facts: &'f History, change: &Change, slack: i64) ->
         let lives =
             if is_transform { transforms::holders(facts, change) } else { rules::owners(facts, change) };
         return lives.into_iter().filter(exists).collect();
+    }
+    if let Some(model) = SettingsModel::of_object(change.object) {
+        return settings::holders(facts, model, change).into_iter().filter(exists).collect();
     }
     let model = products::model_of(change);
     let claims =

@@ -9,7 +9,7 @@ use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKi
 use serde_json::Value;
 
 use super::known_limits::KnownLimits;
-use super::oracle::Model;
+use super::oracle::{Model, SettingsModel};
 use super::ownership::{may_touch, was_released};
 use super::rules;
 use crate::simulation::history::{Claim, History, Versions, after};
@@ -22,7 +22,7 @@ const UNSEEN: i64 = 180;
 /// The model of the kind whose object changed.
 pub(super) fn model_of(change: &Change) -> Option<&'static Model> {
     match change.object {
-        ObjectKind::Product(product) => Model::of_product(product),
+        ObjectKind::Product(product) => Model::of_object(product, json(change)),
         _ => None,
     }
 }
@@ -34,6 +34,11 @@ pub(super) fn json(change: &Change) -> &Value {
 /// Whether an object is a route or a custom domain of this Worker.
 pub(super) fn runs(object: &Change, worker: &str) -> bool {
     ["script", "service"].iter().any(|member| json(object)[member] == worker)
+}
+
+/// Whether an object is a custom domain of this bucket.
+pub(super) fn publishes(object: &Change, bucket: &Change) -> bool {
+    model_of(bucket).is_some_and(|model| json(object)["bucket"] == model.key(json(bucket)))
 }
 
 fn is_same_object(one: &Change, other: &Change) -> bool {
@@ -66,16 +71,19 @@ pub(super) fn wanting<'f>(facts: &'f History, model: &Model, change: &Change) ->
     facts.of_kind(model.kind).filter(asked).collect()
 }
 
-/// Whether Cloudflare deleted an object together with its zone, or a route or domain with its Worker.
+/// Whether Cloudflare deleted an object together with its zone, or a route or domain with its Worker or bucket.
 pub(super) fn is_cascade(facts: &History, change: &Change) -> bool {
     let is_owner = |other: &Change| match other.object {
         ObjectKind::Zone => other.id == change.zone_id,
         ObjectKind::Product("worker") => runs(change, &other.id),
+        ObjectKind::Product("r2") => publishes(change, other),
         _ => false,
     };
     let mut deletes =
         facts.changes.iter().filter(|other| other.at == change.at && other.kind == ChangeKind::Delete);
-    change.kind == ChangeKind::Delete && deletes.any(is_owner)
+    // A zone's settings return to their defaults instead.
+    (change.kind == ChangeKind::Delete || SettingsModel::of_object(change.object).is_some())
+        && deletes.any(is_owner)
 }
 
 /// Whether kflare's reads were all current, and its writes followed them at once.
@@ -195,7 +203,7 @@ fn may_stay(
     made: &Change,
     limits: &mut KnownLimits,
 ) -> bool {
-    let (claims, wanting) = match Model::of_product(live.product) {
+    let (claims, wanting) = match Model::of_object(live.product, &live.json) {
         Some(model) => (claims(facts, model, made), wanting(facts, model, made)),
         None => {
             let is_named = |life: &&Versions| life.last()["spec"]["name"] == live.key;

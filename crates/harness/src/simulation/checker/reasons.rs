@@ -120,11 +120,15 @@ impl Subject<'_> {
         self.world.kubernetes.get("Tunnel", Some(&namespace), text(self.object, "/spec/tunnelRef/name"))
     }
 
-    /// What names the account: the resource itself, its Zone or its Tunnel.
+    /// What names the account: the resource itself, or its parent.
     pub(super) fn zone_object(&self) -> Option<Value> {
         match self.kind {
             _ if path(self.object, "/spec/accountRef").is_some() => return Some(self.object.clone()),
             "TunnelConfiguration" => return self.tunnel(),
+            "PagesDomain" => {
+                let name = text(self.object, "/spec/projectRef/name");
+                return self.world.kubernetes.get("PagesProject", Some(&key(self.object).0), name);
+            }
             _ => {}
         }
         let (namespace, _) = key(self.object);

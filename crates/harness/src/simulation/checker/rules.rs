@@ -64,8 +64,12 @@ pub(super) fn asks_for_deletion(facts: &History, resource: &Value) -> bool {
 
 /// Writes to rules and entry points that no resource asked for.
 pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
-    let is_removal =
-        |change: &&Change| change.kind == ChangeKind::Delete && json(change)["phase"] == MANAGED_PHASE;
+    let is_removal = |change: &&Change| {
+        change.kind == ChangeKind::Delete
+            && [MANAGED_PHASE, sandbox::cloudflare::ACCOUNT_PHASE]
+                .iter()
+                .any(|phase| json(change)["phase"] == *phase)
+    };
     let (removals, others): (Vec<_>, Vec<_>) = by_kflare(facts, ENTRY_POINT).partition(is_removal);
     let mut wrong: Vec<&Change> =
         others.into_iter().filter(|change| change.kind != ChangeKind::Create).collect();

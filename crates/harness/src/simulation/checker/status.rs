@@ -98,10 +98,20 @@ fn turns(life: &Versions) -> usize {
     let turned = pairs.filter(|pair| {
         pair[1].author == Author::Client && condition(&pair[0].object) != condition(&pair[1].object)
     });
-    // A misspelled or misplaced protection, or an unusable token, gets one more Event when the message first mentions it.
-    let phrases =
-        ["is misspelled or misplaced", "does not belong on", "shows them only once", "it expired at"];
-    let warns =
-        |version: &Version| phrases.iter().flat_map(|it| ready(&version.object).2.matches(it)).count();
-    turned.count() + life.versions.windows(2).filter(|pair| warns(&pair[0]) < warns(&pair[1])).count()
+    // A misspelled or misplaced protection, an unusable token, or a wait for a person gets one more Event when the
+    // message first mentions it.
+    let phrases = [
+        "is misspelled or misplaced",
+        "does not belong on",
+        "shows them only once",
+        "it expired at",
+        "create a CNAME",
+        "retry the validation",
+        "confirmation mail that",
+        "add this DS record",
+        "remove the DS record",
+    ];
+    let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
+    let warns = |pair: &&[Version]| phrases.iter().any(|it| count(&pair[0], it) < count(&pair[1], it));
+    turned.count() + life.versions.windows(2).filter(warns).count()
 }

@@ -220,6 +220,11 @@ fn an_event_without_a_change_is_seen() {
         "x does not belong on account main",
         "shows them only once",
         "it expired at",
+        "create a CNAME",
+        "retry the validation",
+        "confirmation mail that",
+        "add this DS record",
+        "remove the DS record",
     ] {
         let warned = |seconds| {
             let ready = json!({ "type": "Ready", "status": "True", "message": message });

@@ -10,6 +10,7 @@ mod ingress;
 mod objects;
 mod products;
 mod rules;
+mod settings;
 mod value;
 mod weave;
 
@@ -81,7 +82,7 @@ pub fn draw(seed: u64) -> GeneratedWorld {
     let domains = drawing.zones.iter().map(|zone| zone.domain).collect();
     let drawn = GeneratedWorld { seed, world, is_repaired: drawing.random.chance(60), lines: drawing.lines };
     let drawn = products::add(ingress::add(drawn, domains), &drawing.accounts, &drawing.zones);
-    gateway::add(rules::add(drawn, &drawing.zones), &drawing.zones)
+    settings::add(gateway::add(rules::add(drawn, &drawing.zones), &drawing.zones), &drawing.zones)
 }
 
 /// What can happen in a world, in groups that it has or has not.

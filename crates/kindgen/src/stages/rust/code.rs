@@ -31,6 +31,7 @@ pub(super) trait ToCode: std::fmt::Debug {
 
 impl ToCode for bool {}
 impl ToCode for i64 {}
+impl ToCode for Option<i64> {}
 impl ToCode for String {}
 impl ToCode for Option<String> {}
 impl ToCode for (String, String) {}

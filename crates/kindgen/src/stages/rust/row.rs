@@ -5,13 +5,15 @@ use super::form;
 use crate::project::Kind;
 use crate::table::{
     ErrorRule, Field, Input, Issued, List, ListType, OwnCall, Permission, Purpose, ReadBy, Reference, Routes,
-    Ruleset, Secret, Singleton, Table, Type, Unset,
+    Ruleset, Secret, Settings, Singleton, Table, Type, Unset,
 };
 
 pub(super) fn of(kind: &Kind) -> String {
     let table = &kind.table;
     let hooks = if table.hooks {
         format!("crate::hooks::{}::HOOKS", kind.stem)
+    } else if table.routes.settings.is_some() {
+        "crate::hooks::settings::settings_hooks!(KIND)".to_owned()
     } else if table.is_rule() {
         "crate::hooks::rule::rule_hooks!(KIND)".to_owned()
     } else {
@@ -27,7 +29,7 @@ pub(super) fn of(kind: &Kind) -> String {
         inputs: Code::Slice(table.inputs.iter().map(input).collect()),
         secret: Code::option(table.secret.as_ref().map(secret)),
         issued: Code::option(table.issued.as_ref().map(issued)),
-        shape: shape(&table.routes),
+        shape: shape(table),
         routes: routes(&table.routes),
         identity: identity(table),
         errors: Code::Slice(table.errors.iter().map(error).collect()),
@@ -133,8 +135,34 @@ fn singleton(whole: &Singleton) -> Code {
     }
 }
 
-fn shape(routes: &Routes) -> Code {
-    match routes {
+fn settings(table: &Table, settings: &Settings) -> Code {
+    let routes = &table.routes;
+    let at_item = |wire: &str, on_off: bool| {
+        Some(literal!(settings => Endpoint {
+            path: Code::text(&routes.item.replace("/{id}", wire)),
+            wire: Code::text(wire),
+            at,
+            on_off: on_off.code(),
+            read_only: routes.read_only.code(),
+            permission: permission(table.permissions.iter().find(|it| it.calls.contains(&Purpose::Read))?),
+        }))
+    };
+    let is_shared = !routes.item.contains("{id}");
+    let own = table.spec.iter().filter_map(|field| {
+        let wire = field.wire.as_deref()?;
+        let Some(own) = settings.endpoints.iter().find(|it| it.field == field.name) else {
+            return at_item(wire, settings.on_off && field.type_ == Type::Boolean).filter(|_| !is_shared);
+        };
+        let needed = table.permissions.iter().find(|it| it.name == own.permission)?;
+        Some(literal!(own => Endpoint { path, wire: Code::text(wire), at, on_off: false.code(), read_only, permission: permission(needed) }))
+    });
+    let endpoints = at_item("", false).filter(|_| is_shared).into_iter().chain(own);
+    literal!(settings => Settings { endpoints: Code::Slice(endpoints.collect()), after, toggles })
+}
+
+fn shape(table: &Table) -> Code {
+    match &table.routes {
+        Routes { settings: Some(it), .. } => Code::Wrapped("Shape::Settings(", settings(table, it).into()),
         Routes { ruleset: Some(it), .. } => Code::Wrapped("Shape::Ruleset(", ruleset(it).into()),
         Routes { whole: Some(it), .. } => Code::Wrapped("Shape::Singleton(", singleton(it).into()),
         Routes { upload: Some(it), .. } => Code::Wrapped(
@@ -206,12 +234,16 @@ fn permissions(table: &Table) -> Code {
 
 fn field(table: &Table, field: &Field) -> Option<Code> {
     let wire = field.wire.as_deref()?;
-    let has_form = table.is_rule() || table.nested || !table.hooks && field.list == Some(ListType::Set);
+    let has_form = table.is_rule()
+        || table.nested
+        || table.routes.settings.is_some()
+        || !table.hooks && field.list == Some(ListType::Set);
     let unset = match (&field.default, field.unset) {
         (Some(default), _) => format!("WhenUnset::Default({:?})", default.to_string()),
         (None, Some(Unset::Clear)) => {
             format!("WhenUnset::Unmanaged {{ clear: {:?} }}", field.clear.as_deref().unwrap_or("null"))
         }
+        _ if table.routes.settings.is_some() => "WhenUnset::Kept".to_owned(),
         (None, Some(Unset::Keep)) => "WhenUnset::Kept".to_owned(),
         (None, Some(Unset::Required | Unset::Derived) | None) => "WhenUnset::Required".to_owned(),
     };
@@ -234,7 +266,7 @@ fn own_call(table: &Table, call: &OwnCall) -> Code {
     let read = call.read.as_ref().map(|it| {
         let style = if it.list == Some(List::Pages) { "Pages" } else { "Cursor" };
         let paging = it.page_size.map(|size| Code::atom(format!("Paging::{style}({size})")));
-        literal!(it => OwnRead { paging: Code::option(paging), at, count })
+        literal!(it => OwnRead { paging: Code::option(paging), at, count, omits_empty, empty_code })
     });
     let entries = call.entries.as_ref().map(|it| literal!(it => Entries { collection, item, read_only }));
     let operation = call.operation.as_ref().map(|operation| {

@@ -20,7 +20,9 @@ const OPERATION_WAIT: &str = "advance 10s";
 pub(super) fn files(project: &Project) -> Vec<File> {
     let mut files = Vec::new();
     for kind in &project.kinds {
-        let Some(words) = words(project, kind) else { continue };
+        let Some(mut words) = words(project, kind) else { continue };
+        let has_edit = kind.table.scenarios.as_ref().is_some_and(|it| !it.edit.is_empty());
+        words.push(("updates", filled(if has_edit { include_str!("updates.in") } else { "" }, &words)));
         for (name, template) in TEMPLATES {
             let text = format!("# {}\n{}", origin(kind), filled(template, &words));
             files.push(File { path: format!("scenarios/stock/{}_{name}.txt", kind.stem), text });

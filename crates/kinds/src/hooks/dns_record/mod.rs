@@ -45,11 +45,23 @@ pub static HOOKS: Hooks = Hooks {
     host,
     remark,
     excludes,
-    made_by: |record| record["meta"]["origin_worker_id"].as_str(),
+    made_by: |record| {
+        record["meta"]
+            .get("r2_bucket")
+            .map_or(&record["meta"]["origin_worker_id"], |_| &record["name"])
+            .as_str()
+    },
     title,
     export: export::export,
+    ignores: is_of_email_routing,
     ..Hooks::NONE
 };
+
+/// Email Routing adds these records. Its SPF record has no mark, and is known by its unchanged content.
+fn is_of_email_routing(record: &Value) -> bool {
+    let content = record["content"].as_str().unwrap_or_default().trim_matches('"');
+    record["meta"]["email_routing"] == true || content == super::email_routing::SPF
+}
 
 /// The spec field that names the record's zone.
 const ZONE: &str = "zoneRef";

@@ -116,7 +116,7 @@ fn secret(selector: &Value, inputs: &Inputs, place: &str) -> Result<(String, Str
 }
 
 /// Converts any binding other than a secret.
-fn public(binding: &Value, parents: &Parents<'_>, place: &str) -> Option<Value> {
+pub(crate) fn public(binding: &Value, parents: &Parents<'_>, place: &str) -> Option<Value> {
     let target = |field: &str| parents.get(format!("{place}.{field}").as_str());
     let given = |field: &str| binding.get(field).and_then(Value::as_str);
     let id = |field: &str, kind: &str| crate::kind(kind)?.shown_id(target(field)?);
@@ -152,7 +152,7 @@ fn public(binding: &Value, parents: &Parents<'_>, place: &str) -> Option<Value> 
 }
 
 /// Whether a Worker's settings bind the object `id` of a resource of `kind`.
-pub(super) fn binds(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool {
+pub(crate) fn binds(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool {
     let jurisdiction = |of: &Value| present(of, "jurisdiction").filter(|it| *it != "default").cloned();
     items(settings, "bindings").iter().any(|binding| match (kind, text(binding, "type")) {
         ("KVNamespace", "kv_namespace") => binding["namespace_id"] == id,

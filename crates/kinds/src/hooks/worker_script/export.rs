@@ -147,7 +147,7 @@ fn bindings(download: &Download, export: &Export<'_>, secret: &str) -> (Vec<Valu
 }
 
 /// Converts a binding that has a field. It references a resource if one is exported, and else Cloudflare's ID or name.
-fn public(wire: &Value, export: &Export<'_>) -> Option<Value> {
+pub(crate) fn public(wire: &Value, export: &Export<'_>) -> Option<Value> {
     let bound = |kind: &'static str, object: &str, reference: &str, direct: &str| {
         export
             .reference(kind, object)

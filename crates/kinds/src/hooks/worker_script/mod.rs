@@ -2,9 +2,9 @@
 //! settings are sent in one upload, whose hash is stored in the status because Cloudflare does not return secrets.
 
 mod applied;
-mod bindings;
+pub(super) mod bindings;
 mod consumers;
-mod export;
+pub(super) mod export;
 mod go_hash;
 mod migrations;
 mod modules;
@@ -166,7 +166,7 @@ fn without_nulls(value: Value) -> Value {
     members.into_iter().filter(|(_, it)| !it.is_null()).map(|(name, it)| (name, without_nulls(it))).collect()
 }
 
-fn without(object: &Value, names: &[&str]) -> Value {
+pub(super) fn without(object: &Value, names: &[&str]) -> Value {
     let members =
         object.as_object().into_iter().flatten().filter(|(name, _)| !names.contains(&name.as_str()));
     members.map(|(name, value)| (name.clone(), value.clone())).collect()

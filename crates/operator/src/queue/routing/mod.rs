@@ -24,10 +24,10 @@ pub fn unit_of(cache: &Cache, member: &MemberId) -> UnitKey {
         Grouping::ParentList | Grouping::ParentDocument => kind.parent(),
     };
     let parent = grouped.and_then(|parent| {
-        let (kind, key) = cache.references(member).iter().find(|(kind, _)| *kind == parent.kind)?;
-        cache.external_id(kind, key)
+        let (_, key) = cache.references(member).iter().find(|(kind, _)| *kind == parent.kind)?;
+        cache.parent_id(kind, key)
     });
-    match (parent.map(str::to_owned), cache.phase(member)) {
+    match (parent, cache.phase(member)) {
         (Some(zone), Some(phase)) => {
             UnitKey::Phase { kind: cache.kinds_sharing(kind.name).next().unwrap_or(kind.name), zone, phase }
         }

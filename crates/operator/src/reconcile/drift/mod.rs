@@ -173,7 +173,8 @@ fn costs(state: &State) -> BTreeMap<CredId, Cost> {
 /// Returns the number of requests that a member needs for the fields that a list does not show.
 fn own_reads(cache: &Cache, kind: &Kind, member: &MemberId) -> u64 {
     let unlisted = || kind.fields.iter().filter(|field| !field.listed || field.separate_call().is_some());
-    let Some(Lookup::Found(resource)) = unlisted().next().map(|_| cache.get(kind.name, &member.key)) else {
+    let has_own = unlisted().next().is_some() || kind.traits().has_settings;
+    let Some(Lookup::Found(resource)) = has_own.then(|| cache.get(kind.name, &member.key)) else {
         return 0;
     };
     let requests = |field: &Field| {
@@ -181,7 +182,9 @@ fn own_reads(cache: &Cache, kind: &Kind, member: &MemberId) -> u64 {
         let paging = field.own_call.and_then(|call| call.read?.paging);
         Some(paging.map_or(1, |paging| paging.requests(entries)) as u64)
     };
-    unlisted().filter_map(requests).sum()
+    // The first setting is the unit's own read.
+    let settings = kind.named_settings(&resource.spec).len().saturating_sub(1);
+    unlisted().filter_map(requests).sum::<u64>() + settings as u64
 }
 
 /// Returns the number of requests needed to read every member of a unit once.

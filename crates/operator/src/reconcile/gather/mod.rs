@@ -12,7 +12,6 @@ mod route_hosts;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use cf_api::token::Secret;
 use futures::StreamExt;
@@ -131,16 +130,11 @@ pub fn lists(cache: &Cache, snapshot: &mut Snapshot) {
     if !matches!(snapshot.unit, UnitKey::Phase { .. }) {
         return;
     }
-    let (mut known, mut parsed) = (CacheView::new(cache), BTreeMap::new());
+    let mut known = CacheView::new(cache);
     for rule in snapshot.members.values_mut().filter(|rule| rule.lists.is_empty()) {
         let mut names = rule.kind.lists(&rule.object);
         names.retain(|name| cache.has_unfilled_list(std::slice::from_ref(name)));
-        for id in cache.lists_named(&names) {
-            let list = parsed
-                .entry(id)
-                .or_insert_with_key(|id| known.member(kinds::kind(id.kind)?, &id.key).map(Arc::new));
-            rule.lists.extend(list.clone());
-        }
+        rule.lists = known.lists(&names);
     }
 }
 
@@ -149,7 +143,7 @@ fn add_claims(cache: &Cache, snapshot: &mut Snapshot, claims: BTreeMap<String, V
     // The members of a unit share their parent, so any of them gives the scope.
     let named =
         snapshot.members.values().next().filter(|member| member.kind.identity.format == IdFormat::Name);
-    let scope = named.map(|member| (member.kind, name_claims::scope(cache, member.kind, &member.object)));
+    let scope = named.map(|member| (member.kind, cache.scope(member.kind, &member.object)));
     let mut known = CacheView::new(cache);
     for (id, mut claims) in claims {
         claims.retain(|claim| !known.is_refused(&claim.member));

@@ -2,18 +2,20 @@
 //! unique only within a scope, and anyone can put it into a label before the object exists.
 
 use cf_api::budget::Class;
-use kinds::{Kind, Reason, Resource};
+use kinds::{Kind, Reason};
 use plan::model::context::account_of;
 use plan::model::snapshot::{Claim, Lookup, Member};
 
 use super::CacheView;
 use crate::cache::Cache;
 
-/// Returns the scope in which the name of a resource's object is unique, such as an account and a jurisdiction.
-pub(super) fn scope(cache: &Cache, kind: &Kind, resource: &Resource) -> Option<String> {
-    let parent = kind.parent()?;
-    let (_, key) = parent.targets(resource).next()?;
-    Some(format!("{}{}", cache.external_id(parent.kind, &key)?, kind.partition(resource)))
+/// Returns the claims on the object of a member's parent, if its ID is a name.
+pub(super) fn on_parent(cache: &Cache, member: &Member) -> Option<(String, Vec<Claim>)> {
+    let (kind, parent) = member.named_parent()?;
+    let (name, mut claims) = cache.claims(kind.name, kind.shown_id(parent)).pop_first()?;
+    let scope = cache.scope(kind, parent);
+    claims.retain(|claim| claim.recorded && counts(cache, kind, claim, &name, scope.as_deref()));
+    Some((name, claims))
 }
 
 /// Returns true if a claim on `name` is in the scope `within`, and is backed by the status or by a spec with that name
@@ -26,7 +28,7 @@ pub(super) fn counts(
     within: Option<&str>,
 ) -> bool {
     let Lookup::Found(claimant) = cache.get(kind.name, &claim.member.key) else { return true };
-    if scope(cache, kind, &claimant).as_deref() != within {
+    if cache.scope(kind, &claimant).as_deref() != within {
         return false;
     }
     if claim.recorded {

@@ -11,6 +11,7 @@ use plan::model::snapshot::{Claim, Lookup, Member, holder};
 use plan::model::{access, grants, namesakes};
 use plan::ownership::successor::Successors;
 
+use super::name_claims;
 use crate::cache::Cache;
 use crate::limits::CHAIN_MAX;
 
@@ -27,11 +28,12 @@ pub(super) struct CacheView<'c> {
     cache: &'c Cache,
     objects: BTreeMap<(&'static str, Key), Lookup<Arc<Resource>>>,
     zones: BTreeMap<&'static str, Arc<[HostZone]>>,
+    lists: BTreeMap<MemberId, Option<Arc<Member>>>,
 }
 
 impl<'c> CacheView<'c> {
     pub(super) fn new(cache: &'c Cache) -> Self {
-        Self { cache, objects: BTreeMap::new(), zones: BTreeMap::new() }
+        Self { cache, objects: BTreeMap::new(), zones: BTreeMap::new(), lists: BTreeMap::new() }
     }
 
     /// Returns a cached resource as a member with its references, if it exists.
@@ -99,6 +101,7 @@ impl<'c> CacheView<'c> {
     /// Adds the resources that the spec does not name, but whose consent it needs.
     fn fill_owners(&mut self, member: &mut Member) {
         let cache = self.cache;
+        member.bound_claims.extend(name_claims::on_parent(cache, member));
         for (kind, id) in grants::used_ids(member) {
             // Anyone can put an ID into a label.
             let claims = cache.claims(kind, [&*id]).into_values().flatten().filter(|claim| claim.recorded);
@@ -114,7 +117,22 @@ impl<'c> CacheView<'c> {
             });
             member.host_owners.zones = Arc::clone(&zones);
             self.zones.insert(kind.name, zones);
+            if member.kind.traits().uses_lists {
+                member.lists = self.lists(&member.kind.lists(&member.object));
+            }
         }
+    }
+
+    /// Returns the list resources that have one of these names in Cloudflare.
+    pub(super) fn lists(&mut self, names: &[String]) -> Vec<Arc<Member>> {
+        let parsed = self.cache.lists_named(names).into_iter().filter_map(|id| {
+            let list = self
+                .lists
+                .remove(&id)
+                .unwrap_or_else(|| self.member(kinds::kind(id.kind)?, &id.key).map(Arc::new));
+            self.lists.entry(id).or_insert(list).clone()
+        });
+        parsed.collect()
     }
 
     /// Whether a resource that refers to a deleted one does not hold it up: it lacks the permission, or the two would wait

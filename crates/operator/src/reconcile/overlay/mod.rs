@@ -94,8 +94,8 @@ impl Overlay {
     }
 
     fn answer_at(&self, place: &Collection, read: &Read) -> Option<ReadResponse> {
-        let is_new = is_placeholder_id(&place.1);
         let inner = self.lock();
+        let is_new = inner.has_new_parent(place);
         match read.what {
             ReadTarget::Verify => None,
             ReadTarget::Losses => inner.written_settings(read),
@@ -132,7 +132,13 @@ impl Overlay {
                     Some(None) => Some(gone(place.0, id)),
                     None if is_placeholder_id(id) => Some(absent()),
                     // A user-supplied ID under a parent that does not exist yet.
-                    None => is_new.then(|| if plan::can_be_id(id) { absent() } else { unroutable() }),
+                    None => is_new.then(|| {
+                        if plan::can_be_id(id) || !is_placeholder_id(&place.1) {
+                            absent()
+                        } else {
+                            unroutable()
+                        }
+                    }),
                 }
             }
             // The quota usage of a parent that does not exist yet is unknown.
@@ -305,6 +311,14 @@ impl Inner {
             || !self.named.is_empty() && self.named.contains(&(place.clone(), id.to_owned()))
     }
 
+    /// Returns true if a collection's parent exists only because of a simulated create.
+    fn has_new_parent(&self, (kind, parent): &Collection) -> bool {
+        match kinds::kind(kind).and_then(kinds::Kind::named_parent).zip(parent.split_once('/')) {
+            Some((above, (name, scope))) => self.is_made(&(above.name, scope.to_owned()), name),
+            None => is_placeholder_id(parent),
+        }
+    }
+
     /// Returns the objects that exist only because of simulated creates.
     fn made(&self, place: &Collection) -> impl Iterator<Item = &Value> {
         let written = self.objects.get(place).into_iter().flatten();
@@ -381,7 +395,14 @@ fn place(member: &Member) -> Collection {
         let parent = member.references.get(reference.field)?.found()?;
         kinds::kind(reference.kind)?.shown_id(parent)
     });
-    (member.kind.name, format!("{}{}", parent.unwrap_or_default(), member.kind.partition(&member.object)))
+    let scope = match member.named_parent() {
+        Some((kind, named)) => {
+            let account = || kinds::kind(kind.parent()?.kind)?.shown_id(member.account.found()?);
+            format!("/{}{}", account().unwrap_or_default(), kind.partition(named))
+        }
+        None => member.kind.partition(&member.object),
+    };
+    (member.kind.collection_name(), format!("{}{scope}", parent.unwrap_or_default()))
 }
 
 fn collection_of(snapshot: &Snapshot, read: &Read) -> Option<Collection> {

@@ -8,6 +8,7 @@ use kinds::table::IdFormat;
 use kinds::{Reason, names};
 use serde_json::Value;
 
+use super::sub_resource;
 use crate::model::api_error::hold_from_fault;
 use crate::model::policy::{self, Adoption};
 use crate::model::progress::Intent;
@@ -246,6 +247,7 @@ fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Re
 }
 
 fn adopt_safely(member: &Member, object: &Value, external: &str) -> Result<Option<Step>, Hold> {
+    let Some(object) = &sub_resource::with_hosts(member, object)? else { return Ok(Some(Step::Reading)) };
     hosts::ensure_may_take(member, object)?;
     match (member.kind.hooks.unsafe_to_adopt)(&member.object.spec, object) {
         Some(why) => Err(Hold::new(Reason::AlreadyExists, why)),

@@ -7,6 +7,7 @@ use serde_json::Value;
 use super::adoption::adopt_replacement;
 use super::create::acquire;
 use super::delete::delete;
+use super::fold::ensure_complete;
 use super::rename::check_rename;
 use super::{parent_read, sub_resource};
 use crate::model::api_error::hold_from_fault;
@@ -58,7 +59,10 @@ pub(crate) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
 fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
     ensure_owned(member, context, desired, live, external)?;
-    access::ensure_host_granted(member, live)?;
+    match sub_resource::with_hosts(member, live)? {
+        Some(live) => access::ensure_host_granted(member, &live)?,
+        None => return Ok(Step::Reading),
+    }
     if upload::is_replaced(member, live) {
         return adopt_replacement(member, external);
     }
@@ -72,6 +76,7 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     } else if let Some(step) = resolve_create_intent(task, external)? {
         return Ok(step);
     }
+    ensure_complete(member, live)?;
     if let Some(why) = (member.kind.hooks.unusable)(live) {
         return Err(Hold::new(Reason::TerminalError, why));
     }

@@ -6,6 +6,7 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::adoption::{recorded, take_over};
+use super::fold::ensure_complete;
 use super::identical;
 use super::read::{is_named, needs_no_lookup};
 use crate::model::api_error::hold_from_fault;
@@ -41,6 +42,7 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         Observed::Unread => return Ok(Step::Reading),
         Observed::Failed(fault) => return Err(hold_from_fault(member, fault, "look up the object")),
     };
+    candidates.iter().try_for_each(|object| ensure_complete(member, object))?;
     let intent = CreateIntent::of(&member.object);
     // If no create under this annotation has been sent, or all were rejected, none produced the objects found.
     let made_nothing = member.progress.create.intent == Intent::First && !member.progress.create.done;

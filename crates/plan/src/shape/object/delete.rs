@@ -7,7 +7,7 @@ use kinds::table::Shape;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use super::{entries, losses};
+use super::{entries, losses, sub_resource};
 use crate::model::api_error::hold_from_fault;
 use crate::model::context::{self, Context};
 use crate::model::create_intent::CreateIntent;
@@ -48,9 +48,10 @@ pub(crate) fn step(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) ->
     }
 }
 
-/// Keeps a member of a Zone in another namespace from deleting an object that is no longer at one of its hostnames.
+/// Keeps a member of a Zone in another namespace from deleting an object that is no longer at one of its hostnames, and
+/// any member from deleting one that another tool has taken over.
 fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
-    if !access::depends_on_hosts(member) {
+    if !access::depends_on_object(member) {
         return Ok(None);
     }
     match &member.live {
@@ -60,7 +61,12 @@ fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
         Observed::Unread => Ok(Some(Step::Reading)),
         Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the object before deleting it")),
         Observed::Absent(_) => Ok(None),
+        Observed::Seen(live, _) if hosts::is_own_list(member, live) => Ok(None),
+        Observed::Seen(live, _) if (member.kind.hooks.incompatible)(live).is_some() => {
+            Ok(Some(release(member)))
+        }
         Observed::Seen(live, _) if member.kind.hosts.is_some() => {
+            let Some(live) = &sub_resource::with_hosts(member, live)? else { return Ok(Some(Step::Reading)) };
             Ok((!hosts::may_delete(member, live)?).then(|| release(member)))
         }
         Observed::Seen(live, _) => match access::ensure_host_granted(member, live) {
@@ -187,7 +193,11 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
     if member.kind.identity.claims && snapshot.other_holder(id, external).is_some() {
         return Ok(release(member));
     }
-    if member.live.seen().or(member.recorded.seen()).is_some_and(|live| upload::is_replaced(member, live)) {
+    let is_foreign = |live: &Value| {
+        upload::is_replaced(member, live)
+            || member.kind.id_of(live) == Some(external) && (member.kind.hooks.incompatible)(live).is_some()
+    };
+    if member.live.seen().or(member.recorded.seen()).is_some_and(is_foreign) {
         return Ok(release(member));
     }
     if let Some(step) = losses::ensure_nothing_else_is_lost(task)? {

@@ -3,7 +3,7 @@
 
 use cf_api::error::Class as ErrorClass;
 use jiff::Timestamp;
-use kinds::names;
+use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::listing::{self, exists};
@@ -15,7 +15,7 @@ use crate::model::snapshot::ReadFault;
 use crate::model::{context, lag};
 use crate::ownership::issued_secret;
 use crate::shape::switches;
-use crate::{Member, Observed, Read, ReadResponse, Snapshot};
+use crate::{Hold, Member, Observed, Read, ReadResponse, Snapshot};
 
 /// Updates the snapshot with the response to a read that started at `began`.
 pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, began: Timestamp) {
@@ -47,7 +47,7 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
         }),
         ReadTarget::Detail(path) => {
             each(snapshot, read, |member| {
-                drop(member.details.insert(path, own_detail(member, &answer, began)))
+                drop(member.details.insert(path, own_detail(member, path, &answer, began)))
             });
             sub_resource::end_turn(snapshot);
         }
@@ -68,6 +68,12 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
     }
 }
 
+/// Fails for an object that Cloudflare returned only in part. It exists, but cannot be compared.
+pub(super) fn ensure_complete(member: &Member, object: &Value) -> Result<(), Hold> {
+    let Some(why) = (member.kind.hooks.incomplete)(object) else { return Ok(()) };
+    Err(Hold::new(Reason::APIError, format!("{why}; kflare will retry")))
+}
+
 fn each(snapshot: &mut Snapshot, read: &Read, change: impl Fn(&mut Member)) {
     for id in &read.members {
         if let Some(member) = snapshot.members.get_mut(id) {
@@ -76,9 +82,13 @@ fn each(snapshot: &mut Snapshot, read: &Read, change: impl Fn(&mut Member)) {
     }
 }
 
-fn own_detail(member: &Member, answer: &ReadResponse, began: Timestamp) -> Observed<Value> {
+fn own_detail(member: &Member, path: &str, answer: &ReadResponse, began: Timestamp) -> Observed<Value> {
     let (kind, external) = (member.kind, member.external_id().unwrap_or_default());
+    let read = kind.fields.iter().find_map(|field| field.own_call.filter(|call| call.path == path)?.read);
     match answer {
+        _ if read.is_some_and(|read| sub_resource::means_empty(&read, answer)) => {
+            Observed::Seen(Value::Array(Vec::new()), began)
+        }
         ReadResponse::Many { items, .. } => Observed::Seen(
             items.iter().flat_map(|item| (kind.hooks.entries)(item, external)).collect(),
             began,

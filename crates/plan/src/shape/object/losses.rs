@@ -43,7 +43,7 @@ impl Lost {
 pub struct Losses {
     /// What is deleted with it.
     pub objects: Vec<Lost>,
-    /// The names of the Workers that bind it.
+    /// The names of the Workers and other objects that bind it.
     pub users: Vec<String>,
     /// The kinds and names of the objects that have its ID in their settings.
     referrers: Vec<String>,
@@ -85,10 +85,10 @@ fn find(
         return Losses::default();
     }
     let mut search = Search { state, member, context, external, losses: Losses::default() };
-    for kind in inventory::children(member.kind) {
+    for kind in inventory::children(member.kind).filter(|kind| !kind.traits().has_settings) {
         for list in ObjectList::all(kind, context.account, external) {
             search
-                .list(&list)
+                .list(&list.inheriting(context.headers.iter().copied()))
                 .iter()
                 .filter(|it| kind.covers(it))
                 .for_each(|object| search.add(kind, object));
@@ -99,6 +99,7 @@ fn find(
     if with_users {
         search.add_users();
         search.add_referrers();
+        search.add_users_in_zones();
     }
     search.losses.objects.sort();
     search.losses
@@ -200,14 +201,37 @@ impl Search<'_> {
         {
             for other in self.list(&list) {
                 let id = list.kind.id_of(&other).unwrap_or_default();
-                let is_written = self.state.simulated.as_ref().is_some_and(|written| written.contains(id));
-                if !is_written
+                if !self.is_written(id)
                     && (list.kind.hooks.canonical)(&other, &Parents::new())
                         .to_string()
                         .contains(self.external)
                 {
                     let name = format!("{} {}", list.kind.name, list.kind.title(&other));
                     self.losses.referrers.push(shortened(&name, limits::LOST_NAME_BYTES_MAX));
+                }
+            }
+        }
+    }
+
+    /// Whether a dry run has already changed or deleted a listed object.
+    fn is_written(&self, id: &str) -> bool {
+        self.state.simulated.as_ref().is_some_and(|written| written.contains(id))
+    }
+
+    /// Adds the objects that use this one from any zone of the account.
+    fn add_users_in_zones(&mut self) {
+        let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
+        let Some(user) = kind.hooks.used_in_zones_by.and_then(kinds::kind) else { return };
+        let Some(zones) = user.parent().and_then(|it| kinds::kind(it.kind)) else { return };
+        let lists = ObjectList::all(zones, account, account);
+        for zone in Vec::from_iter(lists.iter().flat_map(|list| self.list(list))) {
+            for list in ObjectList::all(user, account, zones.id_of(&zone).unwrap_or_default()) {
+                for object in self.list(&list) {
+                    let is_written = user.id_of(&object).is_some_and(|id| self.is_written(id));
+                    if !is_written && (user.hooks.binds)(&object, kind.name, resource, self.external) {
+                        let name = format!("{} in {}", user.title(&object), zones.title(&zone));
+                        self.losses.referrers.push(shortened(&name, limits::LOST_NAME_BYTES_MAX));
+                    }
                 }
             }
         }
@@ -227,10 +251,13 @@ impl Search<'_> {
             for user in self.list(&list) {
                 let id = list.kind.id_of(&user).unwrap_or_default();
                 let is_other = (list.kind.name, id) != (kind.name, self.external);
-                let settings = self.settings(list.kind, id).filter(|_| is_other);
+                let (word, settings) = match list.kind.content_routes() {
+                    Some(_) => ("Worker", self.settings(list.kind, id).filter(|_| is_other)),
+                    None => (list.kind.name, (!self.is_written(id)).then(|| user.clone())),
+                };
                 if settings.is_some_and(|it| (list.kind.hooks.binds)(&it, kind.name, resource, self.external))
                 {
-                    self.losses.users.push(format!("Worker {id}"));
+                    self.losses.users.push(format!("{word} {id}"));
                 }
             }
         }
@@ -259,7 +286,9 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
     if !losses.pending.is_empty() {
         return Ok(Some(Step::Reading));
     }
-    let Some(mut hold) = objection(&losses).filter(|_| is_guarded(member)) else { return Ok(None) };
+    let Some(mut hold) = objection(member.kind, &losses).filter(|_| is_guarded(member)) else {
+        return Ok(None);
+    };
     let policy = names::DELETION_POLICY;
     hold.message = format!(
         "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare, or with {policy}: delete to \
@@ -280,7 +309,7 @@ fn restores(snapshot: &Snapshot, member: &Member, external: &str) -> bool {
         && !(policy::is_observed(member) || policy::is_paused(&member.object))
 }
 
-fn objection(losses: &Losses) -> Option<Hold> {
+fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
     let in_use = |message: String| Some(Hold::new(Reason::InUse, message));
     if !losses.objects.is_empty() {
         let names = losses.objects.iter().map(|lost| format!("{} {}", lost.kind, lost.name));
@@ -296,9 +325,11 @@ fn objection(losses: &Losses) -> Option<Hold> {
     losses.unread.iter().find_map(|(name, fault)| {
         let doing = format!("check which {name} objects the deletion would affect");
         match fault {
-            // Few tokens may read every product, but every zone in use has DNS records.
+            // Few tokens may read every product, but every zone in use has DNS records, and an object that exists
+            // only to be used by zones is likely to be.
             ReadFault::Api(error) if error.may_lack_permission() => {
-                let permission = kinds::kind(name).filter(|kind| kind.must_be_read)?.permissions.read;
+                let is_needed = |kind: &&Kind| kind.must_be_read || deleted.hooks.used_in_zones_by.is_some();
+                let permission = kinds::kind(name).filter(is_needed)?.permissions.read;
                 in_use(format!("cannot {doing}, which needs the permission {permission}: {}", error.text()))
             }
             ReadFault::Api(error) => {

@@ -2,7 +2,7 @@
 
 use cf_api::request::Request as Call;
 use kinds::hooks::put;
-use kinds::table::IdFormat;
+use kinds::table::{IdFormat, Update};
 use serde_json::{Map, Value};
 
 use super::rotation;
@@ -27,6 +27,11 @@ pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &st
         Write::Update(_, list) if list.is_array() => list.clone(),
         Write::Update(external, body) if switches::is_switches(member.kind) => {
             with_id(body.clone(), external)
+        }
+        Write::Update(external, body) if member.kind.routes.update == Update::Merge => {
+            let mut object = before(member, external);
+            json_patch::merge(&mut object, body);
+            object
         }
         Write::Update(external, body) => {
             let mut object = before(member, external);

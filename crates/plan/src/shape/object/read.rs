@@ -11,13 +11,13 @@ use super::adoption::replaces_own;
 use super::listing::{filtered, of_parent};
 use super::rename::is_renaming;
 use super::{delete, entries, identical, losses, parent_read, sub_resource};
-use crate::model::access;
 use crate::model::context::{self, Context, Desired};
 use crate::model::create_intent::CreateIntent;
 use crate::model::policy::{self, Adoption};
 use crate::model::progress::Intent;
 use crate::model::read::ReadTarget;
-use crate::model::request::{is_id_of, reading_context, request};
+use crate::model::request::{is_id_of, loose_key, reading_context, request};
+use crate::model::{access, hosts};
 use crate::ownership::claim::{self, ensure_no_conflict};
 use crate::ownership::issued_secret;
 use crate::shape::reading::is_idle;
@@ -137,7 +137,7 @@ pub(crate) fn is_readable(snapshot: &Snapshot, member: &Member) -> bool {
 }
 
 /// The page size of a lookup, such as for the records with one name and type. Every list endpoint allows 50.
-const LOOKUP_PAGE: u32 = 50;
+pub(crate) const LOOKUP_PAGE: u32 = 50;
 
 /// Returns one list request that replaces the individual reads, if the unit can be listed and listing is cheaper.
 fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {
@@ -173,7 +173,10 @@ fn is_served_by_list(snapshot: &Snapshot, read: &Read) -> bool {
     let mut members = read.members.iter().filter_map(|id| snapshot.members.get(id));
     match read.what {
         ReadTarget::Detail(_) | ReadTarget::ToAdopt | ReadTarget::Issued => false,
-        ReadTarget::Item => !members.any(Member::needs_own_read),
+        // If the parent was deleted outside kflare, its list fails, but a read shows that the object is gone too.
+        ReadTarget::Item => {
+            !members.any(|it| it.needs_own_read() || it.object.is_deleting() && it.named_parent().is_some())
+        }
         _ => true,
     }
 }
@@ -249,6 +252,9 @@ fn acquisition_need(snapshot: &Snapshot, member: &Member, context: &Context<'_>)
     {
         return Need::ToAdopt(external.to_owned());
     }
+    if let Some(need) = hosts_to_adopt(member, context, desired) {
+        return need;
+    }
     if let Some(need) = identical::need(snapshot, member, context, desired) {
         return need;
     }
@@ -257,6 +263,21 @@ fn acquisition_need(snapshot: &Snapshot, member: &Member, context: &Context<'_>)
     } else {
         lookup_if_unread(member)
     }
+}
+
+/// Returns the read of the items of a list that the member asks to adopt or observe. Its name is unique.
+fn hosts_to_adopt(member: &Member, context: &Context<'_>, desired: &Desired) -> Option<Need> {
+    if !member.kind.lists_hosts()
+        || !policy::is_observed(member) && policy::adoption(&member.object) == Ok(Adoption::Never)
+    {
+        return None;
+    }
+    let named = member.to_adopt.seen().or(member.live.seen());
+    let mut all = named.into_iter().chain(member.found.seen().into_iter().flatten());
+    sub_resource::hosts_need(
+        member,
+        all.find(|it| loose_key(member, it, &context.parents) == desired.loose_key)?,
+    )
 }
 
 /// Returns the next read from another endpoint of the object, once the member is known to own it.
@@ -271,8 +292,9 @@ fn detail_need(
     let need =
         upload::need(member, desired, live, external).or_else(|| sub_resource::need(member, external))?;
     let identity = &member.kind.identity;
+    let needs_no_label = identity.label.is_none() || policy::is_observed(member) || member.kind.lists_hosts();
     let is_owned = live.pointer(identity.wire).and_then(Value::as_str) == Some(external)
-        && (identity.label.is_none() || member.label() == Some(external) || policy::is_observed(member))
+        && (needs_no_label || member.label() == Some(external))
         && ensure_no_conflict(snapshot, &member.id(), external).is_ok()
         && claim::ensure_owned(member, context, desired, live, external).is_ok()
         && !upload::is_replaced(member, live);
@@ -324,7 +346,7 @@ fn deletion_need(member: &Member) -> Need {
     if nothing {
         return Need::Nothing;
     }
-    let is_shared_zone = access::depends_on_hosts(member) && !member.progress.delete.done;
+    let is_shared_zone = access::depends_on_object(member) && !member.progress.delete.done;
     let to_verify = claim::id_to_verify(member).or(member.external_id().filter(|_| is_shared_zone));
     if let (Some(external), Observed::Unread) = (to_verify, &member.live)
         && is_id_of(member.kind, external)
@@ -335,6 +357,10 @@ fn deletion_need(member: &Member) -> Need {
         return Need::Recorded(external.to_owned());
     }
     let doomed = member.live.seen().and_then(|_| delete::object_to_delete(member));
+    let unproven = member.live.seen().filter(|live| doomed.is_some() && !hosts::is_own_list(member, live));
+    if let Some(need) = unproven.and_then(|live| sub_resource::hosts_need(member, live)) {
+        return need;
+    }
     if let Some(need) = doomed.and_then(|external| entries::need(member, &external)) {
         return need;
     }

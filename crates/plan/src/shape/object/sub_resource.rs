@@ -3,7 +3,7 @@
 //!
 //! Such a field is read separately and merged into the object, so that it is compared like any other field. Its write
 //! may be asynchronous. The operation's ID is then kept in the status and polled. If the ID is lost in a crash, the list
-//! is compared and written again. Cloudflare runs one operation per account, so the members of a unit take turns.
+//! is compared and written again. Cloudflare runs one operation per account, so its lists take turns.
 
 use std::borrow::Cow;
 
@@ -23,7 +23,7 @@ use crate::model::policy;
 use crate::model::read::unexpected_response;
 use crate::model::snapshot::ReadFault;
 use crate::model::step::{MemberCall, Step};
-use crate::{FieldDiff, Hold, Member, Observed, Snapshot, Write, can_be_id, limits};
+use crate::{FieldDiff, Hold, Member, Observed, ReadResponse, Snapshot, Write, can_be_id, limits};
 
 /// Returns the separate fields that the member's spec manages, or has dropped and must clear.
 pub(super) fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, OwnRead)> {
@@ -66,16 +66,40 @@ pub(crate) fn merged<'l>(member: &Member, live: &'l Value) -> Result<Option<Cow<
     Ok(Some(live))
 }
 
-/// Records that a new object's lists are empty, which saves reading them.
+/// Returns the object with all its hostnames, or `None` if they are in items that must be read first.
+pub(crate) fn with_hosts<'l>(member: &Member, live: &'l Value) -> Result<Option<Cow<'l, Value>>, Hold> {
+    if member.kind.lists_hosts() { merged(member, live) } else { Ok(Some(Cow::Borrowed(live))) }
+}
+
+/// Returns the read that [`with_hosts`] waits for.
+pub(crate) fn hosts_need(member: &Member, live: &Value) -> Option<Need> {
+    need(member, member.kind.id_of(live).filter(|_| member.kind.lists_hosts())?)
+}
+
+/// Records that a new object's lists have their initial entries, which saves reading them.
 pub(crate) fn created(member: &mut Member, now: Timestamp) {
     let lists = managed(member).filter(|(field, ..)| field.is_separate_set());
-    let paths: Vec<&'static str> = lists.map(|(_, call, _)| call.path).collect();
-    member.details.extend(paths.into_iter().map(|path| (path, Observed::Seen(json!([]), now))));
+    let initial = |call: OwnCall| Observed::Seen(serde_json::from_str(call.initial).unwrap_or_default(), now);
+    let details = Vec::from_iter(lists.map(|(_, call, _)| (call.path, initial(call))));
+    member.details.extend(details);
+}
+
+/// Whether a response stands for an empty list without containing one.
+#[must_use]
+pub fn means_empty(read: &OwnRead, response: &ReadResponse) -> bool {
+    match response {
+        ReadResponse::One(result) => {
+            read.omits_empty && result.is_object() && result.pointer(read.at).is_none_or(Value::is_null)
+        }
+        ReadResponse::Failed(ReadFault::Api(error)) => {
+            read.empty_code.is_some_and(|code| error.has_code(code))
+        }
+        _ => false,
+    }
 }
 
 /// Predicts the response of a separate field's endpoint for a new object.
-#[must_use]
-pub fn initial_detail(kind: &kinds::Kind, path: &str) -> Option<Value> {
+pub(crate) fn initial_detail(kind: &kinds::Kind, path: &str) -> Option<Value> {
     let call = kind.fields.iter().filter_map(Field::separate_call).find(|call| call.path == path)?;
     let mut detail = Value::Null;
     put(&mut detail, call.read?.at, serde_json::from_str(call.initial).ok()?);
@@ -83,8 +107,7 @@ pub fn initial_detail(kind: &kinds::Kind, path: &str) -> Option<Value> {
 }
 
 /// For the write of a separate field, returns the path template of its read, and predicts the response afterwards.
-#[must_use]
-pub fn detail_after(member: &Member, part: &Part) -> Option<(&'static str, Value)> {
+pub(crate) fn detail_after(member: &Member, part: &Part) -> Option<(&'static str, Value)> {
     let (Write::Update(_, body), [diff]) = (&part.write, part.why.as_slice()) else { return None };
     let field = member.kind.field(diff.field)?;
     let call = field.separate_call()?;
@@ -105,6 +128,10 @@ pub(crate) fn written(member: &mut Member, field: &Field, part: &Part, mut resul
         if member.detail(call.path).seen() != Some(&result) {
             member.progress.update.fields.remove(field.name);
         }
+    }
+    if call.read.is_some_and(|read| read.omits_empty) {
+        // The response does not show the list, and a read may still show the old one.
+        result = detail_after(member, part).map(|(_, list)| list).unwrap_or_default();
     }
     if let Some(id) = result["operation_id"].as_str().filter(|id| call.operation.is_some() && can_be_id(id)) {
         member.progress.update.operation = Some(id.to_owned());
@@ -206,18 +233,17 @@ pub(crate) fn starts_operation(member: &Member, diffs: &[FieldDiff]) -> bool {
 /// Holds the member while another member's operation runs.
 pub(crate) fn await_turn(snapshot: &Snapshot, member: &Member) -> Result<(), Hold> {
     let memory = &snapshot.memory;
-    let is_taken = memory
-        .operating
-        .as_ref()
-        .is_some_and(|other| other.key != member.object.key() && memory.written.contains_key(other));
+    let is_taken = memory.other_kind_operates
+        || memory
+            .operating
+            .as_ref()
+            .is_some_and(|other| other.key != member.object.key() && memory.written.contains_key(other));
     let Some((field, operation)) = operation(member).filter(|_| is_taken && !policy::is_observed(member))
     else {
         return Ok(());
     };
-    let message = format!(
-        "waiting until Cloudflare has replaced the {} of another {} in the account",
-        field.name, member.kind.name
-    );
+    let message =
+        format!("waiting until Cloudflare has replaced the {} of another list in the account", field.name);
     Err(Hold { retry_after: Some(limits::OPERATION_POLL_INTERVAL), ..Hold::new(operation.reason, message) })
 }
 

@@ -5,6 +5,7 @@ use cf_api::request::Method;
 use kinds::Reason;
 use kinds::hooks::put;
 use kinds::table::{OwnCall, OwnMethod, Sent, Update};
+use kinds::upload::Upload;
 use serde_json::{Value, json};
 
 use super::{entries, rotation, sub_resource};
@@ -13,10 +14,10 @@ use crate::model::difference::{
 };
 use crate::model::request::request;
 use crate::model::step::{ApplyTask, Planned, Step};
-use crate::model::{policy, secret_input};
+use crate::model::{merge_patch, policy, secret_input};
 use crate::ownership::claim::proof_of;
 use crate::ownership::{issued_secret, sharing};
-use crate::shape::{singleton, switches};
+use crate::shape::{singleton, switches, upload};
 use crate::{FieldDiff, Hold, Member, Write};
 
 /// Returns true if a field's own request is a POST: by default for its first change, and the reverse after Cloudflare
@@ -56,6 +57,9 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
         return Ok(secret?.unwrap_or(Step::Done));
     }
     secret_input::ensure_given(member, &desired.body, &diffs)?;
+    if desired.upload.is_none() && !policy::is_observed(member) {
+        upload::ensure_may_bind(member, &Upload::default(), live)?;
+    }
     sharing::ensure_specs_agree(id, member, &diffs)?;
     ensure_update_applied(member, &diffs)?;
     sub_resource::ensure_applied(member, &diffs)?;
@@ -87,10 +91,10 @@ fn updates(
     let groups: Vec<Vec<FieldDiff>> = match kind.routes.update {
         Update::Never => Vec::new(),
         Update::PatchEach => body.into_iter().map(|diff| vec![diff]).collect(),
-        Update::Patch | Update::Put if body.is_empty() => Vec::new(),
-        Update::Patch | Update::Put => vec![body],
+        _ if body.is_empty() => Vec::new(),
+        Update::Patch | Update::Merge | Update::Put => vec![body],
     };
-    let own = own.into_iter().filter_map(|diff| separately(task, external, own_call(&diff)?, diff));
+    let own = own.into_iter().filter_map(|diff| separately(task, live, external, own_call(&diff)?, diff));
     let planned: Vec<Planned> =
         own.chain(groups.into_iter().filter_map(|why| together(task, live, external, why))).collect();
     if planned.is_empty() {
@@ -101,19 +105,31 @@ fn updates(
 }
 
 /// Plans the request for a field that has its own endpoint.
-fn separately(task: &ApplyTask<'_>, external: &str, route: OwnCall, diff: FieldDiff) -> Option<Planned> {
+fn separately(
+    task: &ApplyTask<'_>,
+    live: &Value,
+    external: &str,
+    route: OwnCall,
+    diff: FieldDiff,
+) -> Option<Planned> {
     let ApplyTask { member, context, desired, .. } = *task;
     if route.entries.is_some() {
         return entries::next(member, context, external, &diff);
     }
     // The difference of a set holds only some of its entries.
     let set = member.kind.field(diff.field).filter(|field| field.is_separate_set());
-    let value = set.map_or(Some(&diff.to), |field| desired.canonical.pointer(field.wire))?;
+    let compared = (member.kind.hooks.compared)(live, &desired.body);
+    let wanted = compared.as_ref().map_or(&desired.canonical, |[_, wanted]| wanted);
+    let value = set.map_or(Some(&diff.to), |field| wanted.pointer(field.wire))?;
     // The endpoint's other settings are repeated, so that they are not reset.
     let mut body = member.detail(route.path).seen().filter(|_| set.is_none()).cloned().unwrap_or_default();
     put(&mut body, route.body, value.clone());
     let method = if is_posted(member, &route, &diff) { Method::Post } else { method_of(&route) };
-    let call = request(method, route.path, context, external)?.body(body.clone());
+    let call = if *value == json!([]) && route.read.is_some_and(|read| read.empty_code.is_some()) {
+        request(Method::Delete, route.path, context, external)?
+    } else {
+        request(method, route.path, context, external)?.body(body.clone())
+    };
     let write = Write::Update(external.to_owned(), body);
     Some(Planned { write, call, batchable: false, why: vec![diff], proof: proof_of(member, external) })
 }
@@ -124,6 +140,7 @@ fn together(task: &ApplyTask<'_>, live: &Value, external: &str, why: Vec<FieldDi
     let (kind, resource) = (member.kind, &member.object);
     let (method, body) = singleton::write(member, desired).unwrap_or_else(|| match kind.routes.update {
         Update::Put => (Method::Put, replacement_body(kind, resource, desired, live, &why)),
+        Update::Merge => (Method::Patch, merge_patch::body(member, &desired.body, live, &why)),
         _ => (Method::Patch, update_body(kind, resource, desired, live, &why)),
     });
     let path = if kind.routes.upsert { kind.routes.collection } else { kind.routes.item };

@@ -8,10 +8,11 @@ use kinds::hooks::rule::REF_PREFIX;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use crate::model::context;
+use super::request::level;
 use crate::model::phase::{Phase, text};
 use crate::model::policy::{self, Adoption};
 use crate::model::step::Step;
+use crate::model::{applied_list, context};
 use crate::ownership::claim::conflict;
 use crate::ownership::patches::adopt;
 use crate::{Hold, Member, MemberId, Snapshot};
@@ -23,7 +24,7 @@ fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {
     let asked = member.object.annotation(names::ADOPT_ID).filter(may_adopt);
     policy::adopted_rules(&member.object)
         .chain(asked)
-        .find_map(|id| rules.iter().find(|rule| rule["id"] == id))
+        .find_map(|id| rules.iter().find(|rule| rule["id"] == id && applied_list::may_take(member, rule)))
 }
 
 /// Gives each of these members, which have no rule with their own ref, the rule that it names, and records the owners in
@@ -88,12 +89,25 @@ fn ensure_may_create(snapshot: &Snapshot, id: &MemberId, member: &Member) -> Res
         return Err(conflict(snapshot, id, other));
     }
     let Some(external) = member.object.annotation(names::ADOPT_ID) else { return Ok(()) };
+    if snapshot
+        .phase
+        .rules()
+        .iter()
+        .any(|rule| rule["id"] == external && !applied_list::may_take(member, rule))
+    {
+        let message = format!(
+            "the rule {external} has another list than the spec; correct the list's name, or annotation {}",
+            names::ADOPT_ID
+        );
+        return Err(Hold::new(Reason::AdoptionMismatch, message));
+    }
     if policy::adoption(&member.object)? == Adoption::AdoptOrCreate {
         return Ok(());
     }
+    let parent = level(member.kind).noun;
     let (annotation, phase) = (names::ADOPT_ID, member.kind.phase(&member.object).unwrap_or_default());
     let message = format!(
-        "annotation {annotation} is {external:?}, but the zone has no rule with this ID in the phase {phase}; correct \
+        "annotation {annotation} is {external:?}, but the {parent} has no rule with this ID in the phase {phase}; correct \
          the annotation, or remove it to create a new rule"
     );
     Err(Hold::new(Reason::NotFound, message))

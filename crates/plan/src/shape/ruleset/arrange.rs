@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::exception::is_exception;
 use super::lifecycle::{ensure_due, proof};
 use super::order::{self, Position, Rule, State};
-use super::request::{POSITION, Target};
+use super::request::{POSITION, Target, level};
 use crate::model::phase::text;
 use crate::model::step::{MemberCall, MemberStep, Step};
 use crate::model::{context, policy};
@@ -173,8 +173,9 @@ pub(super) fn anchor(snapshot: &Snapshot, member: &Member) -> Result<Option<Posi
         Some(index) => Ok(Some(Position::After(index))),
         None => {
             let phase = member.kind.phase(&member.object).unwrap_or_default();
+            let parent = level(member.kind).noun;
             let message = format!(
-                "spec.position.{side} is {name:?}, but the zone has no rule with this ref or ID in the phase {phase}; \
+                "spec.position.{side} is {name:?}, but the {parent} has no rule with this ref or ID in the phase {phase}; \
                  correct or remove spec.position"
             );
             Err(Hold::new(Reason::PositionNotFound, message))

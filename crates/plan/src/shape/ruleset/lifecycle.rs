@@ -10,16 +10,16 @@ use super::arrange::anchor;
 use super::difference::differences;
 use super::exception::ensure_default_stays;
 use super::lists::ensure_filled;
-use super::request::Target;
+use super::request::{Target, reading};
 use crate::model::api_error::hold_from_fault;
 use crate::model::context::{Context, Desired};
 use crate::model::create_intent::CreateIntent;
 use crate::model::difference::ensure_update_applied;
 use crate::model::lag::recently_written;
 use crate::model::phase::text;
-use crate::model::policy;
 use crate::model::progress::Intent;
 use crate::model::step::{ApplyTask, DeleteTask, Step};
+use crate::model::{applied_list, policy};
 use crate::ownership::claim::proof_of;
 use crate::ownership::creating::{await_create, take_back_create_intent};
 use crate::ownership::fingerprint::digest;
@@ -27,9 +27,6 @@ use crate::ownership::patches::{clear_create_intent, prepare, release};
 use crate::ownership::read_only;
 use crate::ownership::synced::was_in_sync;
 use crate::{Hold, Member, MemberId, Observed, Proof, Snapshot, Write};
-
-/// The action of a failed read, worded to follow "cannot".
-pub(super) const READING: &str = "read the zone's rules";
 
 /// Returns the step that gives the member's rule the content of its spec.
 pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
@@ -67,7 +64,7 @@ pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     ensure_update_applied(member, &why)?;
     // A rule can always be switched off.
     if desired.canonical["enabled"] == true {
-        ensure_filled(snapshot, member)?;
+        ensure_lists_ready(task)?;
     }
     ensure_due(member)?;
     let rule = with_ref(desired, text(live, "ref"));
@@ -128,12 +125,12 @@ fn target<'s>(
     context: &Context<'_>,
 ) -> Result<Option<Target<'s>>, Hold> {
     // The Zone may have got another ID since the member was queued.
-    let Some(target) = Target::of(snapshot).filter(|target| target.zone == context.parent) else {
+    let Some(target) = Target::of(snapshot).filter(|target| target.parent == context.parent) else {
         return Err(Hold::new(Reason::APIError, "the Zone's ID has just changed, so kflare will retry"));
     };
     match &snapshot.phase.entry_point {
         Observed::Unread => target.read().map(|_| None),
-        Observed::Failed(fault) => Err(hold_from_fault(member, fault, READING)),
+        Observed::Failed(fault) => Err(hold_from_fault(member, fault, &reading(snapshot))),
         Observed::Seen(..) | Observed::Absent(_) => Ok(Some(target)),
     }
 }
@@ -145,7 +142,7 @@ fn create(task: &ApplyTask<'_>, target: Target<'_>) -> Result<Step, Hold> {
     if member.progress.create.done {
         return Err(Hold::new(Reason::APIError, "Cloudflare accepted the rule but does not show it"));
     }
-    if let Err(hold) = ensure_filled(snapshot, member).and_then(|()| ensure_default_stays(task)) {
+    if let Err(hold) = ensure_lists_ready(task).and_then(|()| ensure_default_stays(task)) {
         return take_back_create_intent(member).ok_or(hold);
     }
     ensure_due(member)?;
@@ -163,6 +160,11 @@ fn create(task: &ApplyTask<'_>, target: Target<'_>) -> Result<Step, Hold> {
     let rule = with_ref(desired, &reference);
     let call = target.create(member, rule.clone())?;
     Ok(Step::call(context, Write::Create(rule), call, Vec::new(), Proof::NotNeeded))
+}
+
+fn ensure_lists_ready(task: &ApplyTask<'_>) -> Result<(), Hold> {
+    applied_list::ensure_ready(task.member, &task.desired.canonical)?;
+    ensure_filled(task.snapshot, task.member)
 }
 
 /// Keeps the failure that a member reports until its own retry is due. Otherwise every reconcile of a neighbour would

@@ -71,8 +71,11 @@ fn ensure_own_filled(rule: &Member) -> Result<(), Hold> {
         return Ok(());
     }
     let account = account_of(rule)?;
-    let lists =
-        || rule.lists.iter().filter(|list| account_of(list) == Ok(account) && !policy::is_observed(list));
+    let lists = || {
+        rule.lists.iter().filter(|list| {
+            !list.kind.lists_hosts() && account_of(list) == Ok(account) && !policy::is_observed(list)
+        })
+    };
     let is_filled = |name: Vec<String>| {
         lists()
             .any(|list| list.kind.lists(&list.object) == name && !lacks_first_items(list.kind, &list.object))

@@ -1,4 +1,4 @@
-//! Plans writes to the rules of one zone and phase. They share one ruleset, the phase's entry point, with rules that
+//! Plans writes to the rules of one phase in a zone or an account. They share one ruleset, the phase's entry point, with rules that
 //! others own.
 //!
 //! # Flow

@@ -9,8 +9,7 @@ use kinds::hooks::rule::refs;
 use serde_json::{Value, json};
 
 use super::adoption;
-use super::lifecycle::READING;
-use super::request::{POSITION, Target};
+use super::request::{POSITION, Target, reading};
 use crate::model::act::Part;
 use crate::model::api_error::{call_of, hold_from_rejected_write};
 use crate::model::phase::{EntryPoint, text};
@@ -35,7 +34,7 @@ pub(super) fn read(snapshot: &Snapshot) -> Option<Read> {
         snapshot.members.iter().filter(|(id, member)| needs_entry_point(snapshot, member) || is_doubted(*id));
     let context = readers
         .filter_map(|(_, member)| reading_context(member).ok())
-        .find(|context| context.parent == target.zone && !snapshot.refused.contains(context.cred))?;
+        .find(|context| context.parent == target.parent && !snapshot.refused.contains(context.cred))?;
     Some(Read {
         cred: context.cred.clone(),
         members: snapshot.members.keys().cloned().collect(),
@@ -63,7 +62,7 @@ pub(super) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, b
     let doubted = snapshot.phase.doubted.take();
     let entry_point = match entry_point {
         Ok(entry_point) => entry_point,
-        Err(fault) => return shared_read_failed(snapshot, read, &fault, READING),
+        Err(fault) => return shared_read_failed(snapshot, read, &fault, &reading(snapshot)),
     };
     let revision = entry_point.as_ref().map(EntryPoint::revision);
     if let (Some((id, version)), Some((written, newest))) = (&revision, &snapshot.memory.revision)

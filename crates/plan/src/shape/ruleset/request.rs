@@ -8,9 +8,40 @@ use crate::model::request::{is_placeholder_id, unusable_id};
 use crate::shape::inventory::ObjectList;
 use crate::{Act, Hold, Member, Request, Snapshot, UnitKey, Write};
 
-const RULESETS: &str = "/zones/{parent}/rulesets";
-const RULESET: &str = "/zones/{parent}/rulesets/{ruleset}";
-const ENTRY_POINT: &str = "/zones/{parent}/rulesets/phases/{phase}/entrypoint";
+/// What differs between the entry points of a zone and those of an account.
+#[derive(Debug)]
+pub(super) struct Level {
+    pub(super) noun: &'static str,
+    /// Cloudflare's `kind` of an entry point.
+    kind: &'static str,
+    rulesets: &'static str,
+    ruleset: &'static str,
+    entry_point: &'static str,
+}
+
+const ZONE: Level = Level {
+    noun: "zone",
+    kind: "zone",
+    rulesets: "/zones/{parent}/rulesets",
+    ruleset: "/zones/{parent}/rulesets/{ruleset}",
+    entry_point: "/zones/{parent}/rulesets/phases/{phase}/entrypoint",
+};
+const ACCOUNT: Level = Level {
+    noun: "account",
+    kind: "root",
+    rulesets: "/accounts/{parent}/rulesets",
+    ruleset: "/accounts/{parent}/rulesets/{ruleset}",
+    entry_point: "/accounts/{parent}/rulesets/phases/{phase}/entrypoint",
+};
+
+pub(super) fn level(kind: &kinds::Kind) -> &'static Level {
+    if kind.routes.collection.starts_with(ACCOUNT.rulesets) { &ACCOUNT } else { &ZONE }
+}
+
+/// Returns the action of a failed read, worded to follow "cannot".
+pub(super) fn reading(snapshot: &Snapshot) -> String {
+    format!("read the {}'s rules", Target::of(snapshot).map_or(&ZONE, |it| it.level).noun)
+}
 
 /// The name that the dashboard gives to an entry point.
 const ENTRY_POINT_NAME: &str = "default";
@@ -18,10 +49,11 @@ const ENTRY_POINT_NAME: &str = "default";
 /// The name of a rule's position: in the spec, in a request, and in a [`FieldDiff`](crate::FieldDiff).
 pub const POSITION: &str = "position";
 
-/// The zone and phase of a unit, and the ID of their entry point if it exists.
+/// The parent and phase of a unit, and the ID of their entry point if it exists.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Target<'s> {
-    pub(super) zone: &'s str,
+    level: &'static Level,
+    pub(super) parent: &'s str,
     phase: &'s str,
     ruleset: Option<&'s str>,
 }
@@ -29,24 +61,23 @@ pub(super) struct Target<'s> {
 impl<'s> Target<'s> {
     /// Returns the target of a snapshot's requests, or `None` if its unit is not a phase.
     pub(super) fn of(snapshot: &'s Snapshot) -> Option<Self> {
-        let UnitKey::Phase { zone, phase, .. } = &snapshot.unit else { return None };
+        let UnitKey::Phase { kind, zone: parent, phase } = &snapshot.unit else { return None };
         let ruleset = snapshot.phase.entry_point.seen().map(|entry_point| entry_point.id.as_str());
-        Some(Self { zone, phase, ruleset })
+        Some(Self { level: level(kinds::kind(kind)?), parent, phase, ruleset })
     }
 
     pub(super) fn read(self) -> Result<Call, Hold> {
-        call(Method::Get, ENTRY_POINT, &[self.zone, self.phase])
+        call(Method::Get, self.level.entry_point, &[self.parent, self.phase])
     }
 
     /// Adds a rule. A missing entry point is created together with the rule, because an empty one in the managed phase
     /// would turn off Cloudflare's default protection.
     pub(super) fn create(self, member: &Member, rule: Value) -> Result<Call, Hold> {
         let Some(ruleset) = self.ruleset else {
-            let body =
-                json!({"name": ENTRY_POINT_NAME, "kind": "zone", "phase": self.phase, "rules": [rule]});
-            return Ok(call(Method::Post, RULESETS, &[self.zone])?.body(body));
+            let body = json!({"name": ENTRY_POINT_NAME, "kind": self.level.kind, "phase": self.phase, "rules": [rule]});
+            return Ok(call(Method::Post, self.level.rulesets, &[self.parent])?.body(body));
         };
-        Ok(call(Method::Post, member.kind.routes.collection, &[self.zone, ruleset])?.body(rule))
+        Ok(call(Method::Post, member.kind.routes.collection, &[self.parent, ruleset])?.body(rule))
     }
 
     /// Builds a request for one rule.
@@ -54,12 +85,12 @@ impl<'s> Target<'s> {
         call(
             method,
             member.kind.routes.item,
-            &[self.zone, self.ruleset.unwrap_or_default(), text(rule, "id")],
+            &[self.parent, self.ruleset.unwrap_or_default(), text(rule, "id")],
         )
     }
 
     pub(super) fn delete_entry_point(self) -> Result<Call, Hold> {
-        call(Method::Delete, RULESET, &[self.zone, self.ruleset.unwrap_or_default()])
+        call(Method::Delete, self.level.ruleset, &[self.parent, self.ruleset.unwrap_or_default()])
     }
 }
 
@@ -75,7 +106,7 @@ pub fn validation_request(snapshot: &Snapshot, act: &Act) -> Option<Act> {
         return None;
     };
     let member = snapshot.members.get(&part.member)?;
-    let mut target = Target::of(snapshot).filter(|target| !is_placeholder_id(target.zone))?;
+    let mut target = Target::of(snapshot).filter(|target| !is_placeholder_id(target.parent))?;
     target.ruleset = target.ruleset.filter(|ruleset| !is_placeholder_id(ruleset));
     // The position is left out, because it may name a rule that exists only in the plan.
     let call = match &part.write {
@@ -93,7 +124,7 @@ pub fn validation_request(snapshot: &Snapshot, act: &Act) -> Option<Act> {
 pub(super) fn per_phase(all: ObjectList) -> Vec<ObjectList> {
     let Some(ruleset) = all.kind.shape.ruleset() else { return Vec::new() };
     let of_phase = |(value, phase): &(&str, &str)| {
-        let mut list = all.in_document(ENTRY_POINT, phase);
+        let mut list = all.in_document(level(all.kind).entry_point, phase);
         list.fields.extend(ruleset.phase_field.map(|field| (field.to_owned(), json!(value))));
         list
     };

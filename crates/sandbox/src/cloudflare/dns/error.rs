@@ -25,6 +25,10 @@ pub(in crate::cloudflare) enum DnsRefusal {
     WorkerTaken,
     #[error("Unable to edit this record as this has been configured as read only.")]
     ReadOnly,
+    #[error("This record is managed by Email Routing. Disable Email Routing to modify/remove this record.")]
+    MailRecord,
+    #[error("This zone is managed by Email Routing. Disable Email Routing to add/modify MX records.")]
+    MailZone,
     #[error("The combined content length for this name exceeds {max} characters.")]
     CombinedLength { max: usize },
     #[error("DNS name is invalid.")]
@@ -98,6 +102,8 @@ impl Coded for DnsRefusal {
             Self::Identical => 81058,
             Self::WorkerTaken => 81062,
             Self::ReadOnly => 1043,
+            Self::MailRecord => 1046,
+            Self::MailZone => 890_190,
             Self::CombinedLength { .. } => 83011,
             Self::Name => 9000,
             Self::PrivateProxied { .. } => 9003,

@@ -72,6 +72,7 @@ pub(super) fn of_body(
         settings,
         private_routing,
         domain: None,
+        routes_mail: false,
     })
 }
 

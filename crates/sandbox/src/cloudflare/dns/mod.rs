@@ -13,6 +13,7 @@ pub(super) mod hang;
 pub(super) mod kind;
 pub(super) mod list;
 mod loc;
+mod mail;
 pub(super) mod name;
 pub(super) mod record;
 mod rules;

@@ -41,8 +41,10 @@ pub(in crate::cloudflare) struct Fields {
     pub(super) comment: Option<String>,
     pub(super) tags: Vec<String>,
     pub(super) settings: Settings,
+    /// Email Routing has locked the record.
+    pub(super) routes_mail: bool,
     pub(super) private_routing: bool,
-    /// The ID of the Worker custom domain that owns the record, which makes it read-only.
+    /// The ID of the Worker custom domain that owns the record, or for a CNAME the bucket. It makes it read-only.
     pub(super) domain: Option<Box<str>>,
 }
 
@@ -109,7 +111,7 @@ impl Record {
 
     fn shown(&self, modified_on: Timestamp) -> Arc<str> {
         let fields = &self.fields;
-        let shown = Shown {
+        let mut shown = Shown {
             id: &self.id,
             name: &fields.name,
             kind: fields.kind.name(),
@@ -118,10 +120,10 @@ impl Record {
             proxied: fields.proxied,
             ttl: fields.ttl,
             settings: &fields.settings,
-            meta: fields
-                .domain
-                .as_ref()
-                .map_or(json!({}), |id| json!({ "origin_worker_id": id, "read_only": true })),
+            meta: fields.domain.as_ref().map_or(json!({}), |id| {
+                let owner = if fields.kind == RecordType::Cname { "r2_bucket" } else { "origin_worker_id" };
+                json!({ owner: id, "read_only": true })
+            }),
             comment: fields.comment.as_deref(),
             tags: &fields.tags,
             created_on: stamp(self.created_on),
@@ -132,6 +134,9 @@ impl Record {
             priority: fields.priority,
             private_routing: fields.private_routing,
         };
+        if fields.routes_mail {
+            shown.meta = json!({ "email_routing": true, "read_only": true });
+        }
         // Strings and numbers always serialise; an empty object would show up in any test.
         serde_json::to_string(&shown).unwrap_or_else(|_| "{}".to_owned()).into()
     }

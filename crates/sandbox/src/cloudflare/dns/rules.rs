@@ -33,8 +33,14 @@ pub(super) fn check(
     if fields.kind == RecordType::Cname && fields.content.eq_ignore_ascii_case(&fields.name) {
         return Err(DnsRefusal::SelfReference);
     }
-    if fields.kind.can_be_proxied() && records.of_domain(&fields.name).is_some() {
+    if fields.kind.can_be_proxied()
+        && records.of_domain(&fields.name).is_some_and(|it| it.fields.kind == RecordType::Aaaa)
+    {
         return Err(DnsRefusal::WorkerTaken);
+    }
+    let is_routed = || records.of_type(&fields.name, RecordType::Mx).any(|it| it.fields.routes_mail);
+    if fields.kind == RecordType::Mx && !fields.routes_mail && is_routed() {
+        return Err(DnsRefusal::MailZone);
     }
     identical_and_combined(records, fields, own_id, switches)?;
     coexistence(records, fields, own_id, zone, switches)

@@ -60,9 +60,11 @@ impl Records {
             .filter_map(|id| self.by_id.get(id))
     }
 
-    /// The record of the Worker custom domain with this name.
+    /// The record of the custom domain with this name.
     pub(super) fn of_domain(&self, name: &str) -> Option<&Arc<Record>> {
-        self.of_type(name, RecordType::Aaaa).find(|record| record.fields.domain.is_some())
+        self.of_type(name, RecordType::Aaaa)
+            .chain(self.of_type(name, RecordType::Cname))
+            .find(|record| record.fields.domain.is_some())
     }
 
     /// Whether the name has an A, AAAA or CNAME record.

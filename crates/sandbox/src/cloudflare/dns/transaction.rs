@@ -27,7 +27,7 @@ struct Step {
 
 /// An open transaction on one zone.
 pub(in crate::cloudflare) struct Desk<'a> {
-    zone: &'a mut Zone,
+    pub(super) zone: &'a mut Zone,
     ids: &'a mut Ids,
     switches: &'a Switches,
     now: Timestamp,
@@ -49,6 +49,19 @@ impl Desk<'_> {
         self.insert(Fields { domain: Some(id.into()), ..fields::of_body(&body, None, None, self.setting())? })
     }
 
+    /// Creates the read-only record of a bucket's custom domain.
+    pub(in crate::cloudflare) fn create_for_bucket(
+        &mut self,
+        name: &str,
+        bucket: &str,
+    ) -> Result<Arc<Record>, DnsRefusal> {
+        let body = json!({ "type": "CNAME", "name": name, "content": "public.r2.dev", "proxied": true });
+        self.insert(Fields {
+            domain: Some(bucket.into()),
+            ..fields::of_body(&body, None, None, self.setting())?
+        })
+    }
+
     pub(in crate::cloudflare) fn remove_for_domain(&mut self, name: &str) -> Result<Arc<Record>, DnsRefusal> {
         let record = self.zone.records.of_domain(name).cloned().ok_or(DnsRefusal::NoRecord)?;
         self.discard(&record.id)
@@ -56,10 +69,13 @@ impl Desk<'_> {
 
     fn editable(&self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
         let record = self.zone.records.get(id).ok_or(DnsRefusal::NoRecord)?;
+        if record.fields.routes_mail {
+            return Err(DnsRefusal::MailRecord);
+        }
         if record.fields.domain.is_some() { Err(DnsRefusal::ReadOnly) } else { Ok(record.clone()) }
     }
 
-    fn insert(&mut self, fields: Fields) -> Result<Arc<Record>, DnsRefusal> {
+    pub(super) fn insert(&mut self, fields: Fields) -> Result<Arc<Record>, DnsRefusal> {
         rules::check(&self.zone.records, &fields, None, &self.zone.name, self.switches)?;
         if self.zone.records.len() >= self.switches.record_quota(self.zone.plan) {
             return Err(DnsRefusal::Quota);
@@ -94,13 +110,13 @@ impl Desk<'_> {
         self.discard(id)
     }
 
-    fn discard(&mut self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
+    pub(super) fn discard(&mut self, id: &str) -> Result<Arc<Record>, DnsRefusal> {
         let record = self.zone.records.remove(id).ok_or(DnsRefusal::NoRecord)?;
         self.steps.push(Step { id: id.to_owned(), before: Some(record.clone()), after: None });
         Ok(record)
     }
 
-    fn setting(&self) -> Setting<'_> {
+    pub(super) fn setting(&self) -> Setting<'_> {
         Setting { zone: &self.zone.name, plan: self.zone.plan, switches: self.switches }
     }
 

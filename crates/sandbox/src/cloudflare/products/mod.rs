@@ -7,13 +7,19 @@ mod access;
 mod collection;
 mod collection_calls;
 mod d1;
+mod email;
 mod kv;
 mod lists;
 mod managed_transforms;
+mod pages;
+mod pages_domains;
 mod queue_consumers;
 mod queues;
 mod r2;
+mod r2_domains;
+mod r2_rules;
 mod rulesets;
+mod settings;
 mod shape;
 mod table;
 mod turnstile;
@@ -27,6 +33,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use self::collection::{Collection, product};
+pub(super) use self::settings::at_default;
 use self::table::Table;
 pub(super) use self::workers::assets::{UPLOAD as ASSET_UPLOAD, uploader as asset_uploader};
 use super::account;
@@ -41,16 +48,24 @@ use super::token::{Permission, PermissionGroup};
 pub(super) const ALL: &[Product] = &[
     product!(kv::NAMESPACES),
     r2::PRODUCT,
+    r2_domains::PRODUCT,
     product!(d1::DATABASES),
     product!(queues::QUEUES),
     workers::PRODUCT,
     queue_consumers::PRODUCT,
     product!(worker_routes::ROUTES),
     worker_domains::PRODUCT,
+    pages::PRODUCT,
+    pages_domains::PRODUCT,
     lists::PRODUCT,
     rulesets::RULESET_PRODUCT,
     rulesets::RULE_PRODUCT,
     managed_transforms::PRODUCT,
+    settings::zone::PRODUCT,
+    settings::bots::PRODUCT,
+    email::ADDRESSES,
+    email::PRODUCT,
+    email::RULES,
     product!(turnstile::WIDGETS),
     access::PROVIDERS,
     access::TOKENS,
@@ -68,14 +83,18 @@ pub(super) struct Tables {
     /// By product name.
     collections: BTreeMap<&'static str, Table<collection_calls::Stored>>,
     buckets: Table<r2::Bucket>,
+    bucket_domains: Table<r2_domains::Domain>,
     scripts: Table<workers::Script>,
     asset_sessions: Table<workers::assets::Session>,
     consumers: Table<queue_consumers::Consumer>,
     domains: Table<worker_domains::Domain>,
+    projects: Table<pages::Project>,
+    project_domains: Table<pages_domains::Domain>,
     lists: Table<lists::List>,
     list_operations: lists::Operations,
     rulesets: rulesets::Rulesets,
     transforms: managed_transforms::Transforms,
+    documents: settings::Changed,
 }
 
 /// The result of an operation that the API may refuse.

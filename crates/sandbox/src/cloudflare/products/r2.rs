@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::table::{self, Object, Table};
-use super::{Context, Outcome, Product, Tables, is_dns_label, one_of, route};
+use super::{Context, Outcome, Product, Tables, is_dns_label, one_of, r2_domains, r2_rules, route};
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::{Coded, Extra, Reply};
 use crate::cloudflare::objects::CloudObject;
@@ -14,10 +14,12 @@ use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
-const GROUP: &PermissionGroup =
+pub(super) const GROUP: &PermissionGroup =
     &PermissionGroup::account("Workers R2 Storage Read", "Workers R2 Storage Edit", "developer_platform");
 const BUCKETS: &str = "/accounts/{account_id}/r2/buckets";
 const BUCKET: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}";
+const CORS: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}/cors";
+const LIFECYCLE: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}/lifecycle";
 /// Cloudflare API docs: the page sizes of the list.
 const PAGES: PageBounds = PageBounds { default: 20, min: 1, max: 1000 };
 /// Cloudflare API docs: characters of the shortest name.
@@ -25,6 +27,7 @@ const NAME_MIN: usize = 3;
 const DEFAULT_JURISDICTION: &str = "default";
 const HINTS: [&str; 6] = ["apac", "eeur", "enam", "weur", "wnam", "oc"];
 const STORAGE_CLASSES: [&str; 2] = ["Standard", "InfrequentAccess"];
+const BAD_RULES: R2Error = R2Error::Invalid("list of rules");
 
 pub(super) const PRODUCT: Product = Product {
     name: Bucket::PRODUCT,
@@ -43,6 +46,25 @@ pub(super) const PRODUCT: Product = Product {
         route(GROUP, "PATCH", BUCKET, patch),
         route(GROUP, "DELETE", BUCKET, |world, context, call| {
             delete(world, context, &addressed(call)?).map(|()| Reply::value(&json!({})))
+        }),
+        route(GROUP, "GET", CORS, |world, context, call| {
+            let rules = Some(&requested(world, context, call)?.cors).filter(|it| !it.is_empty());
+            Ok(Reply::value(&json!({ "rules": rules.ok_or(R2Error::NoCors)? })))
+        }),
+        route(GROUP, "PUT", CORS, |world, context, call| {
+            let cors = r2_rules::cors(&call.json()?["rules"]).filter(|it| !it.is_empty()).ok_or(BAD_RULES)?;
+            edit(world, context, call, |bucket| bucket.cors = cors)
+        }),
+        route(GROUP, "DELETE", CORS, |world, context, call| {
+            edit(world, context, call, |bucket| bucket.cors.clear())
+        }),
+        route(GROUP, "GET", LIFECYCLE, |world, context, call| {
+            let rules = &requested(world, context, call)?.lifecycle;
+            Ok(Reply::value(&if rules.is_empty() { json!({}) } else { json!({ "rules": rules }) }))
+        }),
+        route(GROUP, "PUT", LIFECYCLE, |world, context, call| {
+            let rules = r2_rules::lifecycle(&call.json()?["rules"]).ok_or(BAD_RULES)?;
+            edit(world, context, call, |bucket| bucket.lifecycle = rules)
         }),
     ],
     objects: table::objects::<Bucket>,
@@ -65,6 +87,8 @@ enum R2Error {
     NotFound,
     #[error("The bucket you tried to delete is not empty.")]
     NotEmpty,
+    #[error("The CORS configuration does not exist.")]
+    NoCors,
     #[error("The specified location hint is not valid.")]
     Hint,
     #[error("The specified storage class is not valid.")]
@@ -84,6 +108,7 @@ impl Coded for R2Error {
             Self::NotFound => 10006,
             Self::NotEmpty => 10008,
             Self::Hint => 10044,
+            Self::NoCors => 10059,
             Self::StorageClass => 10062,
             Self::Invalid(_) | Self::Immutable => 10040,
         }
@@ -92,7 +117,7 @@ impl Coded for R2Error {
     fn status(&self) -> u16 {
         match self {
             Self::Forbidden => 403,
-            Self::NotFound => 404,
+            Self::NotFound | Self::NoCors => 404,
             Self::Exists | Self::NotEmpty => 409,
             _ => 400,
         }
@@ -107,6 +132,8 @@ pub(super) struct Bucket {
     storage_class: &'static str,
     created: Timestamp,
     objects: u64,
+    cors: Vec<Value>,
+    lifecycle: Vec<Value>,
 }
 
 impl Bucket {
@@ -152,6 +179,8 @@ impl Object for Bucket {
     fn view(&self) -> Value {
         let mut view = self.json();
         view["objects"] = self.objects.into();
+        view["cors"] = json!(self.cors);
+        view["lifecycle"] = json!(self.lifecycle);
         view
     }
 }
@@ -183,6 +212,29 @@ fn addressed(call: &Call) -> Result<String, R2Error> {
 
 fn find<'a>(world: &'a World, context: &Context<'_>, key: &str) -> Result<&'a Bucket, R2Error> {
     world.tables.buckets.get(context.scope, key).ok_or(R2Error::NotFound)
+}
+
+/// The bucket that a request is about.
+pub(super) fn requested<'a>(world: &'a World, context: &Context<'_>, call: &Call) -> Outcome<&'a Bucket> {
+    Ok(find(world, context, &addressed(call)?)?)
+}
+
+fn edit(world: &mut World, context: &Context<'_>, call: &Call, change: impl FnOnce(&mut Bucket)) -> Outcome {
+    let mut bucket = requested(world, context, call)?.clone();
+    change(&mut bucket);
+    table::store(world, context, bucket);
+    Ok(Reply::value(&json!({})))
+}
+
+/// Applies the fields that only [`Object::view`] has.
+fn with_view(mut bucket: Bucket, json: &Value) -> Result<Bucket, R2Error> {
+    bucket.objects =
+        json.get("objects").map_or(Some(0), Value::as_u64).ok_or(R2Error::Invalid("number of objects"))?;
+    bucket.cors = json.get("cors").map_or(Some(Vec::new()), r2_rules::cors).ok_or(BAD_RULES)?;
+    if let Some(rules) = json.get("lifecycle") {
+        bucket.lifecycle = r2_rules::lifecycle(rules).ok_or(BAD_RULES)?;
+    }
+    Ok(bucket)
 }
 
 fn storage_class(value: &Value) -> Result<&'static str, R2Error> {
@@ -242,7 +294,17 @@ fn new_bucket(
         _ => "enam",
     };
     let location = location.to_uppercase();
-    Ok(Bucket { name, jurisdiction, location, storage_class, created: context.now, objects: 0 })
+    let (cors, lifecycle) = (Vec::new(), vec![r2_rules::default_rule()]);
+    Ok(Bucket {
+        name,
+        jurisdiction,
+        location,
+        storage_class,
+        created: context.now,
+        objects: 0,
+        cors,
+        lifecycle,
+    })
 }
 
 fn patch(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
@@ -255,12 +317,9 @@ fn delete(world: &mut World, context: &Context<'_>, key: &str) -> Outcome<()> {
     if find(world, context, key)?.objects > 0 {
         return Err(R2Error::NotEmpty.into());
     }
+    r2_domains::remove_of_bucket(world, context, key);
     table::remove::<Bucket>(world, context, key);
     Ok(())
-}
-
-fn object_count(json: &Value) -> Result<u64, R2Error> {
-    json.get("objects").map_or(Some(0), Value::as_u64).ok_or(R2Error::Invalid("number of objects"))
 }
 
 /// Accepts the field names of a read as well as those of a create request, and a key as the name.
@@ -276,7 +335,7 @@ fn put(world: &mut World, context: &Context<'_>, json: &Value) -> Outcome<String
     });
     let bucket = new_bucket(world, context, jurisdiction(prefix)?, &body)?;
     let name = bucket.name.clone();
-    table::store(world, context, Bucket { objects: object_count(json)?, ..bucket });
+    table::store(world, context, with_view(bucket, json)?);
     Ok(name)
 }
 
@@ -287,6 +346,6 @@ fn set(world: &mut World, context: &Context<'_>, object: &CloudObject) -> Outcom
         return Err(R2Error::Immutable.into());
     }
     let storage_class = storage_class(&object.json["storage_class"])?;
-    table::store(world, context, Bucket { storage_class, objects: object_count(&object.json)?, ..bucket });
+    table::store(world, context, with_view(Bucket { storage_class, ..bucket }, &object.json)?);
     Ok(())
 }

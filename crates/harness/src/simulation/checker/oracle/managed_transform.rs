@@ -32,18 +32,19 @@ fn enabled<'s>(subject: &Subject<'s>) -> &'s [Value] {
 }
 
 /// The other resources that hold the same Cloudflare zone, or whose Zones point at it.
-fn rivals(subject: &Subject<'_>) -> Vec<Value> {
+pub(super) fn rivals(subject: &Subject<'_>) -> Vec<Value> {
     let zone = subject.scope(true);
-    let mut rivals = subject.world.kubernetes.list(MANAGED_TRANSFORM);
+    let mut rivals = subject.world.kubernetes.list(subject.kind);
     rivals.retain(|object| {
         let is_here = Subject { object, ..*subject }.scope(true) == zone
-            || named_ids(MANAGED_TRANSFORM, object).contains(&zone.as_str());
+            || named_ids(subject.kind, object).contains(&zone.as_str());
         is_here && key(object) != key(subject.object)
     });
     rivals
 }
 
-pub(super) fn mismatch(subject: &Subject<'_>) -> Result<(), String> {
+/// Checks that the resource is the one of its kind that holds its zone.
+pub(super) fn holds_zone(subject: &Subject<'_>) -> Result<(), String> {
     subject.zone_object().filter(is_ready).ok_or("its Zone is not Ready")?;
     let held = text(subject.object, "/status/cloudflareMetadata/zoneID");
     if held != subject.scope(true) || !subject.live.iter().any(|live| live.id == held) {
@@ -52,6 +53,11 @@ pub(super) fn mismatch(subject: &Subject<'_>) -> Result<(), String> {
     if let Some(rival) = rivals(subject).iter().find(|rival| is_ready(rival) && !is_paused(rival)) {
         return Err(format!("{:?} is Ready for the same zone", key(rival)));
     }
+    Ok(())
+}
+
+pub(super) fn mismatch(subject: &Subject<'_>) -> Result<(), String> {
+    holds_zone(subject)?;
     let enabled = enabled(subject);
     let wrong = listed(subject.object).find(|entry| entry["enabled"] != enabled.contains(&entry["id"]));
     wrong.map_or(Ok(()), |entry| Err(format!("Cloudflare does not have {entry}")))

@@ -5,11 +5,16 @@
 //! A rule kind gets a [`RuleModel`] instead.
 
 mod access;
+mod email_rules;
 mod ip_list;
 mod managed_transform;
 mod model;
+mod pages;
+mod r2;
+mod redirect_list;
 mod rule;
 mod rule_models;
+mod settings;
 mod storage;
 mod turnstile;
 mod worker;
@@ -25,8 +30,9 @@ use serde_json::Value;
 
 pub(in crate::simulation) use self::managed_transform::{MANAGED_TRANSFORM, TRANSFORMS, listed};
 pub(in crate::simulation) use self::model::{Draw, Model, Planned};
-pub(in crate::simulation) use self::rule::{LIST, QUOTA_MESSAGE, UNBALANCED, ref_of};
+pub(in crate::simulation) use self::rule::{LIST, QUOTA_MESSAGE, UNBALANCED, redirects_manifest, ref_of};
 pub(in crate::simulation) use self::rule_models::{EXCEPTION, MANAGED_PHASE, RULE_MODELS, RuleModel};
+pub(in crate::simulation) use self::settings::{INBOX, SETTINGS_MODELS, SettingsModel};
 pub(in crate::simulation) use self::worker::{INPUT_NAME, config_map, secret};
 use super::{account, ready};
 use crate::simulation::history::History;
@@ -41,13 +47,19 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &worker::WORKER_SCRIPT,
     &worker_route::WORKER_ROUTE,
     &ip_list::IP_LIST,
+    &redirect_list::REDIRECT_LIST,
     &turnstile::TURNSTILE_WIDGET,
     &worker_route::WORKER_CUSTOM_DOMAIN,
+    &r2::R2_CUSTOM_DOMAIN,
     &access::PROVIDER,
     &access::TOKEN,
     &access::GROUP,
     &access::POLICY,
     &access::APPLICATION,
+    &pages::PROJECT,
+    &pages::DOMAIN,
+    &email_rules::ADDRESS,
+    &email_rules::RULE,
 ];
 
 /// A resource that is being checked, and the state around it.
@@ -68,6 +80,7 @@ pub(super) enum Oracle {
     Model(&'static Model),
     Rule,
     ManagedTransform,
+    Settings(&'static SettingsModel),
 }
 
 impl Oracle {
@@ -80,7 +93,7 @@ impl Oracle {
             "TunnelConfiguration" => Self::Custom(ready::configuration_mismatches),
             MANAGED_TRANSFORM => Self::ManagedTransform,
             _ if RuleModel::is_rule_kind(kind) => Self::Rule,
-            _ => Self::Model(Model::of_kind(kind)?),
+            _ => Model::of_kind(kind).map(Self::Model).or(SettingsModel::of_kind(kind).map(Self::Settings))?,
         })
     }
 
@@ -89,6 +102,7 @@ impl Oracle {
         match self {
             Self::Custom(mismatch) => mismatch(subject),
             Self::Model(model) => model.mismatch(subject),
+            Self::Settings(model) => model.mismatch(subject).err(),
             Self::Rule => rule::mismatch(subject).err(),
             Self::ManagedTransform => managed_transform::mismatch(subject).err(),
         }
@@ -99,6 +113,7 @@ impl Oracle {
         match self {
             Self::Custom(_) => subject.is_explained_by_cloudflare(reason, message),
             Self::Model(model) => model.explains(subject, reason),
+            Self::Settings(model) => model.explains(subject, reason),
             Self::Rule => rule::explains(subject, reason, message),
             Self::ManagedTransform => managed_transform::explains(subject, reason),
         }

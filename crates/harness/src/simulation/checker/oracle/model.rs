@@ -97,7 +97,10 @@ impl Draw<'_> {
 impl Planned {
     pub(in crate::simulation) fn manifest(&self) -> Value {
         let mut spec = self.spec.clone();
-        spec[if self.model.is_in_zone { "zoneRef" } else { "accountRef" }] = json!({ "name": self.parent });
+        if spec["projectRef"].is_null() {
+            spec[if self.model.is_in_zone { "zoneRef" } else { "accountRef" }] =
+                json!({ "name": self.parent });
+        }
         spec[self.model.key_field] = self.key.as_str().into();
         if let Some((jurisdiction, name)) = self.key.split_once('/').filter(|_| self.model.is_named) {
             (spec["jurisdiction"], spec[self.model.key_field]) = (jurisdiction.into(), name.into());
@@ -136,7 +139,10 @@ impl Model {
         MODELS.iter().copied().find(|model| model.kind == kind)
     }
 
-    pub(in crate::simulation) fn of_product(product: &str) -> Option<&'static Self> {
+    pub(in crate::simulation) fn of_object(product: &str, json: &Value) -> Option<&'static Self> {
+        if product == "list" && json["kind"] == "redirect" {
+            return Some(&super::redirect_list::REDIRECT_LIST);
+        }
         MODELS.iter().copied().find(|model| model.product == product)
     }
 
@@ -171,6 +177,8 @@ impl Model {
     /// The key of an object in Cloudflare's history.
     pub(in crate::simulation) fn live_key(&self, json: &Value) -> String {
         let key = json[key_field(self.product)].as_str().filter(|_| !self.is_named);
+        // An email rule has its key in its matcher.
+        let key = key.or(json["matchers"][0]["value"].as_str());
         key.map_or_else(|| self.key(json), str::to_owned)
     }
 
@@ -207,7 +215,9 @@ impl Model {
 
     pub(super) fn mismatch(&self, subject: &Subject<'_>) -> Option<String> {
         let spec = &subject.object["spec"];
-        if !subject.parent(self.is_in_zone).as_ref().is_some_and(is_ready) {
+        let is_withdrawn =
+            ["R2CustomDomain", "EmailRoutingRule"].contains(&self.kind) && spec["enabled"] == false;
+        if !is_withdrawn && !subject.parent(self.is_in_zone).as_ref().is_some_and(is_ready) {
             return Some("its parent is not Ready".to_owned());
         }
         let Some(live) = self.own(subject) else {

@@ -19,8 +19,8 @@ pub(in crate::simulation) const LIST: &str = "rule_ips";
 pub(in crate::simulation) const QUOTA_MESSAGE: &str = "maximum number of rules";
 
 /// The fields that every spec and every rule has, and that a [`Variant`] leaves out.
-const COMMON_SPEC: [&str; 7] =
-    ["zoneRef", "type", "expression", "enabled", "description", "priority", "position"];
+const COMMON_SPEC: [&str; 8] =
+    ["accountRef", "zoneRef", "type", "expression", "enabled", "description", "priority", "position"];
 const COMMON_RULE: [&str; 7] =
     ["id", "ref", "version", "last_updated", "expression", "enabled", "description"];
 
@@ -30,6 +30,13 @@ const PLANS: [&str; 4] = ["free", "pro", "business", "enterprise"];
 pub(in crate::simulation) fn ref_of(resource: &Value) -> String {
     let (namespace, name) = key(resource);
     resource_ref(text(resource, "/kind"), &namespace, &name)
+}
+
+/// The list that BulkRedirectRules use.
+pub(in crate::simulation) fn redirects_manifest() -> Value {
+    let items = json!([{ "sourceURL": "old.example/", "targetURL": "https://new.example/" }]);
+    let spec = json!({ "accountRef": { "name": "main" }, "name": "rule_urls", "items": items });
+    json!({ "apiVersion": kinds::names::API_VERSION, "kind": "BulkRedirectList", "metadata": { "name": "for-rules" }, "spec": spec })
 }
 
 fn without(object: &Value, fields: &[&str]) -> Value {
@@ -55,7 +62,7 @@ impl<'s> Phase<'s> {
         let spec = without(&subject.object["spec"], &COMMON_SPEC);
         let variant = model.variants.iter().find(|variant| variant.spec() == spec);
         let variant = variant.ok_or_else(|| format!("its model lacks the spec {spec}"))?;
-        let zone = subject.scope(true);
+        let zone = subject.scope(model.is_in_zone());
         let mut entry_points =
             subject.live.iter().filter(|live| live.product == "ruleset" && live.scope == zone);
         let entry_point =
@@ -99,13 +106,15 @@ impl<'s> Phase<'s> {
         same("expression", &rule["expression"], &spec["expression"])?;
         same("enabled", &rule["enabled"], &spec["enabled"])?;
         same("description", &text(rule, "/description").into(), &text(spec, "/description").into())?;
-        let live = json!({
-            "zoneID": self.zone,
+        let mut live = json!({
             "rulesetID": self.entry_point["id"],
             "ruleID": rule["id"],
             "ref": rule["ref"],
             "version": rule["version"],
         });
+        if self.model.is_in_zone() {
+            live["zoneID"] = json!(self.zone);
+        }
         same("metadata", &live, &self.subject.object["status"]["cloudflareMetadata"])
     }
 
@@ -147,11 +156,12 @@ impl<'s> Phase<'s> {
     fn is_refused(&self, message: &str) -> bool {
         let Subject { world, live, object, .. } = *self.subject;
         // Cloudflare answers for a deleted zone as it does for one that the token may not see.
-        let Some(zone) = live.iter().find(|live| live.product == "zone" && live.id == self.zone) else {
+        let zone = live.iter().find(|live| live.product == "zone" && live.id == self.zone);
+        if zone.is_none() && self.model.is_in_zone() {
             return true;
-        };
+        }
         let level = |plan: &str| PLANS.iter().position(|known| *known == plan).unwrap_or(0);
-        let plan = level(text(&zone.json, "/plan/legacy_id"));
+        let plan = zone.map_or(0, |zone| level(text(&zone.json, "/plan/legacy_id")));
         if message.contains(QUOTA_MESSAGE) {
             let quota = world.cloudflare.switches().rule_quota.or(self.model.quota.get(plan).copied());
             let phases =
@@ -161,9 +171,12 @@ impl<'s> Phase<'s> {
             return self.own.is_none() && quota.is_some_and(|quota| count >= quota);
         }
         let expression = text(object, "/spec/expression");
-        let mut lists = live.iter().filter(|list| list.product == "list" && list.scope == zone.scope);
+        let account = zone.map_or(&self.zone, |zone| &zone.scope);
+        let lacks =
+            |name| !live.iter().any(|it| it.product == "list" && it.scope == *account && it.key == name);
         expression == UNBALANCED
-            || expression.contains(LIST) && !lists.any(|list| list.key == LIST)
+            || expression.contains(LIST) && lacks(LIST)
+            || object["spec"]["listName"].as_str().is_some_and(lacks)
             || plan < level(self.variant.0)
     }
 }
@@ -179,7 +192,10 @@ pub(super) fn mismatch(subject: &Subject<'_>) -> Result<(), String> {
 pub(super) fn explains(subject: &Subject<'_>, reason: &str, message: &str) -> bool {
     let Ok(phase) = Phase::of(subject) else { return false };
     let names_a_resource = |name: &Value| phase.resources().iter().any(|resource| *name == ref_of(resource));
+    let redirects = || subject.referenced("BulkRedirectList", &redirects_manifest()["metadata"]);
     match reason {
+        "ListNotReady" => redirects().is_some_and(|list| !is_ready(&list) || is_paused(&list)),
+        "ReferenceNotAllowed" => !phase.model.is_in_zone() && redirects().is_none(),
         "TerminalError" => phase.is_refused(message),
         "IPListNotReady" => {
             let is_awaited =

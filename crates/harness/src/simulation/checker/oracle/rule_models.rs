@@ -1,5 +1,6 @@
 //! The models of the rule kinds: for each phase, a few specs and the rules that Cloudflare must hold for them.
 
+use sandbox::cloudflare::ACCOUNT_PHASE;
 use serde_json::Value;
 
 /// What the simulation knows about the rules of one phase.
@@ -33,6 +34,10 @@ impl RuleModel {
             resource["kind"] == model.kind && resource["spec"]["type"].as_str() == model.of_type
         };
         RULE_MODELS.iter().find(is_it)
+    }
+
+    pub(in crate::simulation) fn is_in_zone(&self) -> bool {
+        self.phase != ACCOUNT_PHASE
     }
 
     pub(in crate::simulation) fn is_rule_kind(kind: &str) -> bool {
@@ -301,6 +306,17 @@ pub(in crate::simulation) const RULE_MODELS: &[RuleModel] = &[
             "enterprise",
             r#"{"cookieFields": [{"name": "cart"}]}"#,
             r#"{"action": "log_custom_field", "action_parameters": {"cookie_fields": [{"name": "cart"}]}}"#,
+        )],
+        ..PLAIN
+    },
+    RuleModel {
+        kind: "BulkRedirectRule",
+        phase: ACCOUNT_PHASE,
+        quota: [15, 15],
+        variants: &[Variant(
+            "free",
+            r#"{"listName": "rule_urls", "key": "raw.http.request.full_uri"}"#,
+            r#"{"action": "redirect", "action_parameters": {"from_list": {"name": "rule_urls", "key": "raw.http.request.full_uri"}}}"#,
         )],
         ..PLAIN
     },

@@ -15,7 +15,8 @@ use crate::world::World;
 const LATER: &str = "advance 20m";
 
 fn apply(kind: &str, name: &str, mut spec: Value) -> String {
-    spec["zoneRef"] = json!({ "name": "it" });
+    let (field, parent) = if spec["listName"].is_null() { ("zoneRef", "it") } else { ("accountRef", "main") };
+    spec[field] = json!({ "name": parent });
     let object = json!({ "apiVersion": kinds::names::API_VERSION, "kind": kind, "metadata": { "name": name }, "spec": spec });
     format!("apply {object}\n")
 }
@@ -67,7 +68,7 @@ fn every_check(world: &World, facts: &History) -> Vec<String> {
 
 #[test]
 fn the_rule_of_every_variant_is_what_kflare_writes() {
-    let mut script = ZONE.to_owned();
+    let mut script = format!("{ZONE}apply {}\n", super::redirects_manifest());
     for (phase, model) in RULE_MODELS.iter().enumerate() {
         for (index, variant) in model.variants.iter().enumerate() {
             let mut spec = variant.spec();

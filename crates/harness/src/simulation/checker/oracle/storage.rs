@@ -1,8 +1,8 @@
 //! The models of the kinds that a Worker can bind.
 
-use super::Subject;
 use super::model::{Field, Model};
 use super::worker::{has_bound_worker, is_bound};
+use super::{Subject, r2};
 
 const STORAGE: Model = Model { holds_data: true, explains: waits_for_worker, ..Model::PLAIN };
 
@@ -29,7 +29,18 @@ pub(super) const R2_BUCKET: Model = Model {
         live: "/storage_class",
         values: r#"[null, "InfrequentAccess"]"#,
     }],
-    drift: &["storage_class=InfrequentAccess", "storage_class=Standard", "objects=3", "objects=0"],
+    drift: &[
+        "storage_class=InfrequentAccess",
+        "storage_class=Standard",
+        "objects=3",
+        "objects=0",
+        r#"{"cors": [], "lifecycle": []}"#,
+    ],
+    draw: r2::draw_rules,
+    matches: r2::has_rules,
+    explains: |subject, reason| {
+        waits_for_worker(subject, reason) || reason == "InUse" && r2::has_domains(subject)
+    },
     undeletable: |_, live| (live.json["objects"] != 0).then_some("BucketNotEmpty"),
     ..STORAGE
 };

@@ -120,7 +120,13 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         ("cf set kv cache title=other", "KVNamespace", "title is other"),
         ("cf set r2 eu/assets storage_class=InfrequentAccess", "R2Bucket", "storageClass"),
         ("cf delete r2 eu/assets\ncf create r2 assets", "R2Bucket", "does not exist"),
+        (
+            "cf delete r2-domain files.example.com\ncf create r2 aaa\ncf create r2-domain files.example.com",
+            "R2CustomDomain",
+            "in Cloudflare, not",
+        ),
         ("cf set d1 orders read_replication.mode=disabled", "D1Database", "readReplication"),
+        ("cf set pages-project site production_branch=hotfix", "PagesProject", "productionBranch"),
         ("cf set queue jobs settings.delivery_delay=0", "Queue", "deliveryDelay"),
         ("cf set worker-route example.com/* script=null", "WorkerRoute", "script"),
         (r#"cf set list office {"items": [{"ip": "2001:db8::1"}]}"#, "IPList", "items"),
@@ -135,7 +141,7 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         (dropped, "WorkerScript", "still has the binding"),
         ("cf set worker api schedules=[]", "WorkerScript", "crons"),
     ] {
-        let (lies, start) = (found(line, ready::lies), format!("{kind} default/it is Ready"));
+        let (lies, start) = (found(line, ready::lies), format!("{kind} default/"));
         assert!(lies.lines().any(|found| found.starts_with(&start) && found.contains(lie)), "{line}: {lies}");
     }
 }

@@ -21,10 +21,19 @@ struct Family {
     includes: fn(&Model) -> bool,
 }
 
-const FAMILIES: [Family; 2] = [
-    Family { salt: 0x7072_6f64_7563_0131, chance: 33, includes: |it| !it.kind.starts_with("Access") },
+const FAMILIES: [Family; 3] = [
+    Family {
+        salt: 0x7072_6f64_7563_0131,
+        chance: 33,
+        includes: |it| !it.kind.starts_with("Access") && !is_pages_or_email(it),
+    },
     Family { salt: 0x6163_6365_7373_000a, chance: 15, includes: |it| it.kind.starts_with("Access") },
+    Family { salt: 0x7061_6765_7300_0029, chance: 12, includes: is_pages_or_email },
 ];
+
+fn is_pages_or_email(model: &Model) -> bool {
+    model.product.starts_with("pages-") || model.product.starts_with("email-")
+}
 
 /// In how many of 100 such worlds a kind has resources, and in how many a type of event can happen.
 const KIND_CHANCE: usize = 65;
@@ -140,7 +149,7 @@ impl Products<'_> {
         let readers = self
             .resources
             .iter()
-            .filter(|it| ["worker", "access-identity-provider"].contains(&it.model.product));
+            .filter(|it| ["worker", "pages-project", "access-identity-provider"].contains(&it.model.product));
         let namespaces: std::collections::BTreeSet<_> = readers.map(|reader| reader.namespace).collect();
         namespaces.into_iter().collect()
     }
@@ -174,14 +183,16 @@ mod tests {
     use super::super::draw;
     use super::MODELS;
     use crate::scenario::{Command, Mode, Runner, Script, simulate};
-    use crate::simulation::checker::{MANAGED_TRANSFORM, RULE_MODELS};
+    use crate::simulation::checker::{MANAGED_TRANSFORM, RULE_MODELS, SETTINGS_MODELS};
 
     /// A seed ignores a manifest that is rejected, so a mistake in a model would only make the simulation weaker.
     #[test]
     fn every_kind_is_drawn_and_its_manifests_are_valid() {
         let worlds: Vec<_> = (1..=400).map(draw).collect();
         let rules = RULE_MODELS.iter().map(|model| model.kind).chain([MANAGED_TRANSFORM]);
-        for kind in MODELS.iter().map(|model| model.kind).chain(rules) {
+        for kind in
+            MODELS.iter().map(|model| model.kind).chain(rules).chain(SETTINGS_MODELS.iter().map(|it| it.kind))
+        {
             let member = format!("\"kind\":\"{kind}\"");
             let lines = worlds.iter().flat_map(|world| &world.lines).filter(|line| line.contains(&member));
             let text =

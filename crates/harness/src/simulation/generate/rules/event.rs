@@ -95,7 +95,7 @@ pub(super) fn create_foreign(rules: &mut Rules, index: usize) {
         rule["position"] = rules.position(phase, 80);
     }
     let key = rules.foreign_ref(phase);
-    rules.lines.push(format!("cf create rule {key} zone={domain} {rule}"));
+    rules.lines.push(format!("cf create rule {key}{} {rule}", rules.resources[index].scope()));
 }
 
 /// Somebody moves or deletes a foreign rule in the dashboard.
@@ -121,7 +121,7 @@ fn drift(rules: &mut Rules, index: usize) {
 
 /// Patches a rule in the resource's zone or, without a patch, deletes it.
 fn change_rule(rules: &mut Rules, index: usize, key: &str, patch: Option<Value>) {
-    let rule = format!("rule {key} zone={}", rules.resources[index].domain);
+    let rule = format!("rule {key}{}", rules.resources[index].scope());
     rules
         .lines
         .push(patch.map_or_else(|| format!("cf delete {rule}"), |patch| format!("cf set {rule} {patch}")));

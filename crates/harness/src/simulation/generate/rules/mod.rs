@@ -12,7 +12,7 @@ use super::objects::Zone;
 use super::weave::{Block, weave};
 use crate::random::Random;
 use crate::simulation::checker::{
-    LIST, MANAGED_TRANSFORM, RULE_MODELS, RuleModel, TRANSFORMS, UNBALANCED, ref_of,
+    LIST, MANAGED_TRANSFORM, RULE_MODELS, RuleModel, TRANSFORMS, UNBALANCED, redirects_manifest, ref_of,
 };
 
 /// Separates this stream from the others. With this value, none of the older regression seeds gets rules.
@@ -38,6 +38,17 @@ struct Planned {
     phase: Option<usize>,
     domain: &'static str,
     manifest: Value,
+}
+
+impl Planned {
+    fn is_in_account(&self) -> bool {
+        self.phase.is_some_and(|phase| !RULE_MODELS[phase].is_in_zone())
+    }
+
+    /// The word of a `cf` command that selects its zone, after a space.
+    fn scope(&self) -> String {
+        if self.is_in_account() { String::new() } else { format!(" zone={}", self.domain) }
+    }
 }
 
 /// The state of the generator.
@@ -99,6 +110,7 @@ impl Rules {
         if self.random.chance(50) {
             (0..=self.random.below(2)).for_each(|_| self.draw_resource(None));
         }
+        manifests.extend(self.resources.iter().any(Planned::is_in_account).then(redirects_manifest));
         manifests.extend(self.resources.iter().map(|resource| resource.manifest.clone()));
         let mut blocks: Vec<Block> =
             manifests.iter().map(|manifest| vec![format!("apply {manifest}")]).collect();
@@ -148,9 +160,13 @@ impl Rules {
             Some(phase) => self.rule_spec(phase),
             None => self.transform_spec(),
         };
-        let manifest = &mut self.resources[index].manifest;
-        spec["zoneRef"] = manifest["spec"]["zoneRef"].take();
-        manifest["spec"] = spec;
+        let resource = &mut self.resources[index];
+        if resource.is_in_account() {
+            spec["accountRef"] = json!({ "name": "main" });
+        } else {
+            spec["zoneRef"] = resource.manifest["spec"]["zoneRef"].take();
+        }
+        resource.manifest["spec"] = spec;
     }
 
     fn rule_spec(&mut self, phase: usize) -> Value {

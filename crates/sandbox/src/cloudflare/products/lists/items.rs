@@ -1,11 +1,11 @@
-//! Validates and normalises the items of a list. Those of other kinds than `ip` are stored as they are sent.
+//! Validates and normalises the items of a list. Hostnames and ASNs are stored as they are sent.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::error::ListError;
 use super::optional_text;
@@ -38,6 +38,7 @@ pub(super) fn parse(kind: &str, body: &Value) -> Result<Arc<[Item]>, ListError> 
         let value = match network {
             Some((address, Some(prefix))) => format!("{address}/{prefix}").into(),
             Some((address, None)) => address.to_string().into(),
+            None if kind == "redirect" => redirect(&item[kind])?,
             None => item[kind].clone(),
         };
         let key = match kind {
@@ -53,6 +54,34 @@ pub(super) fn parse(kind: &str, body: &Value) -> Result<Arc<[Item]>, ListError> 
         }
     }
     Ok(items.into_values().collect())
+}
+
+/// A redirect with its defaults, and with `/` for the empty path of a source URL. A target URL is stored as it is sent.
+fn redirect(given: &Value) -> Result<Value, ListError> {
+    let mut stored = json!({
+        "status_code": 301,
+        "include_subdomains": false,
+        "subpath_matching": false,
+        "preserve_query_string": false,
+        "preserve_path_suffix": false,
+    });
+    json_patch::merge(&mut stored, given);
+    let source = given["source_url"].as_str().unwrap_or_default();
+    let rest = ["http://", "https://"].iter().find_map(|it| source.strip_prefix(it)).unwrap_or(source);
+    let host = rest.split('/').next().unwrap_or_default();
+    if host.is_empty() || host.contains([':', '@', '*', ' ']) || rest.contains(['?', '#']) {
+        return Err(ListError::Invalid("source_url"));
+    }
+    if !given["target_url"].as_str().is_some_and(|target| target.contains(':')) {
+        return Err(ListError::Invalid("target_url"));
+    }
+    if !matches!(stored["status_code"].as_u64(), Some(301 | 302 | 307 | 308)) {
+        return Err(ListError::Invalid("status_code"));
+    }
+    if host == rest {
+        stored["source_url"] = format!("{source}/").into();
+    }
+    Ok(stored)
 }
 
 /// An address and its prefix length, which a single host does not have.

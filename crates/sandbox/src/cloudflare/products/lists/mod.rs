@@ -172,9 +172,9 @@ fn find<'a>(world: &'a World, context: &Context<'_>, id: &str) -> Result<&'a Lis
     world.tables.lists.get(context.scope, id).ok_or(ListError::NotFound)
 }
 
-/// Whether the account has a list with this name.
-pub(super) fn exists(world: &World, account: &str, name: &str) -> bool {
-    world.tables.lists.in_scope(account).any(|list| list.name == name)
+/// The kind of the account's list with this name.
+pub(super) fn kind_of(world: &World, account: &str, name: &str) -> Option<&'static str> {
+    world.tables.lists.in_scope(account).find(|list| list.name == name).map(|list| list.kind)
 }
 
 /// Validates a create request.

@@ -61,12 +61,14 @@ fn managed_rulesets(
     world: &World,
     context: &Context<'_>,
 ) -> impl Iterator<Item = &'static catalogue::ManagedRuleset> + use<> {
-    catalogue::of_plan(world.zones.get(context.scope).map(|zone| zone.plan).unwrap_or_default())
+    world.zones.get(context.scope).map(|zone| zone.plan).into_iter().flat_map(catalogue::of_plan)
 }
 
 /// Lists the rulesets that the token may read. They are few, so there is one page.
 pub(super) fn list(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
-    authorise_any_phase(call)?;
+    if world.zones.contains_key(context.scope) {
+        authorise_any_phase(call)?;
+    }
     let managed = managed_rulesets(world, context).map(|ruleset| (Phase::Managed, ruleset.summary()));
     let own = world.tables.rulesets.in_zone(context.scope).map(|ruleset| (ruleset.phase, ruleset.summary()));
     let readable = managed.chain(own).filter(|(phase, _)| is_permitted(call, phase.permission()));
@@ -109,10 +111,10 @@ pub(super) fn new_entry_point(
         error::invalid(error::ENTRY_POINT_EXISTS, "/kind", &body["kind"], &reason)
     };
     match body["kind"].as_str() {
-        Some("zone") if world.tables.rulesets.get(context.scope, phase).is_none() => {
+        Some(kind) if kind == phase.kind() && world.tables.rulesets.get(context.scope, phase).is_none() => {
             Draft::open(world, context, phase)?.replace(&draft::CREATE, body)
         }
-        Some(kind @ ("zone" | "custom")) => Err(too_many(kind)),
+        Some(kind) if kind == phase.kind() || kind == "custom" => Err(too_many(kind)),
         _ => Err(error::invalid(NO_CODE, "/kind", &body["kind"], "a zone cannot have such a ruleset")),
     }
 }

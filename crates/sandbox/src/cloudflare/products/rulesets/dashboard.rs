@@ -22,9 +22,10 @@ pub(super) fn rulesets(world: &World) -> Vec<CloudObject> {
 }
 
 pub(super) fn put_ruleset(world: &mut World, context: &Context<'_>, json: &Value) -> Outcome<String> {
-    let mut body = json!({ "name": "default", "kind": "zone" });
+    let phase = calls::phase_named(&json["phase"])?;
+    let mut body = json!({ "name": "default", "kind": phase.kind() });
     json_patch::merge(&mut body, json);
-    let write = calls::new_entry_point(world, context, calls::phase_named(&body["phase"])?, &body)?;
+    let write = calls::new_entry_point(world, context, phase, &body)?;
     let id = write.ruleset.id.clone();
     write.commit(world, context);
     Ok(id)

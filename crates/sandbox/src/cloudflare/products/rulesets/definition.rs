@@ -50,6 +50,12 @@ impl Validator<'_> {
             let parameters = rule.get("action_parameters");
             self.parameters(action, &at("action_parameters"), parameters.unwrap_or(&json!({})));
         }
+        if self.target.phase == Phase::BulkRedirect {
+            self.redirect_list(
+                &at("action_parameters/from_list/name"),
+                &rule["action_parameters"]["from_list"]["name"],
+            );
+        }
         if self.target.phase == Phase::RateLimit {
             self.ratelimit(action, &at("ratelimit"), &rule["ratelimit"]);
         }

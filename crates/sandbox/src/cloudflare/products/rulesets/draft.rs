@@ -11,11 +11,11 @@ use super::store::{Rule, Ruleset};
 use super::validator::{Target, Validator};
 use super::{RULE, RULESET, position};
 use crate::cloudflare::envelope::{ApiErrors, NO_CODE};
+use crate::cloudflare::plan::Plan;
 use crate::cloudflare::products::shape::Shape::{self, Any, NonEmptyText, Object, Text, Where};
 use crate::cloudflare::products::shape::{ensure, items, optional, required};
 use crate::cloudflare::products::{Context, Outcome, lists, table};
 use crate::cloudflare::state::{Ids, World};
-use crate::cloudflare::zone::Zone;
 
 const RULES: Shape = Where(&Any, |rules| ensure(rules.is_array(), "it must be an array"));
 /// The body that creates a ruleset. Its route checks the kind and the phase.
@@ -37,7 +37,8 @@ type RuleChange = (Option<Arc<Rule>>, Option<Arc<Rule>>);
 pub(super) struct Draft<'a> {
     world: &'a World,
     context: &'a Context<'a>,
-    zone: &'a Zone,
+    account: &'a str,
+    plan: Plan,
     write: Write,
 }
 
@@ -51,19 +52,29 @@ pub(super) struct Write {
 impl<'a> Draft<'a> {
     /// Begins the next version of a phase's entry point, or the first if the zone has none.
     pub(super) fn open(world: &'a World, context: &'a Context<'a>, phase: Phase) -> Outcome<Self> {
-        let zone = world.zones.get(context.scope).ok_or_else(error::forbidden)?;
+        let (account, plan) = match (world.zones.get(context.scope), phase.kind()) {
+            (Some(zone), "zone") => (zone.account_id.as_str(), zone.plan),
+            (None, "root") => (context.scope, Plan::Free),
+            _ => {
+                return Err(error::bad_request(format!(
+                    "the phase {} is not available at this level",
+                    phase.name()
+                )));
+            }
+        };
         let mut ids = world.ids.clone();
-        let mut ruleset = world.tables.rulesets.get(&zone.id, phase).cloned().unwrap_or_else(|| Ruleset {
-            id: ids.next(),
-            name: "default".to_owned(),
-            description: String::new(),
-            phase,
-            version: 0,
-            updated: context.now,
-            rules: Vec::new(),
-        });
+        let mut ruleset =
+            world.tables.rulesets.get(context.scope, phase).cloned().unwrap_or_else(|| Ruleset {
+                id: ids.next(),
+                name: "default".to_owned(),
+                description: String::new(),
+                phase,
+                version: 0,
+                updated: context.now,
+                rules: Vec::new(),
+            });
         (ruleset.version, ruleset.updated) = (ruleset.version + 1, context.now);
-        Ok(Self { world, context, zone, write: Write { ruleset, changes: Vec::new(), ids } })
+        Ok(Self { world, context, account, plan, write: Write { ruleset, changes: Vec::new(), ids } })
     }
 
     /// Replaces the description and all rules. A rule that has the ID or ref of an existing one keeps its identity.
@@ -159,12 +170,12 @@ impl<'a> Draft<'a> {
         problems: &mut Problems,
         run: impl FnOnce(&mut Validator<'_>) -> T,
     ) -> (T, BTreeSet<String>) {
-        let has_list = &|name: &str| lists::exists(self.world, &self.zone.account_id, name);
+        let list_kind = &|name: &str| lists::kind_of(self.world, self.account, name);
         let mut validator = Validator {
-            plan: self.zone.plan,
+            plan: self.plan,
             problems: std::mem::take(problems),
             expression: Validator::expression,
-            target: Target { phase: self.write.ruleset.phase, has_list, lists: BTreeSet::new() },
+            target: Target { phase: self.write.ruleset.phase, list_kind, lists: BTreeSet::new() },
         };
         let result = run(&mut validator);
         *problems = validator.problems;
@@ -216,8 +227,8 @@ impl<'a> Draft<'a> {
     /// A zone above its quota, as after a downgrade, can still change and delete its rules.
     fn check_quota(&self, count: usize) -> Outcome<()> {
         let phase = self.write.ruleset.phase;
-        let quota = self.world.switches.rule_quota.unwrap_or(phase.quota(self.zone.plan));
-        let rulesets = self.world.tables.rulesets.in_zone(&self.zone.id);
+        let quota = self.world.switches.rule_quota.unwrap_or(phase.quota(self.plan));
+        let rulesets = self.world.tables.rulesets.in_zone(self.context.scope);
         let sharing = rulesets.filter(|other| phase.shares_quota_with(other.phase));
         let total = count + sharing.map(|other| other.rules.len()).sum::<usize>();
         if total <= quota || count <= self.write.ruleset.rules.len() {

@@ -1,4 +1,4 @@
-//! The Rulesets API of a zone: one entry point ruleset for each phase, and the ordered rules in it.
+//! The Rulesets API of zones and accounts: one entry point ruleset for each phase, and the ordered rules in it.
 //!
 //! Entry points and rules are two products, so that the change history shows which rule a write touched.
 
@@ -21,7 +21,6 @@ pub(super) use self::calls::{authorise, is_dry_run};
 pub(super) use self::error::bad_request;
 pub(super) use self::store::Rulesets;
 use super::{Product, open_route};
-use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::state::World;
 
 const RULESET: &str = "ruleset";
@@ -39,8 +38,15 @@ pub(super) const RULESET_PRODUCT: Product = Product {
     is_zone_scoped: true,
     permissions: phase::GROUPS,
     routes: &[
-        // The rulesets of an account are not simulated, so it has none.
-        open_route("GET", "/accounts/{account_id}/rulesets", |_, _, _| Ok(Reply::json("[]".to_owned()))),
+        open_route("GET", "/accounts/{account_id}/rulesets", calls::list),
+        open_route("POST", "/accounts/{account_id}/rulesets", calls::create),
+        open_route(
+            "GET",
+            "/accounts/{account_id}/rulesets/phases/{ruleset_phase}/entrypoint",
+            calls::get_entry_point,
+        ),
+        open_route("GET", "/accounts/{account_id}/rulesets/{ruleset_id}", calls::get),
+        open_route("DELETE", "/accounts/{account_id}/rulesets/{ruleset_id}", calls::delete),
         open_route("GET", RULESETS_PATH, calls::list),
         open_route("POST", RULESETS_PATH, calls::create),
         open_route("GET", ENTRY_POINT_PATH, calls::get_entry_point),
@@ -66,6 +72,13 @@ pub(super) const RULE_PRODUCT: Product = Product {
         open_route("POST", RULES_PATH, calls::add_rule),
         open_route("PATCH", RULE_PATH, calls::edit_rule),
         open_route("DELETE", RULE_PATH, calls::delete_rule),
+        open_route("POST", "/accounts/{account_id}/rulesets/{ruleset_id}/rules", calls::add_rule),
+        open_route("PATCH", "/accounts/{account_id}/rulesets/{ruleset_id}/rules/{rule_id}", calls::edit_rule),
+        open_route(
+            "DELETE",
+            "/accounts/{account_id}/rulesets/{ruleset_id}/rules/{rule_id}",
+            calls::delete_rule,
+        ),
     ],
     objects: dashboard::rules,
     put: dashboard::put_rule,
@@ -75,10 +88,10 @@ pub(super) const RULE_PRODUCT: Product = Product {
     collection: None,
 };
 
-/// Whether a rule in any zone of the account uses the list with this name.
+/// Whether a rule of the account or its zones uses the list with this name.
 pub(super) fn use_list(world: &World, account: &str, name: &str) -> bool {
-    world.tables.rulesets.all().any(|(zone, ruleset)| {
-        world.zones.get(zone).is_some_and(|zone| zone.account_id == account)
+    world.tables.rulesets.all().any(|(scope, ruleset)| {
+        world.zones.get(scope).map_or(scope, |zone| &zone.account_id) == account
             && ruleset.rules.iter().any(|rule| rule.lists.contains(name))
     })
 }

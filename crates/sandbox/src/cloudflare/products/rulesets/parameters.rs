@@ -124,6 +124,10 @@ const REDIRECT: Shape = OneOf(&[
     optional("from_value", FROM_VALUE),
     optional("from_list", Refused("bulk redirects belong to the account's http_request_redirect phase")),
 ]);
+const BULK_REDIRECT: Shape = Object(&[required(
+    "from_list",
+    Object(&[required("name", NonEmptyText), required("key", NonEmptyText)]),
+)]);
 
 const ROUTE: Shape = AnyOf(&[
     optional("host_header", NonEmptyText).needs(Plan::Enterprise),
@@ -216,6 +220,7 @@ impl Validator<'_> {
             ("rewrite", Phase::UrlRewrite) => (&URL_REWRITE, NO_CODE),
             ("rewrite", Phase::RequestHeaders) => (&REQUEST_HEADERS, NO_CODE),
             ("rewrite", _) => (&RESPONSE_HEADERS, NO_CODE),
+            ("redirect", Phase::BulkRedirect) => (&BULK_REDIRECT, error::REDIRECT),
             ("redirect", _) => (&REDIRECT, error::REDIRECT),
             ("route", _) => (&ROUTE, NO_CODE),
             ("compress_response", _) => (&COMPRESS, NO_CODE),

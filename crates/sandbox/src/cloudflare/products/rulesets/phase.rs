@@ -1,5 +1,6 @@
 //! The simulated phases of the Rulesets API, with the actions, token permission and rule quota of each.
 
+use crate::cloudflare::ACCOUNT_PHASE;
 use crate::cloudflare::plan::Plan;
 use crate::cloudflare::token::PermissionGroup;
 
@@ -24,10 +25,12 @@ const DDOS: &PermissionGroup = &PermissionGroup::zone(
     "app_security",
 );
 const SANITIZE: &PermissionGroup = &PermissionGroup::zone("Sanitize Read", "Sanitize Edit", RULES);
+const ACCOUNT: &PermissionGroup =
+    &PermissionGroup::account("Account Rulesets Read", "Account Rulesets Edit", RULES);
 pub(super) const GROUPS: &[&PermissionGroup] =
-    &[WAF, TRANSFORM, REDIRECT, CACHE, CONFIG, ORIGIN, COMPRESSION, ERRORS, LOGS, DDOS, SANITIZE];
+    &[WAF, TRANSFORM, REDIRECT, CACHE, CONFIG, ORIGIN, COMPRESSION, ERRORS, LOGS, DDOS, SANITIZE, ACCOUNT];
 
-/// A stage of request processing. A zone has at most one entry point ruleset in each.
+/// A stage of request processing. A zone or account has at most one entry point ruleset in each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Phase {
     Redirect,
@@ -47,6 +50,7 @@ pub(super) enum Phase {
     Ddos,
     Sanitize,
     ManagedResponse,
+    BulkRedirect,
 }
 
 /// The name, permission and actions of each phase, in the order of [`Phase`].
@@ -83,6 +87,7 @@ const PHASES: &[(Phase, &str, &PermissionGroup, &[&str])] = &[
     (Phase::Ddos, "ddos_l7", DDOS, &["execute"]),
     (Phase::Sanitize, "http_request_sanitize", SANITIZE, &["execute"]),
     (Phase::ManagedResponse, "http_response_firewall_managed", WAF, &["execute", "skip", "log"]),
+    (Phase::BulkRedirect, ACCOUNT_PHASE, ACCOUNT, &["redirect"]),
 ];
 
 impl Phase {
@@ -102,6 +107,11 @@ impl Phase {
         PHASES[self as usize].2
     }
 
+    /// The `kind` of the entry point, which is `root` in an account.
+    pub(super) const fn kind(self) -> &'static str {
+        if self.permission().is_zone_scoped { "zone" } else { "root" }
+    }
+
     pub(super) const fn actions(self) -> &'static [&'static str] {
         PHASES[self as usize].3
     }
@@ -111,6 +121,7 @@ impl Phase {
         let [free, pro, business, enterprise] = match self {
             Self::Custom => [5, 20, 100, 1000],
             Self::RateLimit => [1, 2, 5, 100],
+            Self::BulkRedirect => [15, 15, 15, 50],
             _ => [10, 25, 50, 300],
         };
         match plan {

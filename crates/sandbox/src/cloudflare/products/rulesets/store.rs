@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::phase::Phase;
 use crate::cloudflare::state::stamp;
 
-/// The entry points of all zones, by zone ID and phase.
+/// The entry points of all zones and accounts, by their ID and the phase.
 #[derive(Default)]
 pub(in crate::cloudflare::products) struct Rulesets(BTreeMap<String, BTreeMap<Phase, Ruleset>>);
 
@@ -55,7 +55,7 @@ impl Ruleset {
             "id": self.id,
             "name": self.name,
             "description": self.description,
-            "kind": "zone",
+            "kind": self.phase.kind(),
             "phase": self.phase.name(),
             "version": self.version.to_string(),
             "last_updated": stamp(self.updated),

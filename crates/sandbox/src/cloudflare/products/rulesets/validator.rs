@@ -17,13 +17,26 @@ pub(super) type Validator<'a> = shape::Validator<Target<'a>>;
 
 pub(super) struct Target<'a> {
     pub(super) phase: Phase,
-    /// Whether the zone's account has a list of this name.
-    pub(super) has_list: &'a dyn Fn(&str) -> bool,
+    /// The kind of the account's list of this name.
+    pub(super) list_kind: &'a dyn Fn(&str) -> Option<&'static str>,
     /// The lists that the validated expressions use.
     pub(super) lists: BTreeSet<String>,
 }
 
 impl Validator<'_> {
+    pub(super) fn redirect_list(&mut self, pointer: &str, name: &Value) {
+        let Some(text) = name.as_str() else { return };
+        if (self.target.list_kind)(text) != Some("redirect") {
+            self.problems.invalid(
+                error::REDIRECT,
+                pointer,
+                name,
+                "the account has no such list of redirects",
+            );
+        }
+        self.target.lists.insert(text.to_owned());
+    }
+
     pub(super) fn expression(&mut self, pointer: &str, value: &Value) {
         let mut refuse = |code, reason: &str| self.problems.invalid(code, pointer, value, reason);
         let text = match value {
@@ -44,7 +57,8 @@ impl Validator<'_> {
             }
         };
         for name in uses.lists {
-            if !(self.target.has_list)(name) {
+            let is_usable = |kind| kind != "redirect" || self.target.phase == Phase::BulkRedirect;
+            if !(self.target.list_kind)(name).is_some_and(is_usable) {
                 refuse(error::BAD_EXPRESSION, &format!("the list {name} is unknown"));
             }
             self.target.lists.insert(name.to_owned());

@@ -7,6 +7,7 @@ mod objects;
 mod recorded;
 mod rule_validation;
 mod rulesets;
+mod settings;
 mod storage;
 pub(super) mod tour;
 mod worker_domains;

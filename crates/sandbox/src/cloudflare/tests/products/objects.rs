@@ -16,6 +16,7 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
     cloudflare.configure_tunnel(&tunnel, &json!({ "ingress": [{ "service": "http_status:404" }] })).unwrap();
     let edits = [
         ("r2", json!({ "name": "aaa" }), "storage_class", json!("InfrequentAccess")),
+        ("r2-domain", json!({ "domain": "r2.example.com" }), "enabled", json!(false)),
         ("worker", json!({ "name": "a" }), "schedules", json!(["0 * * * *"])),
         (
             "queue-consumer",
@@ -24,6 +25,8 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
             json!({ "batch_size": 5 }),
         ),
         ("worker-domain", json!({ "hostname": "a.example.com", "service": "a" }), "enabled", json!(false)),
+        ("pages-project", json!({ "name": "a" }), "production_branch", json!("b")),
+        ("pages-domain", json!({ "name": "a.example.org" }), "status", json!("active")),
         ("list", json!({ "name": "a" }), "description", json!("b")),
         ("ruleset", json!({ "phase": rulesets::CUSTOM }), "description", json!("b")),
         ("rule", json!({ "ref": "a" }), "expression", json!("ssl")),
@@ -50,13 +53,24 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         assert_eq!(cloudflare.objects_of(product)[0].json, edited);
         assert!(cloudflare.set_object(product, &id, &json!("not an object")).is_err(), "{product}");
     }
+    let settings = [
+        ("zone-settings", json!({ "ssl": "strict" })),
+        ("bot-management", json!({ "enable_js": true })),
+        ("email-routing", json!({ "skip_wizard": true })),
+    ];
+    for (product, edit) in &settings {
+        cloudflare.set_object(product, "example.com", edit).unwrap();
+    }
     let mut objects = cloudflare.objects();
     objects.retain(|object| object.json["meta"]["read_only"] != true);
     assert_eq!(objects.iter().map(|object| object.product).collect::<Vec<_>>(), PRODUCTS);
     let kept =
         objects.iter().rev().filter_map(|object| cloudflare.delete_object(object.product, &object.key).err());
     assert!(kept.collect::<Vec<_>>().iter().all(|error| error.contains("`cf delete ")));
-    assert_eq!((cloudflare.objects().len(), cloudflare.log().total()), (PRODUCTS.len() - edits.len(), 0));
+    assert_eq!(
+        (cloudflare.objects().len(), cloudflare.log().total()),
+        (PRODUCTS.len() - edits.len() - settings.len(), 0)
+    );
 }
 
 #[tokio::test(start_paused = true)]

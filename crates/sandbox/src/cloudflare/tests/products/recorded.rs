@@ -61,10 +61,10 @@ async fn a_cname_always_reports_whether_it_is_flattened() {
 #[tokio::test(start_paused = true)]
 async fn a_redirect_list_holds_redirects_and_no_addresses() {
     let scene = Scene::new(Plan::Free);
-    let redirect = json!({ "source_url": "example.com/", "target_url": "https://example.net/" });
+    let redirect = json!({ "source_url": "example.com", "target_url": "https://example.net/" });
     let id =
         scene.put("list", json!({ "name": "a", "kind": "redirect", "items": [{ "redirect": redirect }] }));
-    assert_eq!(scene.view("list", "a")["items"][0]["redirect"], redirect);
+    assert_eq!(scene.view("list", "a")["items"][0]["redirect"]["source_url"], "example.com/");
     let path = account(&format!("rules/lists/{id}/items"));
     assert_eq!(scene.ask("PUT", &path, json!([{ "ip": "192.0.2.1" }])).await.status, 400);
 }

@@ -115,3 +115,30 @@ async fn a_bound_queue_cannot_be_deleted_even_after_a_rename() {
     scene.upload("app", json!({})).await.ok();
     scene.delete(&one).await.ok();
 }
+
+/// Gives a bucket rules and a domain, and removes them.
+pub(super) async fn public_bucket(scene: &Scene) {
+    scene.put("r2", json!({ "name": "site" }));
+    let [cors, lifecycle, domains, domain] =
+        ["cors", "lifecycle", "domains/custom", "domains/custom/cdn.example.com"]
+            .map(|path| account(&format!("r2/buckets/site/{path}")));
+    let rules = json!({ "rules": [{ "allowed": { "methods": ["GET"], "origins": ["*"] } }] });
+    scene.ask("PUT", &cors, rules.clone()).await.ok();
+    assert_eq!(scene.get(&cors).await.ok(), rules);
+    scene.delete(&cors).await.ok();
+    assert_eq!(scene.get(&cors).await.refusal(), (404, 10059));
+    assert_eq!(scene.get(&lifecycle).await.ok()["rules"][0]["conditions"], json!({}));
+    scene.ask("PUT", &lifecycle, json!({ "rules": [] })).await.ok();
+    assert_eq!(scene.get(&lifecycle).await.ok(), json!({}));
+
+    let body = json!({ "domain": "cdn.example.com", "zoneId": scene.zone, "enabled": true, "minTLS": "1.2" });
+    scene.ask("POST", &domains, body.clone()).await.ok();
+    assert_eq!(scene.ask("POST", &domains, body).await.status, 409);
+    assert_eq!(scene.ask("PUT", &domain, json!({ "enabled": false })).await.ok()["minTLS"], "1.2");
+    assert_eq!(scene.get(&domains).await.ok()["domains"][0], scene.get(&domain).await.ok());
+    let records = scene.get(&format!("/zones/{}/dns_records?name=cdn.example.com", scene.zone)).await.ok();
+    assert_eq!(records[0]["meta"], json!({ "r2_bucket": "site", "read_only": true }));
+    scene.delete(&domain).await.ok();
+    assert_eq!(scene.get(&domain).await.refusal(), (404, 10053));
+    scene.delete(&account("r2/buckets/site")).await.ok();
+}

@@ -30,9 +30,12 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     let list = json!({ "name": "office", "kind": "ip" });
     life_cycle(scene, &account("rules/lists"), "id", list, &[("PUT", json!({ "description": "Office" }))])
         .await;
+    storage::public_bucket(scene).await;
     access::applications(scene).await;
     access::tokens(scene).await;
+    settings::tour(scene).await;
     items(scene).await;
+    pages(scene).await;
     worker(scene).await;
     worker_domains::life_cycle(scene).await;
     rules(scene).await;
@@ -43,7 +46,26 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
 }
 
 /// Takes every sample rule through each write, in an entry point of its own.
+async fn account_rules(scene: &Scene) {
+    let items = json!([{ "redirect": { "source_url": "example.com", "target_url": "https://example.net" } }]);
+    let list = scene.put("list", json!({ "name": "moved", "kind": "redirect", "items": items }));
+    scene.get(&account(&format!("rules/lists/{list}/items"))).await.ok();
+    let parameters = json!({ "from_list": { "name": "moved", "key": "http.request.full_uri" } });
+    let rule = json!({ "action": "redirect", "expression": "http.request.full_uri in $moved", "action_parameters": parameters });
+    let body =
+        json!({ "name": "default", "kind": "root", "phase": "http_request_redirect", "rules": [rule] });
+    let ruleset = account(&format!("rulesets/{}", scene.ask("POST", &account("rulesets"), body).await.id()));
+    let added = scene.last_rule_path(&scene.ask("POST", &format!("{ruleset}/rules"), rule.clone()).await);
+    let added = added.replace(&scene.rulesets(""), &account("rulesets"));
+    scene.ask("PATCH", &added, rule).await.ok();
+    scene.get(&account("rulesets/phases/http_request_redirect/entrypoint")).await.ok();
+    scene.get(&ruleset).await.ok();
+    scene.delete(&added).await.ok();
+    assert_eq!(scene.delete(&ruleset).await.status, 204);
+}
+
 async fn rules(scene: &Scene) {
+    account_rules(scene).await;
     for (phase, rule) in rule_validation::samples() {
         assert_eq!(scene.get(&scene.entry_point(&phase)).await.status, 404);
         let body = json!({ "name": "default", "kind": "zone", "phase": phase, "rules": [rule] });
@@ -80,6 +102,17 @@ async fn life_cycle(scene: &Scene, collection: &str, id: &str, body: Value, upda
     }
     scene.delete(&one).await.ok();
     assert_eq!(scene.get(&one).await.status, 404);
+}
+
+async fn pages(scene: &Scene) {
+    let source = json!({ "type": "github", "config": { "owner": "acme", "repo_name": "site" } });
+    let project = json!({ "name": "site", "production_branch": "main", "source": source });
+    let variables = json!({ "A": { "type": "secret_text", "value": "a" }, "B": null });
+    let edit = json!({ "deployment_configs": { "preview": { "env_vars": variables } } });
+    life_cycle(scene, &account("pages/projects"), "name", project.clone(), &[("PATCH", edit)]).await;
+    scene.put("pages-project", project);
+    let domain = json!({ "name": "site.example.com" });
+    life_cycle(scene, &account("pages/projects/site/domains"), "name", domain, &[]).await;
 }
 
 async fn items(scene: &Scene) {

@@ -1,0 +1,56 @@
+//! Tests the warnings about buckets that become public or lose objects.
+
+use super::*;
+
+fn manifests(prefix: &str, enabled: bool, tls: &str) -> String {
+    let object = |kind, spec: &str| {
+        format!(
+            "apiVersion: kflare.dev/v1alpha1\nkind: {kind}\nmetadata: {{name: it}}\nspec: {{{spec}}}\n---\n"
+        )
+    };
+    let deletion = "deleteObjectsTransition: {condition: {type: Age, maxAge: 604800}}";
+    let rule = format!("{{id: old, enabled: true, conditions: {{prefix: '{prefix}'}}, {deletion}}}");
+    let domain = "bucketRef: {name: it}, zoneRef: {name: it}, domain: cdn.example.com";
+    object("Zone", "accountRef: {name: main}, name: example.com")
+        + &object(
+            "R2Bucket",
+            &format!("accountRef: {{name: main}}, name: media, jurisdiction: eu, lifecycle: [{rule}]"),
+        )
+        + &object("R2CustomDomain", &format!("{domain}, enabled: {enabled}, minTLS: '{tls}'"))
+}
+
+#[test]
+fn a_plan_says_when_a_bucket_becomes_public_or_loses_objects() {
+    in_world(Options::default(), async |world| {
+        let mut shown = String::new();
+        for (prefix, enabled, tls) in
+            [("tmp/", true, "1.2"), ("tmp/a", false, "1.2"), ("", true, "1.2"), ("", true, "1.3")]
+        {
+            let manifests = manifests(prefix, enabled, tls);
+            let mut findings = ask(world, Ask::apply(&manifests)).await.unwrap();
+            findings.refuse_data_loss();
+            shown.extend(
+                text::changes(&findings, Style::default())
+                    .split_inclusive('\n')
+                    .filter(|it| it.ends_with(".\n")),
+            );
+            let before = world.cloudflare.log().writes();
+            apply(world, &manifests);
+            run(world).await;
+            assert_eq!(world.cloudflare.log().writes() - before, findings.counts().calls as u64, "{shown}");
+        }
+        shown += &text::summary(&ask(world, Ask::delete(&manifests("", true, "1.3"))).await.unwrap());
+        expect_test::expect![[r#"
+                  Cloudflare will delete every object under "tmp/" once it is 7 days old (lifecycle rule "old").
+                  R2Bucket it becomes public at https://cdn.example.com.
+            Plan: 3 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only; stored data becomes public; stored data will expire.
+            Plan: 0 to create, 2 to change, 0 to delete.
+                  This change destroys data.
+                  Cloudflare will delete every object in the bucket once it is 7 days old (lifecycle rule "old").
+                  R2Bucket it becomes public at https://cdn.example.com.
+            Note: --fail-on-data-loss: the change of R2Bucket default/it destroys data.
+            Plan: 0 to create, 2 to change, 0 to delete; stored data becomes public; stored data will expire.
+            Plan: 0 to create, 1 to change, 0 to delete.
+            Plan: 0 to create, 0 to change, 3 to delete"#]].assert_eq(&shown);
+    });
+}

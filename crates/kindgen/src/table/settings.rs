@@ -1,0 +1,42 @@
+//! The format of `[routes.settings]`.
+
+use serde::Deserialize;
+
+/// Settings of the parent. If `routes.item` has an `{id}`, each field is at the ID that its `wire` names.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Settings {
+    /// JSON pointer to the value in the requests and responses of `routes.item`.
+    #[serde(default)]
+    pub at: String,
+    /// Whether `routes.item` spells booleans as `on` and `off`.
+    #[serde(default)]
+    pub on_off: bool,
+    /// Pairs of fields, of which the first is written after the second.
+    #[serde(default)]
+    pub after: Vec<(String, String)>,
+    /// The boolean fields that a POST turns on and a DELETE turns off, each with its path.
+    #[serde(default)]
+    pub toggles: Vec<(String, String)>,
+    /// The fields that are not at `routes.item`.
+    #[serde(default)]
+    pub endpoints: Vec<Endpoint>,
+}
+
+/// The endpoint of one field.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Endpoint {
+    /// The spec field.
+    pub field: String,
+    /// Path template.
+    pub path: String,
+    /// JSON pointer to the value in requests and responses.
+    #[serde(default)]
+    pub at: String,
+    /// If given, the write is a PUT without these members.
+    #[serde(default)]
+    pub read_only: Vec<String>,
+    /// The name of one of the table's permissions.
+    pub permission: String,
+}

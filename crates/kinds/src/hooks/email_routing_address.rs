@@ -1,0 +1,18 @@
+//! Hooks for EmailRoutingAddress: its owner must confirm it, and the rules of every zone may depend on it.
+
+use serde_json::json;
+
+use super::derived::derived_hooks;
+use super::json_field::text;
+use crate::generated::email_routing_address::KIND;
+use crate::table::Hooks;
+
+pub(crate) const HOOKS: Hooks = Hooks {
+    canonical: |it, _| json!({ "email": text(it, "email").to_lowercase() }),
+    waits_for: |it, _| {
+        let advice = "nothing is forwarded to it yet: open the link in the confirmation mail that Cloudflare sent to it";
+        it["verified"].is_null().then(|| advice.to_owned())
+    },
+    used_in_zones_by: Some("EmailRoutingRule"),
+    ..derived_hooks!(KIND)
+};

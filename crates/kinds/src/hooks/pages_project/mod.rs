@@ -1,0 +1,94 @@
+//! Hooks for PagesProject. Cloudflare fills in every setting, so only those in the body are compared.
+
+mod bindings;
+
+use serde_json::{Value, json};
+
+use super::derived::{derived_hooks, put};
+use super::json_field::present;
+use super::{nested, rule};
+use crate::export::{Export, Exported};
+use crate::generated::pages_project::KIND;
+use crate::table::{Hooks, Parents, SpecError};
+
+/// The deployment configurations, which have the same names in the spec and in Cloudflare.
+const ENVIRONMENTS: [&str; 2] = ["production", "preview"];
+const CONFIGS: &str = "deployment_configs";
+
+pub(crate) const HOOKS: Hooks = Hooks {
+    body,
+    // Only these come back from a create as they were sent, which recognizing an unanswered one depends on.
+    canonical: |it, _| json!({ "name": it["name"], "production_branch": it["production_branch"] }),
+    preserve,
+    named_entries: |it| bindings::all(it).map(|binding| binding.pointer()).collect(),
+    binds: bindings::binds,
+    unmanaged: bindings::unmanaged,
+    privileged: |spec, _, project| bindings::privileged(spec, project),
+    export,
+    ..derived_hooks!(KIND)
+};
+
+fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
+    let mut body = nested::body(&KIND, spec, parents)?;
+    for environment in ENVIRONMENTS {
+        if let Some(Value::Object(config)) = body.pointer_mut(&format!("/{CONFIGS}/{environment}")) {
+            config.remove("bindings");
+        }
+        bindings::add(&mut body, environment, spec, parents)?;
+    }
+    if present(spec, "source").is_some() {
+        put(&mut body, "/source/config/production_branch", spec["productionBranch"].clone());
+    }
+    body.as_object_mut().into_iter().for_each(|members| members.retain(|_, it| *it != json!({})));
+    Ok(body)
+}
+
+/// Cloudflare documents only that variables are merged, so the other members of what an update names are repeated.
+fn preserve(body: &mut Value, project: &Value) {
+    let bound = bindings::all(project).filter(|it| !it.is_variable()).map(|it| it.pointer());
+    for place in bound.chain(["/build_config", "/source/config"].map(str::to_owned)) {
+        let Some(Value::Object(sent)) = body.pointer_mut(&place) else { continue };
+        let current = project.pointer(&place).and_then(Value::as_object).into_iter().flatten();
+        // The deprecated switch would contradict the two that replace it.
+        for (name, value) in current.filter(|(name, it)| *name != "deployments_enabled" && !it.is_null()) {
+            sent.entry(name).or_insert_with(|| value.clone());
+        }
+    }
+    // Wrangler repeats this when it sets a secret.
+    for environment in ENVIRONMENTS {
+        if let Some(hash) = present(&project[CONFIGS][environment], "wrangler_config_hash")
+            && let Some(sent) = body.pointer_mut(&format!("/{CONFIGS}/{environment}"))
+        {
+            put(sent, "/wrangler_config_hash", hash.clone());
+        }
+    }
+}
+
+/// Leaves out the secrets, which an update keeps, and an environment that Wrangler's configuration file defines.
+fn export(project: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
+    let is_wranglers =
+        |config: &Value| config["wrangler_config_hash"].as_str().is_some_and(|it| !it.is_empty());
+    let omits_fail_open = ENVIRONMENTS
+        .map(|it| &project[CONFIGS][it])
+        .iter()
+        .any(|it| is_wranglers(it) || it["fail_open"] != false);
+    let unset = [json!(null), json!(""), json!([]), json!({})];
+    let mut spec = json!({});
+    for field in KIND.fields {
+        let Some(wire) = project.pointer(field.wire).filter(|it| !is_wranglers(it)) else { continue };
+        let mut value = rule::to_spec(field.form, wire, &export.schema["properties"][field.name]);
+        if let Value::Object(members) = &mut value {
+            let own = bindings::all(project).filter(|it| it.environment == field.name);
+            members.insert("bindings".to_owned(), own.filter_map(|it| it.export(export)).collect());
+            members.retain(|name, it| match name.as_str() {
+                "failOpen" => !omits_fail_open,
+                "alwaysUseLatestCompatibilityDate" => *it == true,
+                _ => !unset.contains(it),
+            });
+        }
+        if !unset.contains(&value) {
+            spec[field.name] = value;
+        }
+    }
+    Ok(Some(spec.into()))
+}

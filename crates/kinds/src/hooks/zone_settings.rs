@@ -1,0 +1,54 @@
+//! Hooks for ZoneSettings: DNSSEC is in sync while it waits for the registrar, and some defaults depend on the plan.
+
+use serde_json::{Value, json};
+
+use super::json_field::text;
+use super::settings::{self, settings_hooks};
+use crate::export::{Export, Exported};
+use crate::generated::zone_settings::KIND;
+use crate::table::{Hooks, Parents};
+
+pub(crate) static HOOKS: Hooks = Hooks { canonical, waits_for, export, ..settings_hooks!(KIND) };
+
+fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
+    let mut canonical = settings::canonical(&KIND, wire);
+    match text(&wire["dnssec"], "status") {
+        "pending" | "error" => canonical["dnssec"]["status"] = json!("active"),
+        "pending-disabled" => canonical["dnssec"]["status"] = json!("disabled"),
+        _ => {}
+    }
+    // Cloudflare takes this number, but returns it as a string.
+    if let Ok(seconds) = text(wire, "proxy_read_timeout").parse::<u32>() {
+        canonical["proxy_read_timeout"] = json!(seconds);
+    }
+    canonical
+}
+
+fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
+    let record = text(&wire["dnssec"], "ds");
+    match text(&wire["dnssec"], "status") {
+        "pending" => Some(format!(
+            "to finish turning on DNSSEC, add this DS record at the domain's registrar: {record}"
+        )),
+        "error" => Some(format!(
+            "Cloudflare reports a DNSSEC error; check that the registrar has this DS record: {record}"
+        )),
+        "pending-disabled" => {
+            Some("to finish turning off DNSSEC, remove the DS record at the domain's registrar".to_owned())
+        }
+        _ => None,
+    }
+}
+
+fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
+    let mut defaults = match export.parent.status_str("/cloudflareMetadata/plan") {
+        Some("enterprise") => {
+            json!({ "replace_insecure_js": false, "origin_max_http_version": "1", "origin_h2_max_streams": 1 })
+        }
+        Some("pro" | "business") => json!({ "replace_insecure_js": false }),
+        _ => json!({}),
+    };
+    // Development mode ends by itself, and a manifest would keep turning it on.
+    defaults["development_mode"] = wire["development_mode"].clone();
+    Ok(settings::export(wire, export, &defaults))
+}

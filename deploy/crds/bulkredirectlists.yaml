@@ -1,0 +1,263 @@
+# Generated from kinds/bulk_redirect_list.toml (sha256 0ff6912bffc0b28fc8e162fd70076b3c4f36e329837d699e1d9c59a80e9a15dc) by kindgen, do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256 0ff6912bffc0b28fc8e162fd70076b3c4f36e329837d699e1d9c59a80e9a15dc) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  name: bulkredirectlists.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: BulkRedirectList
+    listKind: BulkRedirectListList
+    plural: bulkredirectlists
+    shortNames:
+    - cfredirectlist
+    singular: bulkredirectlist
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Name
+      type: string
+    - jsonPath: .status.cloudflareMetadata.listID
+      name: List ID
+      type: string
+    - jsonPath: .status.cloudflareMetadata.numItems
+      name: Items
+      type: integer
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A BulkRedirectList holds static redirects, which take effect once a BulkRedirectRule names the list. Cloudflare replaces the items asynchronously and all at once. The namespace must be allowed to use the host of every source URL.
+        properties:
+          apiVersion:
+            description: "`kflare.dev/v1alpha1`."
+            type: string
+          kind:
+            description: "`BulkRedirectList`."
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the BulkRedirectList.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the list belongs to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              defaults:
+                description: The options of every item that does not set its own.
+                properties:
+                  includeSubdomains:
+                    description: Also match every subdomain of the source's host. Unset means false.
+                    type: boolean
+                  preservePathSuffix:
+                    description: With `subpathMatching`, append the rest of the path to the target. Unset means false.
+                    type: boolean
+                  preserveQueryString:
+                    description: Keep the request's query string. Unset means false.
+                    type: boolean
+                  statusCode:
+                    description: HTTP status of the redirect. Unset means 301.
+                    enum:
+                    - 301
+                    - 302
+                    - 307
+                    - 308
+                    format: int64
+                    type: integer
+                  subpathMatching:
+                    description: Also match every path below the source's. Unset means false.
+                    type: boolean
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              description:
+                description: A description, shown in the dashboard.
+                maxLength: 500
+                type: string
+              items:
+                description: The redirects, in any order. kflare removes any other item. A source URL may appear only once.
+                items:
+                  properties:
+                    comment:
+                      description: A comment, shown in the dashboard.
+                      maxLength: 500
+                      type: string
+                    includeSubdomains:
+                      description: Overrides `defaults.includeSubdomains`.
+                      type: boolean
+                    preservePathSuffix:
+                      description: Overrides `defaults.preservePathSuffix`.
+                      type: boolean
+                    preserveQueryString:
+                      description: Overrides `defaults.preserveQueryString`.
+                      type: boolean
+                    sourceURL:
+                      description: The URL to match, such as `example.com/old`, with no port, query or wildcard. Without a scheme, it matches HTTP and HTTPS.
+                      maxLength: 32768
+                      minLength: 1
+                      type: string
+                    statusCode:
+                      description: Overrides `defaults.statusCode`.
+                      enum:
+                      - 301
+                      - 302
+                      - 307
+                      - 308
+                      format: int64
+                      type: integer
+                    subpathMatching:
+                      description: Overrides `defaults.subpathMatching`.
+                      type: boolean
+                    targetURL:
+                      description: The URL to redirect to, with its scheme.
+                      maxLength: 32768
+                      minLength: 1
+                      type: string
+                  required:
+                  - sourceURL
+                  - targetURL
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 50000
+                type: array
+                x-kubernetes-list-type: atomic
+              name:
+                description: "Name of the list, unique in the account: lowercase letters, digits and `_`."
+                maxLength: 50
+                pattern: "^[a-z0-9_]{1,50}$"
+                type: string
+                x-kubernetes-validations:
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                  rule: self == oldSelf
+                - message: "name: must be 1 to 50 lowercase letters, digits and _"
+                  rule: self.matches("^[a-z0-9_]{1,50}$")
+            required:
+            - accountRef
+            - items
+            - name
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the BulkRedirectList.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare. If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The list as last seen in Cloudflare.
+                properties:
+                  listID:
+                    description: ID of the list.
+                    type: string
+                  numItems:
+                    description: The number of items.
+                    format: int64
+                    type: integer
+                  operationID:
+                    description: ID of the operation that is replacing the items, while it runs.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "The condition type: `Ready` or `Stalled`."
+                      maxLength: 316
+                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until kflare first writes the status.
+                format: int64
+                type: integer
+              operationGeneration:
+                description: The generation whose items the running operation writes.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,224 @@
+# Generated from kinds/bulk_redirect_rule.toml (sha256 40942cb982b73048c06d16f0e4ad2ad18c215d7c5b38d11f60d608376e781efe) by kindgen, do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256 40942cb982b73048c06d16f0e4ad2ad18c215d7c5b38d11f60d608376e781efe) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  name: bulkredirectrules.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: BulkRedirectRule
+    listKind: BulkRedirectRuleList
+    plural: bulkredirectrules
+    shortNames:
+    - cfbulkredirect
+    singular: bulkredirectrule
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.listName
+      name: List
+      type: string
+    - jsonPath: .spec.priority
+      name: Priority
+      type: integer
+    - jsonPath: .status.cloudflareMetadata.ruleID
+      name: Rule ID
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A BulkRedirectRule is one of an account's bulk redirect rules (phase `http_request_redirect`). The first rule that matches wins. It applies only to hostnames that have a proxied DNS record.
+        properties:
+          apiVersion:
+            description: "`kflare.dev/v1alpha1`."
+            type: string
+          kind:
+            description: "`BulkRedirectRule`."
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the BulkRedirectRule.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the rule belongs to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              description:
+                description: Description of the rule, shown in the dashboard.
+                maxLength: 4096
+                type: string
+              enabled:
+                default: true
+                description: Whether the rule runs. A disabled rule keeps its place.
+                type: boolean
+              expression:
+                description: "The requests that the rule applies to. Unset means `KEY in $LIST`. To narrow that, repeat it: `ip.src.country eq \"GB\" and http.request.full_uri in $moved_pages`. The namespace then needs access to the account."
+                maxLength: 4096
+                minLength: 1
+                type: string
+              key:
+                default: http.request.full_uri
+                description: The value to look up among the source URLs. The `raw` one is the URL before normalization.
+                enum:
+                - http.request.full_uri
+                - raw.http.request.full_uri
+                type: string
+              listName:
+                description: "Name of the list in Cloudflare: the `spec.name` of a BulkRedirectList in this namespace."
+                maxLength: 50
+                pattern: "^[a-z0-9_]{1,50}$"
+                type: string
+                x-kubernetes-validations:
+                - message: "listName: must be the spec.name of the list: 1 to 50 lowercase letters, digits and _"
+                  rule: self.matches("^[a-z0-9_]{1,50}$")
+              position:
+                description: Places the rule directly before or after a rule that no resource in this cluster manages. Rules with the same position are ordered by `priority`.
+                properties:
+                  after:
+                    description: Ref or ID of the rule that this one follows.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  before:
+                    description: Ref or ID of the rule that this one precedes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: "position: set exactly one of before and after"
+                  rule: has(self.before) != has(self.after)
+              priority:
+                description: Order among the account's BulkRedirectRules. Lower values come first, and unset means 0. Ties are ordered by namespace, then name.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+            required:
+            - accountRef
+            - listName
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the BulkRedirectRule.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedPriority:
+                description: The priority at which the rule was last in sync. It orders the rule while Cloudflare rejects a newer spec.
+                format: int32
+                maximum: 2147483647
+                minimum: -2147483648
+                type: integer
+              cloudflareMetadata:
+                description: The rule as last seen in Cloudflare.
+                properties:
+                  ref:
+                    description: The ref by which kflare finds the rule.
+                    type: string
+                  ruleID:
+                    description: ID of the rule.
+                    type: string
+                  rulesetID:
+                    description: ID of the entry point ruleset that holds the rule.
+                    type: string
+                  version:
+                    description: Version of the rule. Cloudflare increments it on every change.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "The condition type: `Ready` or `Stalled`."
+                      maxLength: 316
+                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,173 @@
+# Generated from kinds/email_routing_address.toml (sha256 91d38a935acfd3c6dec9807687d13b493ad6fd24127f05a6b2768b47424845fc) by kindgen, do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/email_routing_address.toml (sha256 91d38a935acfd3c6dec9807687d13b493ad6fd24127f05a6b2768b47424845fc) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  name: emailroutingaddresses.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: EmailRoutingAddress
+    listKind: EmailRoutingAddressList
+    plural: emailroutingaddresses
+    shortNames:
+    - cfemailaddress
+    singular: emailroutingaddress
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.email
+      name: Email
+      type: string
+    - jsonPath: .status.cloudflareMetadata.verified
+      name: Verified
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An EmailRoutingAddress is a destination for every zone of the account. Cloudflare sends it a confirmation mail, and forwards nothing to it until its owner has opened the link. `Ready` is true when the address exists, and its message says if it is unconfirmed.
+        properties:
+          apiVersion:
+            description: "`kflare.dev/v1alpha1`."
+            type: string
+          kind:
+            description: "`EmailRoutingAddress`."
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the EmailRoutingAddress.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the address belongs to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which stops all forwarding to it, and its owner would have to confirm it again. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              email:
+                description: The address of the mailbox.
+                maxLength: 90
+                pattern: "^[^\\s@]+@[^\\s@]+[.][^\\s@]+$"
+                type: string
+                x-kubernetes-validations:
+                - message: "email: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which stops all forwarding to it, and its owner would have to confirm it again. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                  rule: self == oldSelf
+                - message: "email: must be an email address, such as ada@example.net"
+                  rule: self.matches("^[^\\s@]+@[^\\s@]+[.][^\\s@]+$")
+            required:
+            - accountRef
+            - email
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the EmailRoutingAddress.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare. If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The address as last seen in Cloudflare.
+                properties:
+                  addressID:
+                    description: ID of the address.
+                    type: string
+                  verified:
+                    description: The time at which its owner confirmed it.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "The condition type: `Ready` or `Stalled`."
+                      maxLength: 316
+                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
