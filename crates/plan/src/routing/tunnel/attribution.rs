@@ -117,13 +117,19 @@ pub(crate) fn unwatched(
     };
     // An ExternalName can lead anywhere, and a path may have been removed while kflare could not write.
     let watched = view.exposed.iter().filter(|_| index.keeps_unwatched()).flat_map(|one| one.exposed.named());
-    let watched: BTreeSet<_> = watched.map(|one| (one.host.as_deref(), one.service.as_str())).collect();
+    let watched: BTreeSet<_> =
+        watched.map(|one| (one.host.as_deref(), one.service.as_str(), one.is_protected)).collect();
+    // Without its protected rule, a public path to the same Service would get the requests.
+    let is_watched = |rule: &LiveRule<'_>| {
+        watched.contains(&(rule.host, rule.service, true))
+            || watched.contains(&(rule.host, rule.service, false)) && (!rule.has_check() || is_declared(rule))
+    };
     let mut by_namespace: BTreeMap<&str, KnownRules> = BTreeMap::new();
     for rule in live
         .iter()
         .map(LiveRule::read)
         .filter(|rule| index.keeps_unwatched() && !served.contains_key(&id(rule)))
-        .filter(|rule| !watched.contains(&(rule.host, rule.service)))
+        .filter(|rule| !is_watched(rule))
     {
         let namespace = namespace_of(rule.service, &index.config.cluster_domain)
             .filter(|one| index.gateway_api() != GatewayApi::Hidden || index.topology.scope.excludes(one));
