@@ -44,7 +44,21 @@ pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> 
 pub(super) fn changed(kind: Option<&Kind>, diff: &FieldDiff) -> Vec<String> {
     match is_set(kind, diff) {
         true => entries(diff),
+        false if kind.is_some_and(|kind| kind.traits().has_settings) => {
+            members(diff.field, &diff.from, &diff.to)
+        }
         false => vec![format!("{}: {} -> {}", diff.field, value(&diff.from), value(&diff.to))],
+    }
+}
+
+/// Returns one line for each member of a setting that differs.
+fn members(path: &str, from: &Value, to: &Value) -> Vec<String> {
+    match to {
+        _ if from == to => Vec::new(),
+        Value::Object(all) => {
+            all.iter().flat_map(|(name, to)| members(&format!("{path}.{name}"), &from[name], to)).collect()
+        }
+        _ => vec![format!("{}: {} -> {}", harmless(path), value(from), value(to))],
     }
 }
 
@@ -93,5 +107,20 @@ fn flatten(lines: &mut Vec<String>, path: &str, body: &Value) {
             }
         }
         other => lines.push(format!("{}: {}", harmless(path), value(other))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_setting_shows_only_the_members_that_change() {
+        let [from, to] =
+            [3600, 600].map(|ttl| json!({ "multi_provider": false, "soa": { "retry": 2400, "ttl": ttl } }));
+        let lines = changed(kinds::kind("ZoneSettings"), &FieldDiff { field: "dns", from, to });
+        assert_eq!(lines, ["dns.soa.ttl: 3600 -> 600"]);
     }
 }

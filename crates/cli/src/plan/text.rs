@@ -153,6 +153,9 @@ fn lines(deed: &Action, object: &Finding, style: Style) -> Vec<String> {
             .chain(object.deletion_warning())
             .chain(object.losses.lines(style.verbose))
             .collect(),
+        Action::Adopt(id) if traits.has_settings => {
+            vec![format!("will manage the named settings of {}", title(id))]
+        }
         Action::Adopt(id) if traits.is_part_of_parent => {
             vec![format!("will adopt the existing settings of {}", title(id))]
         }

@@ -228,7 +228,11 @@ impl Run {
                     state.queue.finish(&slice.unit, again, *now);
                     continue;
                 }
-                slice.members.values_mut().for_each(|due| due.is_joined &= !self.validates_rules);
+                for due in slice.members.values_mut() {
+                    due.is_joined &= !self.validates_rules;
+                    // A user waits for every read, so none waits for spare budget as a drift check does.
+                    due.class = cf_api::budget::Class::User;
+                }
                 slices.push(slice);
             }
             let hold_off = state.queue.depth().delayed.get(&RequeueCause::HoldOff).copied();
