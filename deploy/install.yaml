@@ -9291,7 +9291,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256
-      c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen,
+      386c202b95be7e95da3272d4195be8477779f82fc6c8aa58e92acf979cdb1390) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9583,7 +9583,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 25623c60963018b8d8aa3212ec3cf23a1cbb062673e8ee313cbbb7ad0a05db28)
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 93f8af68b2df54862d4166044665b64f41ff09b92609aeeba825be81173fa2b4)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9653,6 +9653,18 @@ spec:
                     description: What happens to the mail.
                     items:
                       properties:
+                        addressRef:
+                          description: An EmailRoutingAddress in the same namespace,
+                            instead of `value`.
+                          properties:
+                            name:
+                              description: Name of the EmailRoutingAddress.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         type:
                           description: The action.
                           enum:
@@ -9661,7 +9673,8 @@ spec:
                           - drop
                           type: string
                         value:
-                          description: The verified address, or the name of the Worker.
+                          description: One confirmed address, or the name of one Worker
+                            that no other namespace manages.
                           items:
                             maxLength: 90
                             minLength: 1
@@ -9670,13 +9683,33 @@ spec:
                           minItems: 1
                           type: array
                           x-kubernetes-list-type: atomic
+                        workerScriptRef:
+                          description: A WorkerScript in the same namespace, instead
+                            of `value`.
+                          properties:
+                            name:
+                              description: Name of the WorkerScript.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - type
                       type: object
                       x-kubernetes-validations:
-                      - message: 'value: set it for forward and worker, and remove
-                          it for drop'
-                        rule: has(self.value) != (self.type == 'drop')
+                      - message: 'actions: forward needs exactly one of value and
+                          addressRef'
+                        rule: self.type != 'forward' || has(self.value) != has(self.addressRef)
+                          && !has(self.workerScriptRef)
+                      - message: 'actions: worker needs exactly one of value and workerScriptRef'
+                        rule: self.type != 'worker' || has(self.value) != has(self.workerScriptRef)
+                          && !has(self.addressRef)
+                      - message: 'actions: drop has no destination; remove it, or
+                          change the type'
+                        rule: self.type != 'drop' || !(has(self.value) || has(self.addressRef)
+                          || has(self.workerScriptRef))
                     maxItems: 1
                     minItems: 1
                     type: array
@@ -9691,6 +9724,7 @@ spec:
                     maxLength: 256
                     type: string
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               enabled:
                 default: true
                 description: Whether Cloudflare receives the zone's mail. `false`
@@ -9722,6 +9756,7 @@ spec:
             required:
             - zoneRef
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - message: 'catchAll: add actions, or set catchAll.enabled to false'
               rule: '!has(self.catchAll) || !self.catchAll.enabled || has(self.catchAll.actions)'
@@ -11957,7 +11992,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 b534737eb14e11c5e13f4906c316020094c51e86ca600d90d1ad37e1c7e4804a)
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 cca67e48d7499fb7492137f4bbb62638eeb9664691c67f57a56defa8a9c645ee)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12585,8 +12620,8 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
-            - message: 'failOpen: Cloudflare needs the same value in production and
-                preview; set it in both or in neither'
+            - message: 'preview: Cloudflare needs the same failOpen as in production;
+                set it in both or in neither'
               rule: '(has(self.production) && has(self.production.failOpen)) ? (has(self.preview)
                 && has(self.preview.failOpen) && self.preview.failOpen == self.production.failOpen)
                 : !(has(self.preview) && has(self.preview.failOpen))'
@@ -13388,7 +13423,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256
-      6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen,
+      d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13497,7 +13532,8 @@ spec:
                   rule: self.matches("^[a-z0-9][a-z0-9_-]*(\\.[a-z0-9_-]+)+$")
               enabled:
                 description: Whether the bucket is public at the domain. A change
-                  to `false` applies even while the R2Bucket or the Zone is not Ready.
+                  to `false` applies even while the R2Bucket or the Zone is not Ready,
+                  and needs no grant.
                 type: boolean
               minTLS:
                 description: The lowest TLS version that clients may use.

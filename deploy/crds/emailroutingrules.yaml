@@ -1,10 +1,10 @@
-# Generated from kinds/email_routing_rule.toml (sha256 c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen, do not edit.
+# Generated from kinds/email_routing_rule.toml (sha256 386c202b95be7e95da3272d4195be8477779f82fc6c8aa58e92acf979cdb1390) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256 c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256 386c202b95be7e95da3272d4195be8477779f82fc6c8aa58e92acf979cdb1390) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: emailroutingrules.kflare.dev
 spec:

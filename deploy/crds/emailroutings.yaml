@@ -1,10 +1,10 @@
-# Generated from kinds/email_routing.toml (sha256 25623c60963018b8d8aa3212ec3cf23a1cbb062673e8ee313cbbb7ad0a05db28) by kindgen, do not edit.
+# Generated from kinds/email_routing.toml (sha256 93f8af68b2df54862d4166044665b64f41ff09b92609aeeba825be81173fa2b4) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 25623c60963018b8d8aa3212ec3cf23a1cbb062673e8ee313cbbb7ad0a05db28) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 93f8af68b2df54862d4166044665b64f41ff09b92609aeeba825be81173fa2b4) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: emailroutings.kflare.dev
 spec:
@@ -65,6 +65,17 @@ spec:
                     description: What happens to the mail.
                     items:
                       properties:
+                        addressRef:
+                          description: An EmailRoutingAddress in the same namespace, instead of `value`.
+                          properties:
+                            name:
+                              description: Name of the EmailRoutingAddress.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                         type:
                           description: The action.
                           enum:
@@ -73,7 +84,7 @@ spec:
                           - drop
                           type: string
                         value:
-                          description: The verified address, or the name of the Worker.
+                          description: One confirmed address, or the name of one Worker that no other namespace manages.
                           items:
                             maxLength: 90
                             minLength: 1
@@ -82,12 +93,27 @@ spec:
                           minItems: 1
                           type: array
                           x-kubernetes-list-type: atomic
+                        workerScriptRef:
+                          description: A WorkerScript in the same namespace, instead of `value`.
+                          properties:
+                            name:
+                              description: Name of the WorkerScript.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
                       required:
                       - type
                       type: object
                       x-kubernetes-validations:
-                      - message: "value: set it for forward and worker, and remove it for drop"
-                        rule: has(self.value) != (self.type == 'drop')
+                      - message: "actions: forward needs exactly one of value and addressRef"
+                        rule: self.type != 'forward' || has(self.value) != has(self.addressRef) && !has(self.workerScriptRef)
+                      - message: "actions: worker needs exactly one of value and workerScriptRef"
+                        rule: self.type != 'worker' || has(self.value) != has(self.workerScriptRef) && !has(self.addressRef)
+                      - message: "actions: drop has no destination; remove it, or change the type"
+                        rule: self.type != 'drop' || !(has(self.value) || has(self.addressRef) || has(self.workerScriptRef))
                     maxItems: 1
                     minItems: 1
                     type: array
@@ -101,6 +127,7 @@ spec:
                     maxLength: 256
                     type: string
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               enabled:
                 default: true
                 description: Whether Cloudflare receives the zone's mail. `false` removes its MX and SPF records, which stops the mail.
@@ -128,6 +155,7 @@ spec:
             required:
             - zoneRef
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - message: "catchAll: add actions, or set catchAll.enabled to false"
               rule: "!has(self.catchAll) || !self.catchAll.enabled || has(self.catchAll.actions)"

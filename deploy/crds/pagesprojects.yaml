@@ -1,10 +1,10 @@
-# Generated from kinds/pages_project.toml (sha256 b534737eb14e11c5e13f4906c316020094c51e86ca600d90d1ad37e1c7e4804a) by kindgen, do not edit.
+# Generated from kinds/pages_project.toml (sha256 cca67e48d7499fb7492137f4bbb62638eeb9664691c67f57a56defa8a9c645ee) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 b534737eb14e11c5e13f4906c316020094c51e86ca600d90d1ad37e1c7e4804a) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 cca67e48d7499fb7492137f4bbb62638eeb9664691c67f57a56defa8a9c645ee) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: pagesprojects.kflare.dev
 spec:
@@ -560,7 +560,7 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
-            - message: "failOpen: Cloudflare needs the same value in production and preview; set it in both or in neither"
+            - message: "preview: Cloudflare needs the same failOpen as in production; set it in both or in neither"
               rule: "(has(self.production) && has(self.production.failOpen)) ? (has(self.preview) && has(self.preview.failOpen) && self.preview.failOpen == self.production.failOpen) : !(has(self.preview) && has(self.preview.failOpen))"
           status:
             default:

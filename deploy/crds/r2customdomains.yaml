@@ -1,10 +1,10 @@
-# Generated from kinds/r2_custom_domain.toml (sha256 6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen, do not edit.
+# Generated from kinds/r2_custom_domain.toml (sha256 d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256 6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256 d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2customdomains.kflare.dev
 spec:
@@ -95,7 +95,7 @@ spec:
                 - message: "domain: must be a full hostname in lowercase ASCII or Punycode, such as media.example.com"
                   rule: self.matches("^[a-z0-9][a-z0-9_-]*(\\.[a-z0-9_-]+)+$")
               enabled:
-                description: Whether the bucket is public at the domain. A change to `false` applies even while the R2Bucket or the Zone is not Ready.
+                description: Whether the bucket is public at the domain. A change to `false` applies even while the R2Bucket or the Zone is not Ready, and needs no grant.
                 type: boolean
               minTLS:
                 description: The lowest TLS version that clients may use.

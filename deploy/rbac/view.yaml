@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 89d6f763fe3df4cf7d6fa5b705aba1aba49f28ea685fa711cfc7765fd04b63c6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 2d250909f415da6b09edf5c0650fa0640b3ea8ec3009758b2ab91d7979588c7b) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

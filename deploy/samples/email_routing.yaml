@@ -1,4 +1,4 @@
-# Generated from kinds/email_routing.toml (sha256 25623c60963018b8d8aa3212ec3cf23a1cbb062673e8ee313cbbb7ad0a05db28) by kindgen, do not edit.
+# Generated from kinds/email_routing.toml (sha256 93f8af68b2df54862d4166044665b64f41ff09b92609aeeba825be81173fa2b4) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: EmailRouting
 metadata:

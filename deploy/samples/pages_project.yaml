@@ -1,4 +1,4 @@
-# Generated from kinds/pages_project.toml (sha256 b534737eb14e11c5e13f4906c316020094c51e86ca600d90d1ad37e1c7e4804a) by kindgen, do not edit.
+# Generated from kinds/pages_project.toml (sha256 cca67e48d7499fb7492137f4bbb62638eeb9664691c67f57a56defa8a9c645ee) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: PagesProject
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 89d6f763fe3df4cf7d6fa5b705aba1aba49f28ea685fa711cfc7765fd04b63c6) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 2d250909f415da6b09edf5c0650fa0640b3ea8ec3009758b2ab91d7979588c7b) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,workerscripts,zones
@@ -73,7 +73,7 @@ invalid_edits() {
     rejects dnsrecord/www '{"spec":{"proxied":true}}' 'automatic'
     rejects dnsrecord/www '{"spec":{"ttl":10}}' 'ttl'
     rejects dnsrecord/www '{"spec":{"data":{"flags":0}}}' 'exactly one'
-    rejects emailrouting/example-com '{"spec":{"catchAll":{"actions":[{"type":"forward"}]}}}' 'set it for forward and worker'
+    rejects emailrouting/example-com '{"spec":{"catchAll":{"actions":[{"type":"forward"}]}}}' 'exactly one of value and addressRef'
     rejects emailroutingrule/info '{"spec":{"address":"*@example.com"}}' 'spec.address'
     rejects emailroutingrule/info '{"spec":{"actions":[{"type":"forward"}]}}' 'exactly one of value and addressRef'
     quietly create -f - <<<'{"apiVersion":"kflare.dev/v1alpha1","kind":"LogFieldsRule","metadata":{"name":"request-id"},"spec":{"expression":"true","requestFields":[{"name":"x-request-id"}],"zoneRef":{"name":"missing"}}}'

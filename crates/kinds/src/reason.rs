@@ -83,7 +83,7 @@ reasons! {
     /// the spec, or manage the resource to apply it. Also an Event on an observed Ingress.
     DriftDetected => Look,
     /// The resource is being deleted, and its object waits for `--rename-grace-period` in case a resource with another
-    /// name takes it over. A rule waits for an identical one that is being created.
+    /// name takes it over. A rule waits for an identical one that is being created, and a bucket for its successor's `lifecycle`.
     AwaitingSuccessor => Wait,
     /// Event: a deleted resource gave its Cloudflare object to another resource that describes the same object.
     HandedOff => None,

@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing_rule.toml (sha256 c792dc9b29f603f642b966e6fda8992418d8d058eb01960f921a8cfb947b9dfd) by kindgen, do not edit.
+// Generated from kinds/email_routing_rule.toml (sha256 386c202b95be7e95da3272d4195be8477779f82fc6c8aa58e92acf979cdb1390) by kindgen, do not edit.
 //! The metadata of EmailRoutingRule.
 
 use crate::Reason;
@@ -106,7 +106,7 @@ pub(crate) static KIND: Kind = Kind {
             code: Some(2054),
             if_set: None,
             reason: Reason::AddressNotVerified,
-            advice: Some("create an EmailRoutingAddress for the destination in spec.actions, and open the link in its confirmation mail; kflare will retry"),
+            advice: Some("open the link in the destination's confirmation mail, which Cloudflare sends when an EmailRoutingAddress is created; kflare will retry"),
             recheck: Some(std::time::Duration::from_secs(60)),
         },
         ErrorRule {

@@ -1,4 +1,4 @@
-// Generated from kinds/r2_custom_domain.toml (sha256 6fe32f87f563e49f39d1b2248f212db0695092e149afa9ba3ad2b0484d8339e9) by kindgen, do not edit.
+// Generated from kinds/r2_custom_domain.toml (sha256 d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen, do not edit.
 //! The metadata of R2CustomDomain.
 
 use crate::Reason;

@@ -2,14 +2,32 @@
 
 use serde_json::{Value, json};
 
+use super::email_routing_rule::actions;
 use super::json_field::text;
+use super::nested::ensure_only;
 use super::settings::{self, settings_hooks};
 use crate::export::{Export, Exported};
 use crate::generated::email_routing::KIND;
-use crate::table::{Hooks, Parents};
+use crate::table::{Hooks, Parents, SpecError};
 
 pub(crate) static HOOKS: Hooks =
-    Hooks { canonical, unsafe_to_update, waits_for, export, ..settings_hooks!(KIND) };
+    Hooks { body, canonical, unsafe_to_update, incompatible, waits_for, export, ..settings_hooks!(KIND) };
+
+fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
+    ensure_only(spec, "", &KIND.fields.iter().map(|field| field.name).chain(["zoneRef"]))?;
+    ensure_only(&spec["catchAll"], "catchAll.", &["enabled", "name", "actions"].into_iter())?;
+    let mut body = settings::body(&KIND, spec, parents);
+    if let Some(place) = body.pointer_mut("/catch_all/actions") {
+        *place = actions(&spec["catchAll"], "catchAll.", parents);
+    }
+    Ok(body)
+}
+
+fn incompatible(response: &Value) -> Option<String> {
+    let why =
+        "Wrangler manages the catch-all; remove it from the Worker's configuration, or remove spec.catchAll";
+    (response["source"] == "wrangler").then(|| why.to_owned())
+}
 
 /// Addresses are compared regardless of case.
 fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
@@ -54,7 +72,12 @@ fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
 }
 
 fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
-    let of_wrangler = (wire["catch_all"]["source"] == "wrangler")
-        .then(|| json!({ "catch_all": export.canonical(wire)["catch_all"] }));
-    Ok(settings::export(wire, export, &of_wrangler.unwrap_or_default()).filter(|_| wire["enabled"] == true))
+    let rule = &wire["catch_all"];
+    let defaults = match incompatible(rule) {
+        Some(_) => json!({ "catch_all": export.canonical(wire)["catch_all"] }),
+        // An enabled catch-all needs its actions in the spec, even if they are the initial ones.
+        None if rule["enabled"] == true => json!({ "catch_all": {} }),
+        None => Value::Null,
+    };
+    Ok(settings::export(wire, export, &defaults).filter(|_| wire["enabled"] == true))
 }

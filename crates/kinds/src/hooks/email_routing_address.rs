@@ -13,6 +13,6 @@ pub(crate) const HOOKS: Hooks = Hooks {
         let advice = "nothing is forwarded to it yet: open the link in the confirmation mail that Cloudflare sent to it";
         it["verified"].is_null().then(|| advice.to_owned())
     },
-    used_in_zones_by: Some("EmailRoutingRule"),
+    used_in_zones_by: |_| Some("EmailRoutingRule"),
     ..derived_hooks!(KIND)
 };

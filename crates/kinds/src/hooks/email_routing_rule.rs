@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::derived::{self, derived_hooks};
 use super::json_field::{invalid, items, text};
 use super::{domain_name, nested};
+use crate::Resource;
 use crate::export::{Export, Exported};
 use crate::generated::email_routing_rule::KIND;
 use crate::table::{Hooks, Parents, SpecError};
@@ -32,11 +33,8 @@ pub(crate) const HOOKS: Hooks = Hooks {
     incompatible,
     withdraws: |spec| spec["enabled"] == false,
     may_be_taken_over: true,
-    binds: |rule, _, destination, _| {
-        let email = text(&destination.spec, "email").to_lowercase().into();
-        rule["enabled"] != false
-            && items(&canonical(rule), "actions").iter().any(|it| items(it, "value").contains(&email))
-    },
+    allows_no_gap: true,
+    binds,
     export,
     ..derived_hooks!(KIND)
 };
@@ -65,16 +63,28 @@ fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
         let problem = format!("{:?} is outside the zone; use an address such as info@{zone}", address(spec));
         return Err(invalid("address", problem));
     }
+    let mut body = nested::body(&KIND, spec, parents)?;
+    body["matchers"] = json!([{ "type": "literal", "field": "to", "value": address(spec) }]);
+    body["actions"] = actions(spec, "", parents);
+    Ok(body)
+}
+
+/// Builds the actions of the part of a spec at `prefix`, a path with its final dot.
+pub(super) fn actions(spec: &Value, prefix: &str, parents: &Parents<'_>) -> Value {
     let action = |(at, given): (usize, &Value)| {
         let referenced = DESTINATIONS.iter().find_map(|[_, reference, _, field]| {
-            Some(json!([parents.get(format!("actions[{at}].{reference}").as_str())?.spec[field]]))
+            Some(json!([parents.get(format!("{prefix}actions[{at}].{reference}").as_str())?.spec[field]]))
         });
         action(given, referenced.unwrap_or_else(|| items(given, "value").into()))
     };
-    let mut body = nested::body(&KIND, spec, parents)?;
-    body["matchers"] = json!([{ "type": "literal", "field": "to", "value": address(spec) }]);
-    body["actions"] = items(spec, "actions").iter().enumerate().map(action).collect();
-    Ok(body)
+    items(spec, "actions").iter().enumerate().map(action).collect()
+}
+
+fn binds(rule: &Value, kind: &str, destination: &Resource, _id: &str) -> bool {
+    let Some([.., field]) = DESTINATIONS.into_iter().find(|it| it[2] == kind) else { return false };
+    let name = text(&destination.spec, field).to_lowercase().into();
+    rule["enabled"] != false
+        && items(&canonical(rule), "actions").iter().any(|it| items(it, "value").contains(&name))
 }
 
 fn action(of: &Value, value: Value) -> Value {

@@ -97,7 +97,10 @@ pub struct Hooks {
     /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
     pub named_entries: fn(body: &Value) -> Vec<String>,
     /// The kind whose objects, in any zone of the account, hold up a deletion while they [use](Self::binds) this one.
-    pub used_in_zones_by: Option<&'static str>,
+    /// That costs a read for each zone, so it may depend on the object.
+    pub used_in_zones_by: fn(wire: &Value) -> Option<&'static str>,
+    /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
+    pub allows_no_gap: bool,
     /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
     pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
     /// Returns the ID of another object that created this one, and whose deletion removes it.
@@ -127,7 +130,7 @@ pub struct Hooks {
     pub expires: fn(from: &Value, to: &Value) -> Vec<String>,
     /// Returns a warning if creating or updating the object with these fields makes data public.
     pub publishes: fn(spec: &Value, written: &Value) -> Option<String>,
-    /// Whether the spec takes public access away, so that an existing object does not wait for its references.
+    /// Whether a spec or an object has public access turned off. That change does not wait for its references.
     pub withdraws: fn(spec: &Value) -> bool,
     /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
     pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
@@ -171,7 +174,8 @@ impl Hooks {
         may_be_taken_over: false,
         ignores: |_| false,
         named_entries: |_| Vec::new(),
-        used_in_zones_by: None,
+        used_in_zones_by: |_| None,
+        allows_no_gap: false,
         excludes: |_, _, _| false,
         made_by: |_| None,
         attached: |_| Vec::new(),

@@ -86,6 +86,11 @@ pub(crate) fn ensure_ready(rule: &Member, wanted: &Value) -> Result<(), Hold> {
     own(rule).next().map(not_ready).map_or(Ok(()), Err)
 }
 
+/// Whether the rule's namespace has a resource for its list, but does not manage the list yet.
+pub(crate) fn is_awaited(rule: &Member) -> bool {
+    own(rule).next().is_some() && !is_own(rule)
+}
+
 fn not_ready(list: &Member) -> Hold {
     Hold::new(
         Reason::ListNotReady,

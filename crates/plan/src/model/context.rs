@@ -20,7 +20,7 @@ use crate::model::act::CredId;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
-use crate::model::{applied_list, grants, inputs, namesakes, policy, secret_input};
+use crate::model::{applied_list, grants, hosts, inputs, namesakes, policy, secret_input};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -103,7 +103,9 @@ pub enum Teardown<'m> {
 /// Resolves the context for a create or update, or returns the reason why the member must wait.
 pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     access::ensure_watched(member)?;
-    access::ensure_granted(member)?;
+    if !hosts::is_withdrawing(member) {
+        access::ensure_granted(member)?;
+    }
     grants::ensure_all_granted(member)?;
     grants::ensure_no_cycle(member)?;
     let mut parents = Parents::new();

@@ -136,6 +136,12 @@ pub(crate) fn may_use_all(member: &Member) -> bool {
 /// not take away a host that the member already manages.
 pub(crate) fn ensure_may_take(member: &Member, live: &Value) -> Result<(), Hold> {
     let Member { kind, object, .. } = member;
+    if is_withdrawing(member) {
+        if manages(member, live) {
+            return Ok(());
+        }
+        ensure_admitted(member, &object.spec)?;
+    }
     ensure_admitted(member, if is_own_list(member, live) { &Value::Null } else { live }).map_err(|hold| {
         Hold {
             message: format!("the object in Cloudflare covers more than the spec: {}", hold.message),
@@ -180,6 +186,12 @@ pub(crate) fn may_delete(member: &Member, live: &Value) -> Result<bool, Hold> {
         Err(hold) if matches!(hold.reason, Reason::APIError | Reason::ZoneNotReady) => Err(hold),
         admitted => Ok(admitted.is_ok()),
     }
+}
+
+/// Whether the member turns off a hostname of its own bucket, which needs no grant.
+pub(crate) fn is_withdrawing(member: &Member) -> bool {
+    let Member { kind, object, .. } = member;
+    (kind.hooks.withdraws)(&object.spec) && kind.named_parent().is_some() && has_managed(kind, object)
 }
 
 /// Whether `live` is a list that the member manages. It may remove any item, also one whose host it no longer has.

@@ -444,8 +444,10 @@ pub struct Successor {
     pub(crate) is_creating: bool,
     /// Whether its namespace may not use the account.
     pub(crate) is_barred: bool,
-    /// Whether its parent has no object, as when a Zone in another namespace has not adopted the zone yet.
+    /// Whether its parent or list has no object, as when a Zone in another namespace has not adopted the zone yet.
     pub(crate) lacks_parent: bool,
+    /// The lists with their own endpoint that its spec leaves unmanaged.
+    pub(crate) omitted_sets: Vec<&'static str>,
     /// Whether it is a rule that can be created only once its predecessor is gone, and is ready for that.
     pub(crate) needs_the_place: bool,
 }

@@ -15,10 +15,11 @@ use crate::model::create_intent::CreateIntent;
 use crate::model::policy::{self, Deletion, is_guarded};
 use crate::model::snapshot::Successor;
 use crate::model::step::{DeleteTask, Step};
+use crate::model::{access, applied_list};
 use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::fingerprint::digest;
 use crate::ownership::patches::release;
-use crate::{Event, Hold, Member, MemberId, Patch, Snapshot, Write};
+use crate::{Event, Hold, Member, MemberId, Patch, Snapshot, Write, limits};
 
 /// The resources that could take over an object, by the object that they describe or name in `adopt-id`.
 #[derive(Debug, Default)]
@@ -31,6 +32,7 @@ impl Successors {
         if object.is_deleting() {
             return;
         }
+        let sets = member.kind.fields.iter().filter(|it| it.is_separate_set()).map(|it| it.name);
         let successor = Successor {
             key: object.key(),
             uid: metadata.uid.clone(),
@@ -41,8 +43,10 @@ impl Successors {
             has_label: member.label().is_some(),
             is_observed: policy::is_observed(member),
             is_creating: member.kind.hands_over() && CreateIntent::of(object).is_some(),
-            is_barred: is_barred(member) == Ok(true),
-            lacks_parent: parent_id(member).is_none(),
+            is_barred: is_barred(member) == Ok(true)
+                || member.kind.hooks.allows_no_gap && access::is_refused(member),
+            lacks_parent: parent_id(member).is_none() || applied_list::is_awaited(member),
+            omitted_sets: sets.filter(|name| object.spec[name].is_null()).collect(),
             needs_the_place: needs_the_place(member),
         };
         for asked in described(member)
@@ -94,12 +98,13 @@ impl Successors {
 }
 
 /// Whether a new object would lack something of the old one: its data, or the token and ID that others use. A gap
-/// between the two also counts if the object guards hostnames or serves the whole account.
+/// between the two also counts if the object guards hostnames, receives mail or serves the whole account.
 pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
     kind.holds_data
         || kind.issued.is_some()
         || kind.hosts.is_some() && kind.has_key()
         || kind.restricted_to.is_some()
+        || kind.hooks.allows_no_gap
 }
 
 /// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.
@@ -185,6 +190,9 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
     if !is_unused && !member.kind.is_shared() {
         return None;
     }
+    if let Err(hold) = ensure_no_expiry_is_forgotten(member, successor) {
+        return Some(Step::Held(hold));
+    }
     let mut finalizers = successor.finalizers.clone();
     if !finalizers.iter().any(|name| name == names::FINALIZER) {
         finalizers.push(names::FINALIZER.to_owned());
@@ -209,6 +217,24 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
         Write::HandOver,
         Patch::merge(Target::Kind(member.kind.name), successor.key.clone(), body),
     ))
+}
+
+/// Fails if Cloudflare would go on deleting data by a rule that no spec shows any more. The successor has not set the
+/// field, so it would not clear it.
+fn ensure_no_expiry_is_forgotten(member: &Member, successor: &Successor) -> Result<(), Hold> {
+    let expires =
+        |field: &&&str| !(member.kind.hooks.expires)(&Value::Null, &member.object.spec[field]).is_empty();
+    let Some(field) = successor.omitted_sets.iter().find(expires).filter(|_| !successor.is_observed) else {
+        return Ok(());
+    };
+    let message = format!(
+        "{} {} lacks spec.{field}, whose rules would go on deleting data; copy the field there, or set it to []",
+        member.kind.name, successor.key
+    );
+    Err(Hold {
+        retry_after: Some(limits::POLL_INTERVAL_MAX),
+        ..Hold::new(Reason::AwaitingSuccessor, message)
+    })
 }
 
 /// Keeps a rule in force until its successor has a rule too. Its ref contains the resource's name, so it cannot be handed

@@ -18,6 +18,10 @@ use crate::{Hold, Member, Observed, Snapshot, limits};
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     let hold = hold.filter(|hold| parent_read::finish(member).err().as_ref() != Some(hold));
     if member.kind.traits().has_settings {
+        // A spec that names no setting reads nothing, but still holds its parent.
+        if let Some(parent) = member.label().filter(|_| hold.is_none()) {
+            put(status, member.kind.identity.status, json!(parent));
+        }
         // One failed setting does not hide the state of the others.
         return mirror_object(member, status);
     }

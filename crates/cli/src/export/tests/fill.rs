@@ -113,8 +113,7 @@ impl Filler<'_> {
         });
         put(self.world, "zone-settings", &zone, settings);
         put(self.world, "bot-management", &zone, json!({"enable_js": true}));
-        let catch_all =
-            json!({"enabled": self.random.chance(50), "name": self.text(), "actions": [{"type": "drop"}]});
+        let catch_all = json!({"enabled": true, "name": self.text(), "actions": [{"type": "drop"}]});
         put(self.world, "email-routing", &zone, json!({"enabled": true, "catch_all": catch_all}));
     }
 

@@ -49,6 +49,7 @@ pub static HOOKS: Hooks = Hooks {
     takes_from: migrations::takes_from,
     privileged: privileged::privileged,
     entries: consumers::entries,
+    used_in_zones_by: |it| items(it, "handlers").contains(&json!("email")).then_some("EmailRoutingRule"),
     ..derived_hooks!(KIND)
 };
 

@@ -15,7 +15,7 @@ use crate::model::context::Context;
 use crate::model::create_intent::CreateIntent;
 use crate::model::lag::recently_written;
 use crate::model::step::{ApplyTask, Step};
-use crate::model::{access, policy};
+use crate::model::{access, hosts, policy};
 use crate::ownership::claim;
 use crate::ownership::claim::{ensure_no_conflict, ensure_owned, named};
 use crate::ownership::creating::{duplicates, renew_after_clock_change};
@@ -76,7 +76,10 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     } else if let Some(step) = resolve_create_intent(task, external)? {
         return Ok(step);
     }
-    ensure_complete(member, live)?;
+    // Public access ends even while the other settings cannot be compared.
+    if !hosts::is_withdrawing(member) || (member.kind.hooks.withdraws)(live) {
+        ensure_complete(member, live)?;
+    }
     if let Some(why) = (member.kind.hooks.unusable)(live) {
         return Err(Hold::new(Reason::TerminalError, why));
     }

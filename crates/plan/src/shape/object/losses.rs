@@ -85,21 +85,13 @@ fn find(
         return Losses::default();
     }
     let mut search = Search { state, member, context, external, losses: Losses::default() };
-    for kind in inventory::children(member.kind).filter(|kind| !kind.traits().has_settings) {
-        for list in ObjectList::all(kind, context.account, external) {
-            search
-                .list(&list.inheriting(context.headers.iter().copied()))
-                .iter()
-                .filter(|it| kind.covers(it))
-                .for_each(|object| search.add(kind, object));
-        }
-    }
+    search.add_children();
     live.seen().into_iter().for_each(|live| search.add_parts(live));
     search.add_followers();
     if with_users {
         search.add_users();
         search.add_referrers();
-        search.add_users_in_zones();
+        search.add_users_in_zones(live.seen().unwrap_or(&Value::Null));
     }
     search.losses.objects.sort();
     search.losses
@@ -155,6 +147,31 @@ impl Search<'_> {
             |id: &str| self.state.simulated.as_ref().is_some_and(|simulated| simulated.contains(id));
         if !is_written(&id) && !(kind.hooks.made_by)(object).is_some_and(is_written) {
             self.losses.objects.extend(name.map(|name| Lost { kind: kind.name, name, id }));
+        }
+    }
+
+    fn add_children(&mut self) {
+        let (context, mut implied) = (self.context, Vec::new());
+        for kind in inventory::children(self.member.kind).filter(|kind| !kind.traits().has_settings) {
+            for list in ObjectList::all(kind, context.account, self.external) {
+                for object in self.list(&list.inheriting(context.headers.iter().copied())) {
+                    if kind.covers(&object) {
+                        self.add(kind, &object);
+                    } else if (kind.hooks.ignores)(&object) {
+                        implied.push((kind, object));
+                    }
+                }
+            }
+        }
+        // If the email rules cannot be read, the records of Email Routing are the only sign that there may be some.
+        if self
+            .losses
+            .unread
+            .iter()
+            .filter_map(|(name, _)| kinds::kind(name))
+            .any(|kind| kind.hooks.allows_no_gap)
+        {
+            implied.iter().for_each(|(kind, object)| self.add(kind, object));
         }
     }
 
@@ -219,9 +236,9 @@ impl Search<'_> {
     }
 
     /// Adds the objects that use this one from any zone of the account.
-    fn add_users_in_zones(&mut self) {
+    fn add_users_in_zones(&mut self, live: &Value) {
         let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
-        let Some(user) = kind.hooks.used_in_zones_by.and_then(kinds::kind) else { return };
+        let Some(user) = (kind.hooks.used_in_zones_by)(live).and_then(kinds::kind) else { return };
         let Some(zones) = user.parent().and_then(|it| kinds::kind(it.kind)) else { return };
         let lists = ObjectList::all(zones, account, account);
         for zone in Vec::from_iter(lists.iter().flat_map(|list| self.list(list))) {
@@ -328,7 +345,9 @@ fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
             // Few tokens may read every product, but every zone in use has DNS records, and an object that exists
             // only to be used by zones is likely to be.
             ReadFault::Api(error) if error.may_lack_permission() => {
-                let is_needed = |kind: &&Kind| kind.must_be_read || deleted.hooks.used_in_zones_by.is_some();
+                let is_needed = |kind: &&Kind| {
+                    kind.must_be_read || (deleted.hooks.used_in_zones_by)(&Value::Null).is_some()
+                };
                 let permission = kinds::kind(name).filter(is_needed)?.permissions.read;
                 in_use(format!("cannot {doing}, which needs the permission {permission}: {}", error.text()))
             }

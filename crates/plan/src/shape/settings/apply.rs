@@ -93,7 +93,7 @@ pub(super) fn differences(
     kind.fields.iter().filter(|field| is_set(resource, field.name)).filter_map(difference).collect()
 }
 
-/// Fails if Cloudflare says that the setting is fixed, or this reconcile has already tried to write it.
+/// Fails if Cloudflare says that the setting is fixed or another tool's, or this reconcile has already tried to write it.
 fn ensure_writable(member: &Member, response: &Value, diff: &FieldDiff) -> Result<(), Hold> {
     if response["editable"] == false && !policy::is_observed(member) {
         let FieldDiff { field, from, .. } = diff;
@@ -101,6 +101,9 @@ fn ensure_writable(member: &Member, response: &Value, diff: &FieldDiff) -> Resul
             "spec.{field} is fixed at {from} on this zone's plan; remove the field, or change the plan"
         );
         return Err(Hold::new(Reason::TerminalError, message));
+    }
+    if let Some(why) = (member.kind.hooks.incompatible)(response).filter(|_| !policy::is_observed(member)) {
+        return Err(Hold::new(Reason::UpdateBlocked, why));
     }
     guard::ensure_safe(member, diff.field)?;
     ensure_update_applied(member, std::slice::from_ref(diff))?;

@@ -31,7 +31,8 @@ pub(super) fn read(member: &Member, context: &Context<'_>) -> Option<Read> {
         .fields
         .iter()
         .find(|it| is_turning_on(member, it.name) && !super::is_unread(member, it.wire))?;
-    let name = domain_name::parse(context.parents.values().next()?.spec_str("/name")?).unwrap_or_default();
+    let name = domain_name::parse(context.parents.get(member.kind.parent()?.field)?.spec_str("/name")?)
+        .unwrap_or_default();
     Some(Read {
         cred: context.cred.clone(),
         members: vec![member.id()],
