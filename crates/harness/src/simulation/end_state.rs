@@ -14,14 +14,13 @@ const SHOWN_MAX: usize = 12;
 /// Fields that differ from run to run, apart from the times, whose names end in `_on` or `_at`.
 /// A repeated write changes a `version` or `deployment_id`, and is harmless.
 /// A service token whose secret was lost is rotated once more; what counts is that its Secret works.
-const VOLATILE: [&str; 14] = [
+const VOLATILE: [&str; 13] = [
     "id",
     "name_servers",
     "creation_date",
     "last_updated",
     "created",
     "modified",
-    "verified",
     "version",
     "deployment_id",
     "connections",
@@ -157,8 +156,10 @@ fn steady(value: &Value, keys: &BTreeMap<&str, &str>) -> Value {
         Value::Array(items) => items.iter().map(|item| steady(item, keys)).collect(),
         Value::Object(fields) => {
             let kept = fields.iter().filter(|(name, _)| !is_volatile(name));
-            let shown = |name: &str, field: &Value| {
-                if name == VERBATIM { field.clone() } else { steady(field, keys) }
+            let shown = |name: &str, field: &Value| match name {
+                VERBATIM => field.clone(),
+                "verified" => field.is_string().into(),
+                _ => steady(field, keys),
             };
             kept.map(|(name, field)| (name.clone(), shown(name, field))).collect()
         }
@@ -207,6 +208,8 @@ mod tests {
             cf create d1 orders
             cf create queue jobs
             cf create list office
+            cf create email-address ada@example.net
+            cf create email-address owner@example.net
             cf create access-application example.com
             cf create access-service-token ci
             cf create worker api {{"bindings": [{{"type": "kv_namespace", "name": "KV", "namespace_id": "@kv/one"}}]}}
@@ -238,6 +241,7 @@ mod tests {
         for line in [
             "cf create tunnel edge",
             "cf create kv three",
+            "cf set email-address ada@example.net verified=true",
             "cf create access-service-token ci",
             "cf create r2 eu/assets",
             "cf delete d1 orders",

@@ -281,7 +281,11 @@ impl History {
 /// The IDs that an object of this kind names: in its label and in its status.
 pub(super) fn named_ids<'o>(kind: &str, object: &'o Value) -> Vec<&'o str> {
     let Some(identity) = kinds::kind(kind).map(|kind| &kind.identity) else { return Vec::new() };
-    let by_label = identity.label.map(|key| names::id_from_label(label(object, key)));
+    let by_label = identity.label.map(|key| label(object, key)).map(|value| {
+        // The label of a long hostname is its hash.
+        let domain = object["spec"]["domain"].as_str().filter(|it| names::id_to_label(it) == value);
+        domain.unwrap_or(names::id_from_label(value))
+    });
     let status = path(object, "/status").unwrap_or(&Value::Null);
     let by_status = if identity.status.is_empty() { "" } else { text(status, identity.status) };
     by_label.into_iter().chain([by_status]).filter(|id| !id.is_empty()).collect()

@@ -64,7 +64,8 @@ fn is_part_of(change: &Change, deletion: &Change, requests: &[Line]) -> bool {
         line.method == "DELETE" && line.path.ends_with(end)
             || change.object == ObjectKind::DnsRecord && line.path.ends_with("/batch")
     };
-    (change.kind, change.at, &change.who) == (deletion.kind, deletion.at, &deletion.who)
+    (change.at, &change.who) == (deletion.at, &deletion.who)
+        && (change.kind == deletion.kind || SettingsModel::of_object(change.object).is_some())
         && !requests.iter().any(|line| line.at == change.at && is_own(line))
 }
 
@@ -141,7 +142,10 @@ fn depends_on(other: &Change, own: &Change) -> bool {
     let binds = |is_it: &dyn Fn(&Value) -> bool| items(json(other), "/bindings").iter().any(is_it);
     match (own.object, other.object) {
         (ObjectKind::Zone, ObjectKind::Zone | ObjectKind::Product("ruleset")) => false,
-        (_, object) if SettingsModel::of_object(object).is_some() => false,
+        (ObjectKind::Zone, object) if SettingsModel::of_object(object).is_some() => {
+            let rule = &json(other)["catch_all"];
+            other.id == own.id && rule["enabled"] == true && rule["actions"][0]["type"] != "drop"
+        }
         (ObjectKind::Zone, _) => other.zone_id == own.id,
         (ObjectKind::Tunnel, ObjectKind::TunnelConfiguration) => {
             other.id == own.id && items(json(other), "/config/ingress").len() > 1
@@ -171,7 +175,14 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
         return Vec::new();
     }
     let name = |of: &Value| model.key(&of["spec"]);
-    let account = |of: &Value| facts.named("CloudflareAccount", "", text(of, "/spec/accountRef/name"), time);
+    let account = |of: &Value| {
+        facts.named(
+            "CloudflareAccount",
+            "",
+            text(facts.account_holder(of, time)?, "/spec/accountRef/name"),
+            time,
+        )
+    };
     let account_id = |of: &Value| account(of).map(|it| &it["spec"]["accountID"]);
     let is_move = |other: &Value| own.object != ObjectKind::Zone && key(other).1 == key(resource).1;
     let asks = |other: &&Value| {

@@ -75,13 +75,15 @@ impl IdleCheck {
 impl Excused {
     /// Adds the resources that are currently failing. kflare retries them, and updates an annotation before and after
     /// each attempt.
-    fn add(&mut self, world: &World) {
+    pub(super) fn add(&mut self, world: &World) {
         for (kind, object) in world.resources() {
             let (_, reason, message) = ready(&object);
             let lacks_room = reason == "TerminalError" && message.contains(QUOTA_MESSAGE);
             let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason)
                 || super::is_undeletable(world, &object);
-            let is_retried = ["APIError", "WorkerNotFound", "ApplicationRejected"].contains(&reason);
+            let is_retried = ["APIError", "WorkerNotFound", "ApplicationRejected", "AddressNotVerified"].contains(&reason)
+                // No read shows which other bucket has a hostname.
+                || (kind, reason) == ("R2CustomDomain", "HostnameConflict");
             // The other settings are still checked for drift, and each check retries the refused one.
             let settings = SettingsModel::of_kind(kind)
                 .filter(|_| ["TerminalError", "AddressNotVerified"].contains(&reason));

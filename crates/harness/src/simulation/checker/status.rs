@@ -98,7 +98,7 @@ fn turns(life: &Versions) -> usize {
     let turned = pairs.filter(|pair| {
         pair[1].author == Author::Client && condition(&pair[0].object) != condition(&pair[1].object)
     });
-    // A misspelled or misplaced protection, an unusable token, or a wait for a person gets one more Event when the
+    // A misspelled or misplaced protection, an unusable token or exception, or a wait for a person gets one more Event when the
     // message first mentions it.
     let phrases = [
         "is misspelled or misplaced",
@@ -110,6 +110,8 @@ fn turns(life: &Versions) -> usize {
         "confirmation mail that",
         "add this DS record",
         "remove the DS record",
+        "the domain does not work yet",
+        "the exception has no effect",
     ];
     let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
     let warns = |pair: &&[Version]| phrases.iter().any(|it| count(&pair[0], it) < count(&pair[1], it));

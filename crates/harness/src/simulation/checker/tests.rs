@@ -225,6 +225,8 @@ fn an_event_without_a_change_is_seen() {
         "confirmation mail that",
         "add this DS record",
         "remove the DS record",
+        "the domain does not work yet",
+        "the exception has no effect",
     ] {
         let warned = |seconds| {
             let ready = json!({ "type": "Ready", "status": "True", "message": message });

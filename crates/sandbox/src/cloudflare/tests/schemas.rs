@@ -437,10 +437,13 @@ fn an_undocumented_member_excuses_none_beside_it() {
         ("/cfd_tunnel/t/configurations", origin, "/result/config/originRequest/invented"),
         ("/workers/scripts/w/settings", json!({ "cache_options": {}, "invented": 1 }), "/result/invented"),
         ("/queues/q", json!({ "invented": 1 }), "/result/invented"),
+        ("/zones/z/email/routing", json!({ "synced": true, "invented": 1 }), "/result/invented"),
+        ("/zones/z/settings/ssl", json!({ "id": "ssl", "value": "off", "x": 1 }), "/result/x"),
+        ("/zones/z/dns_records/r", json!({ "meta": { "r2_bucket": "b", "x": 1 } }), "/result/meta/x"),
         ("", json!({ "legacy_flags": {}, "invented": 1 }), "/result/invented"),
     ] {
         let answer = json!({ "success": true, "errors": [], "messages": [], "result": result });
-        let uri = format!("/accounts/{ACCOUNT}{path}");
+        let uri = if path.starts_with("/zones") { path.into() } else { format!("/accounts/{ACCOUNT}{path}") };
         let violations = looked_at("curl/8", Method::GET, &uri, &Value::Null, &answer);
         assert!(violations.iter().any(|it| it.pointer == pointer), "{path}: {violations:?}");
     }
@@ -452,6 +455,9 @@ fn an_excused_null_type_value_or_omission_excuses_no_other_flaw() {
     for (path, result, pointer) in [
         ("/cfd_tunnel/t/configurations", json!({ "config": 1 }), "/result/config"),
         ("/queues", json!([]), "/messages"),
+        ("/pages/projects", json!([{ "name": 1 }]), "/result/0/name"),
+        ("/email/routing/addresses", json!([{ "verified": 1 }]), "/result/0/verified"),
+        ("/r2/buckets/b/lifecycle", json!({ "rules": [{ "conditions": {} }] }), "/result/rules/0/id"),
         ("/workers/scripts/w/versions", json!({ "items": [] }), "/messages"),
         (
             "/workers/scripts/w/versions/v",
@@ -476,6 +482,7 @@ fn an_excused_null_type_value_or_omission_excuses_no_other_flaw() {
             rule,
             "/body/action_parameters/no-cache/operation",
         ),
+        (Method::PUT, format!("/zones/{ACCOUNT}/bot_management"), json!({ "fight": true }), "/body/fight"),
         // Only Wrangler may call an undocumented operation.
         (Method::PUT, format!("/accounts/{ACCOUNT}/workers/scripts/w/routes"), json!([]), ""),
     ] {

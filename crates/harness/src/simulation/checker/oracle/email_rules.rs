@@ -30,6 +30,7 @@ pub(super) const RULE: Model = Model {
     key_field: "address",
     keys: &["info@{domain}", "sales@{domain}", "info@shop.{domain}"],
     renames: true,
+    holds_data: true,
     is_in_zone: true,
     fields: &[
         Field { spec: "enabled", live: "/enabled", values: "[true, true, false]" },

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::Subject;
 use super::model::{Draw, Field, Model, same};
 use super::storage::R2_BUCKET;
-use crate::simulation::object::{items, key};
+use crate::simulation::object::{is_ready, items, key};
 
 pub(super) const R2_CUSTOM_DOMAIN: Model = Model {
     kind: "R2CustomDomain",
@@ -41,6 +41,10 @@ fn explains(subject: &Subject<'_>, reason: &str) -> bool {
     match reason {
         "HostnameConflict" | "NotFound" => {
             R2_CUSTOM_DOMAIN.at_key(subject).is_some_and(|it| it.json["bucket"] != bucket(subject))
+        }
+        "ZoneReferenceNotAllowed" => {
+            subject.zone_object().is_none_or(|own| !is_ready(&own))
+                && subject.world.kubernetes.list("Zone").iter().any(|it| key(it).0 != key(subject.object).0)
         }
         // A paused R2Bucket or Zone stays Ready after its object is deleted.
         "APIError" => !subject.exists("r2", &bucket(subject)),

@@ -72,7 +72,10 @@ fn the_rule_of_every_variant_is_what_kflare_writes() {
     for (phase, model) in RULE_MODELS.iter().enumerate() {
         for (index, variant) in model.variants.iter().enumerate() {
             let mut spec = variant.spec();
-            (spec["expression"], spec["type"]) = ("true".into(), json!(model.of_type));
+            spec["expression"] = "true".into();
+            if model.is_in_zone() {
+                spec["type"] = json!(model.of_type);
+            }
             // The variants replace each other, because a managed ruleset can be deployed only once.
             let name = format!("r{phase}-{}", if model.kind == "ManagedRuleset" { 0 } else { index });
             script += &apply(model.kind, &name, spec);

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::super::tests::after;
-use super::super::{leaks, products, ready, reasons};
+use super::super::{deletions, idle, leaks, products, ready, reasons, rules};
 use super::model::{Draw, Model, Planned};
 use super::{MODELS, Oracle, config_map, secret};
 use crate::random::Random;
@@ -141,7 +141,9 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         (dropped, "WorkerScript", "still has the binding"),
         ("cf set worker api schedules=[]", "WorkerScript", "crons"),
     ] {
-        let (lies, start) = (found(line, ready::lies), format!("{kind} default/"));
+        let is_drawn = |model: &&Model| ["R2CustomDomain", "PagesProject"].contains(&model.kind);
+        let name = Model::of_kind(kind).filter(is_drawn).map_or("it", |model| model.product);
+        let (lies, start) = (found(line, ready::lies), format!("{kind} default/{name} is Ready"));
         assert!(lies.lines().any(|found| found.starts_with(&start) && found.contains(lie)), "{line}: {lies}");
     }
 }
@@ -230,4 +232,74 @@ fn the_loss_of_a_foreign_custom_domain_is_detected_without_its_record() {
         products::unmanaged_writes(&runner.world, &facts).join("\n")
     });
     assert!(broken.contains("foreign object was touched") && broken.contains("a.example.com"), "{broken}");
+}
+
+/// What a check finds if the last instant's changes count as kflare's.
+fn planted(script: &str, check: fn(&World, &History) -> Vec<String>) -> String {
+    after(script, |runner| {
+        let (world, mut facts) = (&runner.world, History::of(&runner.world));
+        let last = facts.changes.iter_mut().filter(|it| it.at == world.clock.now());
+        last.for_each(|it| it.who = "token".to_owned());
+        check(world, &facts).join("\n")
+    })
+}
+
+#[test]
+fn foreign_domains_and_mail_are_not_lost_unnoticed_with_their_bucket_or_zone() {
+    let own = manifest("Zone", "it", json!({ "name": "example.com" }))
+        + &manifest("R2Bucket", "it", json!({ "name": "assets" }));
+    let script = |deletion: &str| {
+        format!(
+            r#"{own}settle
+            crash
+            cf create r2-domain a.example.com
+            cf create email-address owner@example.net
+            cf set email-routing example.com {{"catch_all": {{"enabled": true, "actions": [{{"type": "forward", "value": ["owner@example.net"]}}]}}}}
+            delete zone/it
+            delete r2bucket/it
+            advance 20m
+            cf delete {deletion}"#
+        )
+    };
+    assert!(
+        planted(&script("r2-domain a.example.com"), products::unmanaged_writes).contains("a.example.com")
+    );
+    assert!(planted(&script("r2 assets"), deletions::collateral).contains("r2-domain"));
+    assert!(planted(&script("zone example.com"), deletions::collateral).contains("email-routing"));
+}
+
+#[test]
+fn a_foreign_rule_that_is_lost_with_the_entry_point_of_the_account_is_detected() {
+    let script = r#"cf create list moved kind=redirect
+        cf create rule theirs phase=http_request_redirect action=redirect {"action_parameters": {"from_list": {"name": "moved", "key": "http.request.full_uri"}}}
+        advance 20m
+        cf delete ruleset http_request_redirect"#;
+    assert!(planted(script, rules::unmanaged_writes).contains("theirs"));
+}
+
+#[test]
+fn a_disabled_email_rule_is_still_compared() {
+    let lines = r#"patch emailroutingrule/email-rule {"spec": {"enabled": false}}
+        start
+        settle
+        crash
+        cf set email-rule info@example.com enabled=true"#;
+    assert!(found(lines, ready::lies).contains("email-rule is Ready, but its enabled"));
+}
+
+#[test]
+fn a_resource_that_retries_excuses_no_accepted_write() {
+    let condition = |reason| json!({ "conditions": [{ "type": "Ready", "status": "False", "reason": reason, "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z" }] });
+    let lines = format!(
+        "patch r2customdomain/r2-domain status {}\npatch emailroutingrule/email-rule status {}",
+        condition("HostnameConflict"),
+        condition("AddressNotVerified")
+    );
+    let noise = found(&lines, |world, _| {
+        let (mut excused, requests) = (idle::Excused::default(), world.cloudflare.log().lines());
+        excused.add(world);
+        assert_eq!(excused.retried.len(), 2);
+        idle::noise(&idle::Written { requests, ..Default::default() }, jiff::Timestamp::MIN, &excused)
+    });
+    assert!(noise.contains("/domains/custom is sent") && noise.contains("/routing/rules is sent"), "{noise}");
 }
