@@ -154,7 +154,8 @@ mod tests {
         let summary = "# Guides\n\n# Reference\n\n- [Flags](flags.md)\n- [Zone](reference/zone.md)\n";
         let once = with_kind_pages(summary, &project()).expect("it has the heading");
         assert!(once.starts_with("# Guides\n\n# Reference\n\n- ["), "{once}");
-        assert!(once.ends_with("- [Zone](reference/zone.md)\n- [Flags](flags.md)\n"), "{once}");
+        assert!(once.ends_with(".md)\n- [Flags](flags.md)\n"), "{once}");
+        assert_eq!(once.matches("- [Zone](reference/zone.md)\n").count(), 1, "{once}");
         assert!(once.contains("- [KVNamespace](reference/kv-namespace.md)\n"), "{once}");
         assert_eq!(with_kind_pages(&once, &project()).expect("it has the heading"), once);
     }

@@ -176,8 +176,11 @@ pub struct Target {
 impl Target {
     fn hits(&self, method: &str, path: &str) -> bool {
         let is_write = !matches!(method, "GET" | "HEAD" | "WATCH");
+        // Scenarios that are older than ZoneSettings name only Zones with `zones`.
+        let is_in_path =
+            |part: &str| path.contains(part) && !(part.ends_with("zones") && path.contains("/zonesettings"));
         self.method.as_deref().is_none_or(|wanted| wanted == method)
-            && self.path.as_deref().is_none_or(|part| path.contains(part))
+            && self.path.as_deref().is_none_or(is_in_path)
             && self.writes.is_none_or(|writes| writes == is_write)
     }
 }

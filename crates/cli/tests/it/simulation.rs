@@ -10,17 +10,17 @@ use crate::budget;
 
 /// Seeds that are run here, and their budget of about 20 core-seconds; `.ci/full seeds` runs 10,000 new ones.
 const SEEDS: u64 = 40;
-const SEEDS_BUDGET: u64 = 8;
+const SEEDS_BUDGET: u64 = 5;
 /// The budget of seeds about protected routes: about 2 core-seconds.
 const ACCESS_BUDGET: u64 = 3;
-/// The budget of seeds that once failed: about 20 core-seconds. `.ci/full tests` runs all.
-const KEPT_BUDGET: usize = 8;
+/// The budget of seeds that once failed: about 10 core-seconds. `.ci/full tests` runs all.
+const KEPT_BUDGET: usize = 4;
 /// Seeds that are run twice to compare their requests, and the budget for them: about 10 core-seconds.
 const REPLAYED: u64 = 50;
 const REPLAYED_BUDGET: usize = 2;
-/// Crash points per scenario, and the budget of scenarios: about 40 core-seconds. `.ci/full crashes` visits every point.
+/// Crash points per scenario, and the budget of scenarios: about 20 core-seconds. `.ci/full crashes` visits every point.
 const CRASHES: usize = 2;
-const CRASHED_BUDGET: usize = 50;
+const CRASHED_BUDGET: usize = 25;
 /// Narrows the sweep to scenarios with this in their path, while one is being written.
 const ONLY: &str = "ONLY";
 

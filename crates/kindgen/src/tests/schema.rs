@@ -17,8 +17,8 @@ fn crds(project: &Project) -> Vec<(String, Value)> {
 }
 
 fn schema(plural: &str) -> Value {
-    let crds = crds(&real());
-    let (_, crd) = crds.iter().find(|(path, _)| path.ends_with(&format!("/{plural}.json"))).expect("a kind");
+    static CRDS: std::sync::LazyLock<Vec<(String, Value)>> = std::sync::LazyLock::new(|| crds(&real()));
+    let (_, crd) = CRDS.iter().find(|(path, _)| path.ends_with(&format!("/{plural}.json"))).expect("a kind");
     crd.pointer("/spec/versions/0/schema/openAPIV3Schema").expect("a schema").clone()
 }
 

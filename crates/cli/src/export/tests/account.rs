@@ -285,7 +285,7 @@ fn a_brief_failure_is_retried_and_a_lasting_one_ends_the_export() {
 fn many_zones_take_one_list_per_product_within_the_rate_limit() {
     in_world(Options::default(), async |world| {
         // Their lists are more than the rate limit allows in five minutes.
-        const ZONES: u64 = 100;
+        const ZONES: u64 = 20;
         for number in 0..ZONES {
             add_record(world, &add_zone(world, &format!("example-{number}.com")), "A", "www", "192.0.2.1");
         }
@@ -299,9 +299,12 @@ fn many_zones_take_one_list_per_product_within_the_rate_limit() {
         let kinds = kinds.filter(|kind| kind.routes.item.starts_with("/zones/"));
         let lists = kinds.flat_map(|kind| plan::shape::inventory::ObjectList::all(kind, ACCOUNT_ID, "z"));
         let lists = std::collections::BTreeSet::from_iter(lists.map(|it| it.request().unwrap().0.uri()));
-        let lists = lists.len() as u64;
+        let settings = kinds::KINDS.iter().map(|kind| kind.settings().endpoints.len().saturating_sub(1));
+        let lists = (lists.len() + settings.sum::<usize>()) as u64;
         assert_eq!((of_zones.len(), distinct as u64), (distinct, (lists + 1) * ZONES));
-        assert!(lines.iter().all(|line| line.status != 429));
+        assert!(
+            lines.len() as u64 > cf_api::limits::RATE_LIMIT && lines.iter().all(|line| line.status != 429)
+        );
     });
 }
 

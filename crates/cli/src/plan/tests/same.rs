@@ -31,6 +31,8 @@ const OPERATIONS_END: Duration = Duration::from_secs(20);
 /// Scenario steps that would make the plan and the operator differ legitimately: faults, delays and restarts.
 const APART: &[&str] = &["fault", "crash", "start", "jump", "advance"];
 
+const REFUSED: &str = "the plan is refused";
+
 #[test]
 fn what_a_plan_says_is_what_a_run_then_does() {
     let (mut writes, mut skipped, mut resources, mut problems) = (0, 0, 0, Vec::new());
@@ -41,7 +43,11 @@ fn what_a_plan_says_is_what_a_run_then_does() {
         loop {
             match simulate(compare(seed, &left_out)).unwrap() {
                 Ok(count) => writes += count,
-                Err(Mismatch { rejected, .. }) if !rejected.is_subset(&left_out) => {
+                Err(Mismatch { rejected, text, .. }) if !rejected.is_subset(&left_out) => {
+                    // A manifest that both the plan and the API server refuse has been compared.
+                    if !text.starts_with(REFUSED) {
+                        resources += rejected.difference(&left_out).count() as u64;
+                    }
                     left_out.extend(rejected);
                     continue;
                 }
@@ -53,7 +59,6 @@ fn what_a_plan_says_is_what_a_run_then_does() {
             }
             break;
         }
-        resources += left_out.len() as u64;
     }
     println!("{seeds} worlds with {writes} writes; {skipped} worlds and {resources} resources left out");
     assert!(problems.is_empty(), "{}", problems.join("\n"));
@@ -86,6 +91,19 @@ fn a_bucket_that_was_not_planned_is_no_race() {
         let planned = ask(world, Ask::apply(bucket)).await.unwrap();
         apply(world, &bucket.replace("media", "other"));
         assert!(!agree(world, planned).await.unwrap_err().has_race);
+    });
+}
+
+#[test]
+fn a_catch_all_that_was_not_planned_is_not_excused() {
+    in_world(Options::default(), async |world| {
+        let routing =
+            format!("{}{}", output::ZONE, include_str!("../../../../../deploy/samples/email_routing.yaml"));
+        let planned = ask(world, Ask::apply(routing.trim_start_matches(output::ZONE))).await.unwrap();
+        assert!(planned.objects.iter().any(|it| it.member.kind == "EmailRouting" && it.blocker.is_some()));
+        apply(world, &routing);
+        let mismatch = agree(world, planned).await.unwrap_err();
+        assert!(mismatch.text.contains("/catch_all") && mismatch.rejected.is_empty(), "{mismatch}");
     });
 }
 
@@ -260,9 +278,7 @@ async fn same(world: &World, withheld: &[Value]) -> Result<u64, Mismatch> {
     match planned {
         Ok(planned) if rejected.is_empty() => agree(world, planned).await,
         Ok(_) => Err(format!("the plan accepts what the API server rejects: {rejected:?}").into()),
-        Err(error) => {
-            Err(Mismatch { text: format!("the plan is refused: {error}"), rejected, has_race: false })
-        }
+        Err(error) => Err(Mismatch { text: format!("{REFUSED}: {error}"), rejected, has_race: false }),
     }
 }
 
@@ -282,6 +298,10 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
             // Buckets are reconciled apart, so both that have one name may try to create it.
             Some(blocker) if *kind == "R2Bucket" && &*blocker.reason == "NameConflict" => {
                 rejections.iter().any(|line| line.path.ends_with("/r2/buckets"))
+            }
+            // A blocked setting holds up no other, which Cloudflare may then reject.
+            Some(_) if *kind == "EmailRouting" => {
+                rejections.iter().any(|line| line.path.ends_with("/catch_all"))
             }
             // The operator starts anew here, so it retries what the plan shows as rejected.
             Some(blocker) => {

@@ -16,13 +16,14 @@ use crate::repository::root;
 
 /// The scenarios in `scenarios/faults` that are swept, each with the routes to hit, with or without a method. An empty
 /// list means all. Together with the stock scenarios and those of `rule_plans`, they make every request that kflare makes.
-const SCENARIOS: [(&str, &[&str]); 13] = [
+const SCENARIOS: [(&str, &[&str]); 14] = [
     ("life.txt", &[]),
     ("tunnel.txt", &TUNNELS),
     ("tunnel_configuration.txt", &CONFIGURATIONS),
     ("ingress.txt", &INGRESSES),
     ("workers.txt", &[]),
     ("triggers.txt", &TRIGGERS),
+    ("bucket_rules.txt", &BUCKET_RULES),
     ("service_token.txt", &CREDENTIALS),
     ("tunnel_taken.txt", &["PATCH /apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}"]),
     ("account_token.txt", &["/accounts/{account_id}/tokens/verify"]),
@@ -36,6 +37,10 @@ const TRIGGERS: [&str; 3] = [
     "/accounts/{account_id}/queues/{queue_id}/consumers",
     "/accounts/{account_id}/queues/{queue_id}/consumers/{consumer_id}",
     "/accounts/{account_id}/workers/scripts/{script_name}/subdomain",
+];
+const BUCKET_RULES: [&str; 2] = [
+    "/accounts/{account_id}/r2/buckets/{bucket_name}/cors",
+    "/accounts/{account_id}/r2/buckets/{bucket_name}/lifecycle",
 ];
 const CREDENTIALS: [&str; 4] = [
     "/accounts/{account_id}/access/service_tokens/{service_token_id}/rotate",
@@ -100,7 +105,7 @@ const UNSERVED: [&str; 7] = [
     "/apis/kflare.dev/v1alpha1/dnsrecords",
 ];
 /// The budget of runs with one fault each: about 30 core-seconds.
-const RUNS_BUDGET: usize = 150;
+const RUNS_BUDGET: usize = 100;
 /// Set to 1, every fault hits every request, which takes some minutes.
 const EVERY: &str = "EVERY";
 /// Narrows the sweep to the faults with this in their line or route, while one is being fixed.
