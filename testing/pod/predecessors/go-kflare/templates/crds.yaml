@@ -1,5 +1,5 @@
-{{- /* ZoneSetting stands for the kinds that the new chart lacks. Their CRDs and resources must survive the upgrade. */}}
-{{- range $kind := list "CloudflareAccount" "Zone" "DNSRecord" "Tunnel" "TunnelConfiguration" "WorkerScript" "ZoneSetting" }}
+{{- /* LoadBalancer stands for the kinds that the new chart lacks. Their CRDs and resources must survive the upgrade. */}}
+{{- range $kind := list "CloudflareAccount" "Zone" "DNSRecord" "Tunnel" "TunnelConfiguration" "WorkerScript" "LoadBalancer" }}
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
