@@ -36,7 +36,7 @@ pub use self::arguments::CheckArguments;
 use self::report::{Report, Verdict};
 use self::token::TokenCheck;
 use crate::cluster::gateways::Gateways;
-use crate::cluster::{self, ClusterError, UPGRADE, crds, leader, list, optional};
+use crate::cluster::{ClusterError, UPGRADE, crds, leader, list, optional};
 use crate::flags::cloudflare_url;
 use crate::output::progress::Progress;
 use crate::output::terminal;
@@ -59,8 +59,7 @@ pub fn execute(arguments: &CheckArguments) -> anyhow::Result<ExitCode> {
     let progress = Progress::begin("checking");
     let report = runtime.block_on(async {
         let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
-        let (client, server) =
-            cluster::connect(arguments.kubeconfig.as_deref(), arguments.context.as_deref()).await?;
+        let (client, server) = arguments.cluster.connect().await?;
         let lease = Key::new(&arguments.namespace, arguments.scope.lease.leader_election_id);
         anyhow::Ok(Check { client, server, cloudflare, config, lease }.run().await?)
     });

@@ -6,6 +6,7 @@
 pub(super) mod crds;
 mod error;
 pub(super) mod gateways;
+pub(super) mod installation;
 pub(super) mod leader;
 pub(super) mod list;
 pub(super) mod optional;

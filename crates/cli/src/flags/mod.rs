@@ -1,6 +1,7 @@
 //! Flags and flag values that several commands accept.
 
 pub(crate) mod cloudflare_url;
+pub mod cluster;
 pub mod deletion_policy;
 pub mod duration;
 pub(crate) mod ingress;

@@ -6,6 +6,15 @@ use serde_json::Value;
 /// The separator that starts each document in a YAML stream.
 const DOCUMENT: &str = "---\n";
 
+/// The output format of a report.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub enum Format {
+    /// Human-readable text
+    Text,
+    /// One JSON document
+    Json,
+}
+
 /// Formats a value as indented JSON.
 pub(crate) fn json(value: &Value) -> String {
     format!("{value:#}\n")

@@ -1,10 +1,9 @@
 //! Command-line flags and help text of `kflare uninstall`.
 
-use std::path::PathBuf;
-
 use clap::Args;
 use clap::builder::BoolishValueParser;
 
+use crate::flags::cluster::ClusterArguments;
 use crate::flags::deletion_policy::DeletionPolicy;
 use crate::flags::ingress::IngressArguments;
 use crate::flags::scope::ScopeArguments;
@@ -61,15 +60,9 @@ pub struct UninstallArguments {
     #[arg(long, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
     pub namespace: String,
 
-    /// Path to the kubeconfig file
-    ///
-    /// Defaults to KUBECONFIG, then ~/.kube/config, then the pod's service account.
-    #[arg(long, value_name = "FILE")]
-    pub kubeconfig: Option<PathBuf>,
-
-    /// Kubeconfig context to use instead of the current one
-    #[arg(long, env = "KFLARE_CONTEXT", value_name = "NAME", value_parser = trimmed)]
-    pub context: Option<String>,
+    /// The flags --kubeconfig and --context.
+    #[command(flatten)]
+    pub cluster: ClusterArguments,
 
     /// Base URL of the Cloudflare API
     #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]

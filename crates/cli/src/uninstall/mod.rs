@@ -30,7 +30,6 @@ use plan::OwnerKey;
 pub use self::arguments::UninstallArguments;
 use self::finalizers::Finalizers;
 use self::removals::Removals;
-use super::cluster;
 use crate::flags::cloudflare_url;
 use crate::output::progress::Progress;
 use crate::output::terminal;
@@ -56,8 +55,7 @@ pub fn execute(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
 }
 
 async fn remove_finalizers(arguments: &UninstallArguments) -> anyhow::Result<()> {
-    let (client, server) =
-        cluster::connect(arguments.kubeconfig.as_deref(), arguments.context.as_deref()).await?;
+    let (client, server) = arguments.cluster.connect().await?;
     let mut config = Config::new(Arc::new(operator::clock::now));
     config.ingress = Some(arguments.ingress.dry_run_config(&arguments.namespace, false)?);
     arguments.scope.apply(&mut config);
@@ -85,8 +83,7 @@ async fn remove_finalizers(arguments: &UninstallArguments) -> anyhow::Result<()>
 async fn uninstall(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
     let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
-    let (kubeconfig, context) = (arguments.kubeconfig.as_deref(), arguments.context.as_deref());
-    let (client, server) = cluster::connect(kubeconfig, context).await?;
+    let (client, server) = arguments.cluster.connect().await?;
     let mut config = Config::new(Arc::new(operator::clock::now));
     config.default_deletion = arguments.default_deletion_policy.into();
     config.seed = environment::random_number();
