@@ -1,4 +1,4 @@
-# The kflare image: one static binary and the public CA roots, for linux/amd64 and linux/arm64.
+# The kflare image: one static binary, its licence notices and the public CA roots, for linux/amd64 and linux/arm64.
 #
 #   docker build --tag localhost/kflare:0.1.0 .
 #
@@ -26,12 +26,13 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry,sharing=locked \
     --mount=type=cache,target=/src/target,sharing=locked \
     if [ -f .git/HEAD ]; then mkdir -p .git/objects .git/refs; fi \
     && target="$(cat /cpu)-unknown-linux-gnu" \
+    && scripts/notices "$target" >/THIRD-PARTY-NOTICES \
     && cargo rustc --locked --profile dist --package kflare --bin kflare --target "$target" \
         --config "target.$target.linker='$(cat /cpu)-linux-gnu-gcc'" -- -C target-feature=+crt-static \
     && cp "target/$target/dist/kflare" /kflare
 
 FROM scratch AS files
-COPY --from=build /kflare /etc/ssl/certs/ca-certificates.crt /
+COPY --from=build /kflare /THIRD-PARTY-NOTICES /etc/ssl/certs/ca-certificates.crt /
 
 FROM scratch
 ARG KFLARE_VERSION=0.1.0
@@ -44,6 +45,7 @@ LABEL org.opencontainers.image.title="kflare" \
 COPY --from=files /ca-certificates.crt /etc/ssl/certs/
 COPY --from=files /kflare /usr/local/bin/
 COPY LICENSE /usr/share/doc/kflare/
+COPY --from=files /THIRD-PARTY-NOTICES /usr/share/doc/kflare/
 ENV PATH=/usr/local/bin
 # Numeric, so that the kubelet can verify runAsNonRoot.
 USER 65532:65532

@@ -10,8 +10,8 @@ config=$(blob "$(jq --raw-output .config.digest <<<"$manifest")")
 label() { jq --exit-status --raw-output ".config.Labels[\"org.opencontainers.image.$1\"]" <<<"$config"; }
 
 files=$(for layer in $(jq --raw-output '.layers[].digest' <<<"$manifest"); do blob "$layer" | tar --list --gzip; done | grep -v '/$' | sort)
-[ "$files" = $'etc/ssl/certs/ca-certificates.crt\nusr/local/bin/kflare\nusr/share/doc/kflare/LICENSE' ] ||
-    fail "the image should contain only the CA roots, kflare and the licence, but has: $files"
+[ "$files" = $'etc/ssl/certs/ca-certificates.crt\nusr/local/bin/kflare\nusr/share/doc/kflare/LICENSE\nusr/share/doc/kflare/THIRD-PARTY-NOTICES' ] ||
+    fail "the image should contain only the CA roots, kflare, the licence and the notices, but has: $files"
 holds "the image has CA roots and no shell"
 
 create_restricted_namespace
