@@ -95,7 +95,7 @@ deploy() {
         --set "cloudflare.apiUrl=$api_url" "${@:2}"
 }
 
-# Follows the steps of docs/install.md, and checks that nothing is left that would block a later deletion.
+# Follows the steps of docs/upgrade.md, and checks that nothing is left that would block a later deletion.
 uninstall() {
     local crds left
     crds=$(kubectl get crds -o name)
