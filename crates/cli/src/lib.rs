@@ -17,4 +17,5 @@ pub mod plan;
 pub mod process;
 pub mod run;
 pub mod sandbox;
+pub mod status;
 pub mod uninstall;

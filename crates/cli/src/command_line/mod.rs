@@ -8,7 +8,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::failure::{FAILED, failed};
-use crate::{check, completions, crds, export, plan, run, sandbox, uninstall};
+use crate::{check, completions, crds, export, plan, run, sandbox, status, uninstall};
 
 /// The command line of `kflare`.
 #[derive(Parser, Debug)]
@@ -56,6 +56,8 @@ pub enum Command {
     Plan(Box<plan::PlanArguments>),
     /// Check an installation and its tokens, and show why resources fail
     Check(Box<check::CheckArguments>),
+    /// Show the resources, and trace the requests for a host
+    Status(Box<status::StatusArguments>),
     /// Write manifests that adopt the objects of a Cloudflare account
     Export(Box<export::ExportArguments>),
     /// Delete what kflare created for Ingresses and routes, or its finalizers
@@ -72,7 +74,12 @@ impl Command {
     fn answers(&self) -> bool {
         match self {
             Self::Sandbox(arguments) => arguments.command.is_some() || arguments.serve.once,
-            Self::Run(_) | Self::Plan(_) | Self::Check(_) | Self::Export(_) | Self::Uninstall(_) => true,
+            Self::Run(_)
+            | Self::Plan(_)
+            | Self::Check(_)
+            | Self::Status(_)
+            | Self::Export(_)
+            | Self::Uninstall(_) => true,
             Self::Crds(_) | Self::Completions(_) => false,
         }
     }
@@ -98,6 +105,7 @@ pub fn main() -> ExitCode {
             checked.map_err(Into::into).and_then(|()| plan::execute(&arguments))
         }
         Command::Check(arguments) => check::execute(&arguments),
+        Command::Status(arguments) => status::execute(&arguments),
         Command::Export(arguments) => export::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Uninstall(arguments) => uninstall::execute(&arguments),
         Command::Crds(arguments) => crds::execute(&arguments).map(|()| ExitCode::SUCCESS),

@@ -23,6 +23,7 @@ use std::time::Duration;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use plan::model::unit::Projection;
+use plan::routing::index::view::RoutingView;
 use plan::shape::Losses;
 use plan::{Act, MemberId, UnitKey};
 use tokio::time::Instant;
@@ -163,6 +164,12 @@ pub async fn preview(
     let (reads, restless, lost, clashes) =
         (count.get(), reconciles.restless, overlay.lost(), overlay.clashes());
     Preview { objects, acts, tokens, reads, restless, routes, phases, unvalidated, lost, clashes }
+}
+
+/// Assigns the Ingresses and routes to their tunnels, without any request.
+#[must_use]
+pub fn routing_view(world: World, config: &Config) -> Option<RoutingView> {
+    shared(world, config).lock().ingress.as_ref()?.view()
 }
 
 /// Counts how often each member was reconciled.

@@ -72,7 +72,7 @@ impl Availability {
 }
 
 /// Returns the Deployment's own explanation.
-fn cause(deployment: &Value) -> String {
+pub fn cause(deployment: &Value) -> String {
     if deployment["spec"]["replicas"] == 0 {
         return "it is scaled to 0; raise --cloudflared-replica-count or the autoscaler's minimum".to_owned();
     }

@@ -34,7 +34,7 @@ mod template;
 #[cfg(test)]
 mod tests;
 
-pub use self::availability::{Availability, Pods};
+pub use self::availability::{Availability, Pods, cause};
 pub use self::config::ConnectorConfig;
 pub use self::contention::Contention;
 pub use self::customization::{Customization, CustomizationError};

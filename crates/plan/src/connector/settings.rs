@@ -65,7 +65,7 @@ impl Location {
     }
 
     /// Returns whether this is the default tunnel and the Deployment has its label, under whatever name.
-    pub(super) fn is_default_connector(&self, deployment: &Value) -> bool {
+    pub fn is_default_connector(&self, deployment: &Value) -> bool {
         matches!(self, Self::Flags { .. })
             && deployment["metadata"]["labels"][key::CONNECTOR_LABEL] == key::DEPLOYMENT
     }

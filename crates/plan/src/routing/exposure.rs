@@ -230,7 +230,7 @@ pub struct Exposed {
     /// The service of its default backend if it names hosts. Earlier versions made that the tunnel's last rule.
     pub(super) host_default: Option<String>,
     /// The address in its status.
-    pub(super) address: Option<String>,
+    pub address: Option<String>,
     /// While it is held, the live rules that are known to be its own or another's.
     pub(super) known_rules: Option<Arc<KnownRules>>,
 }

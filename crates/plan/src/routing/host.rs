@@ -40,7 +40,7 @@ pub(super) fn covers(outer: Option<&str>, inner: &str) -> bool {
 }
 
 /// Whether a text matches a pattern of Access, in which each part may have one `*` that does not cross a separator.
-pub(super) fn matches_pattern(pattern: &str, text: &str, separator: char) -> bool {
+pub fn matches_pattern(pattern: &str, text: &str, separator: char) -> bool {
     let (patterns, parts) = (pattern.split(separator), text.split(separator));
     let matches = |(pattern, part): (&str, &str)| match pattern.split_once('*') {
         Some((start, end)) => part.strip_prefix(start).is_some_and(|rest| rest.ends_with(end)),

@@ -138,7 +138,7 @@ pub(super) fn served_by(all: &[Exposed]) -> Served {
 }
 
 /// The host itself, then the wildcards that cover it, most specific first.
-pub(super) fn covering(host: &str) -> impl Iterator<Item = String> {
+pub fn covering(host: &str) -> impl Iterator<Item = String> {
     let above = host.match_indices('.').map(|(dot, _)| format!("*{}", &host[dot..]));
     std::iter::once(host.to_owned()).chain(above)
 }

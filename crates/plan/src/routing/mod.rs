@@ -23,7 +23,7 @@ mod config;
 pub mod dns;
 pub mod domain_filter;
 pub mod exposure;
-mod host;
+pub mod host;
 pub mod host_ownership;
 pub mod index;
 mod mass_removal;

@@ -6,7 +6,7 @@ use super::path::{Matching, Path, PathKind, SPECIAL, matches_all};
 
 impl Path {
     /// The text that matching requests start with, without a final slash.
-    pub(super) fn literal_start(&self) -> String {
+    pub fn literal_start(&self) -> String {
         let start = match (self.kind, self.text.strip_prefix('^')) {
             (PathKind::Exact | PathKind::Prefix, _) => self.text.clone(),
             (_, None) if self.matching == Matching::Anywhere => String::new(),

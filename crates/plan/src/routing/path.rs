@@ -149,7 +149,7 @@ impl Path {
 }
 
 /// Whether the expression matches every path. May return a false negative for an unusual expression.
-pub(super) fn matches_all(expression: Option<&str>) -> bool {
+pub fn matches_all(expression: Option<&str>) -> bool {
     expression.is_none_or(|expression| MATCH_ALL.contains(&expression))
 }
 

@@ -14,7 +14,7 @@ pub(crate) mod last_sync;
 mod resources;
 pub(crate) mod store;
 pub(crate) mod tunnels;
-pub(crate) mod view;
+pub mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

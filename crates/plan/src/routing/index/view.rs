@@ -26,10 +26,11 @@ use kinds::{Key, Resource};
 
 /// An Ingress that is served or held, with its tunnel.
 #[derive(Clone, Debug)]
-pub(crate) struct Routed {
+pub struct Routed {
     /// `None` if the tunnel cannot be determined. The Ingress's rules are then kept in every tunnel.
-    pub(crate) source: Option<TunnelSource>,
-    pub(crate) exposed: Exposed,
+    pub source: Option<TunnelSource>,
+    /// Its hosts, paths and origins.
+    pub exposed: Exposed,
 }
 
 impl Routed {
@@ -41,15 +42,15 @@ impl Routed {
 
 /// The assignment of Ingresses to tunnels at one point in time.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct RoutingView {
+pub struct RoutingView {
     /// The change counter at that time.
     pub(crate) at: u64,
     /// The Ingresses that are served or held.
-    pub(crate) exposed: Vec<Routed>,
+    pub exposed: Vec<Routed>,
     /// The Tunnel that each Ingress's class references, if any.
-    pub(crate) class_tunnels: BTreeMap<OwnerKey, Key>,
+    pub class_tunnels: BTreeMap<OwnerKey, Key>,
     /// Warnings for Ingresses whose class does not resolve to a usable tunnel.
-    pub(crate) apart: Vec<(OwnerKey, Notice)>,
+    pub apart: Vec<(OwnerKey, Notice)>,
     /// Ingresses that have kflare's finalizer but should no longer be served, with their hosts.
     pub(crate) released: BTreeMap<OwnerKey, BTreeSet<String>>,
     /// The released Ingresses that are being deleted. Their rules are not retained on behalf of another, held Ingress.
@@ -73,7 +74,7 @@ pub(crate) struct RoutingView {
 
 impl Index {
     /// Assigns every Ingress to a tunnel. Returns `None` until the caches are synced.
-    pub(crate) fn view(&self) -> Option<RoutingView> {
+    pub fn view(&self) -> Option<RoutingView> {
         let mut view = self.view_without_host_ownership()?;
         if self.config.host_ownership == HostOwnership::Namespace {
             let served: Vec<_> =
@@ -311,7 +312,7 @@ impl RoutingView {
     /// The Ingresses assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, Ingresses of
     /// other tunnels are included too, so that their rules are not mistaken for the held one's. So are protected
     /// ones, whose requests can still arrive here.
-    pub(crate) fn through(&self, source: &TunnelSource) -> Vec<Exposed> {
+    pub fn through(&self, source: &TunnelSource) -> Vec<Exposed> {
         let (its, others): (Vec<&Routed>, Vec<&Routed>) =
             self.exposed.iter().partition(|one| one.source.as_ref().is_none_or(|one| one == source));
         let is_any_held = its.iter().any(|one| one.exposed.is_held() && one.is_prepared());

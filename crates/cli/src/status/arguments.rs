@@ -1,0 +1,71 @@
+//! Command-line flags and help text of `kflare status`.
+
+use anyhow::Context;
+use clap::{Args, ValueEnum};
+use kinds::hooks::domain_name;
+
+use crate::cluster::installation::OperatorArguments;
+use crate::flags::cluster::ClusterArguments;
+
+/// Arguments of `kflare status`.
+#[derive(Args, Debug)]
+#[command(after_help = EXAMPLES)]
+pub struct StatusArguments {
+    /// Hostname or URL to trace
+    pub host: Option<String>,
+
+    /// Output format
+    #[arg(long, short, value_name = "FORMAT", default_value = "text")]
+    pub output: Format,
+
+    /// The cluster to read.
+    #[command(flatten)]
+    pub cluster: ClusterArguments,
+
+    /// The operator whose resources are shown.
+    #[command(flatten)]
+    pub operator: OperatorArguments,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum Format {
+    Text,
+    Json,
+    Html,
+}
+
+const EXAMPLES: &str = "\
+Reads only the cluster, and no Secret. Exits with 2 if something is broken, and otherwise with 1 if the host is unknown
+or something could not be read.
+
+Examples:
+  # show accounts, zones and tunnels, and what fails
+  kflare status
+
+  # find the first broken link on the way of a request
+  kflare status https://shop.example.com/cart
+
+  # write a page with a diagram of every host
+  kflare status -o html > status.html";
+
+/// The request to trace.
+pub(super) struct Request {
+    pub(super) host: String,
+    /// The decoded path. `None` asks for all paths.
+    pub(super) path: Option<String>,
+}
+
+impl Request {
+    /// The error does not repeat the text, because a pasted URL can contain a password or token.
+    pub(super) fn parse(text: &str) -> anyhow::Result<Self> {
+        let scheme = text.split_once("://").filter(|(scheme, _)| !scheme.contains(['/', '?']));
+        let url = url::Url::parse(&format!("https://{}", scheme.map_or(text, |(_, rest)| rest).trim()))
+            .context("HOST must be a hostname such as shop.example.com, or a URL")?;
+        let form = format!("={}", url.path().replace('+', "%2B").replace('&', "%26"));
+        let path = url::form_urlencoded::parse(form.as_bytes()).next().map(|(_, path)| path.into_owned());
+        Ok(Self {
+            host: domain_name::canonical(url.host_str().unwrap_or_default()),
+            path: path.filter(|it| it != "/"),
+        })
+    }
+}

@@ -1,0 +1,78 @@
+//! The `kflare status` command: shows the resources and the way of each request, from the cluster alone.
+//!
+//! `snapshot` reads the cluster and `hosts` indexes it by hostname. `trace` follows a request through `edge`, `access` and
+//! `origin`, and `tree` arranges the resources. `text` and `html` print the `report`.
+
+mod access;
+mod arguments;
+mod edge;
+mod hosts;
+mod html;
+mod origin;
+mod report;
+mod snapshot;
+#[cfg(test)]
+mod tests;
+mod text;
+mod trace;
+mod tree;
+mod unserved;
+
+use std::io::{self, Write};
+use std::process::ExitCode;
+
+use anyhow::Context;
+use operator::telemetry::log;
+
+pub use self::arguments::StatusArguments;
+use self::arguments::{Format, Request};
+use self::hosts::Hosts;
+use self::report::Report;
+use self::snapshot::Snapshot;
+use crate::cluster::installation::{Installation, Secrets};
+use crate::output::progress::Progress;
+use crate::output::terminal;
+
+/// Reads the cluster and prints its status.
+///
+/// # Errors
+/// Fails if the cluster cannot be reached, or if nothing in it names the requested host.
+pub fn execute(arguments: &StatusArguments) -> anyhow::Result<ExitCode> {
+    log::begin(log::Level::Error, log::Format::Text);
+    let request = arguments.host.as_deref().map(Request::parse).transpose()?;
+    let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
+    let progress = Progress::begin("reading the cluster");
+    let report = runtime.block_on(async {
+        let (client, server) = arguments.cluster.connect().await?;
+        let installation = Installation::find(&client, &server, &arguments.operator, Secrets::Skip).await?;
+        report(&Snapshot::read(&client, &server, Box::new(installation)).await?, request.as_ref())
+    });
+    drop(progress);
+    // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
+    runtime.shutdown_background();
+    let report = report?;
+    let text = match arguments.output {
+        Format::Text => text::render(&report, request.is_some(), terminal::wants_colour(&io::stdout())),
+        Format::Json => serde_json::to_string_pretty(&report)? + "\n",
+        Format::Html => html::render(&report)?,
+    };
+    io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
+    Ok(report.exit_code().into())
+}
+
+fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Report> {
+    let index = Hosts::of(snapshot);
+    let (tree, hosts) = match request {
+        Some(Request { host, .. }) if index.covering(host).next().is_none() && snapshot.unread.is_empty() => {
+            let advice = kinds::spelling::nearest(host, index.names())
+                .map_or("`kflare status -o html` lists all hosts".to_owned(), |it| {
+                    format!("did you mean {it}?")
+                });
+            anyhow::bail!("no Ingress, route or resource that kflare watches names {host}; {advice}");
+        }
+        Some(Request { host, path }) => (Vec::new(), vec![trace::host(&index, host, path.as_deref())]),
+        None => (tree::of(&index), index.names().map(|host| trace::host(&index, host, None)).collect()),
+    };
+    let time = (snapshot.installation.config.clock)().strftime("%FT%TZ").to_string();
+    Ok(Report { version: 1, time, unread: snapshot.unread.clone(), tree, hosts })
+}
