@@ -17,6 +17,17 @@ helm_refuses() { # TEXT ARGUMENT...
     helm_said "$1"
 }
 
+check_says() { # TEXT ARGUMENT...
+    "$KFLARE" check --cloudflare-api-url "$cloudflare_url" "${@:2}" >"$scratch/check.log" 2>&1 || true
+    grep -q -- "$1" "$scratch/check.log"
+}
+# Runs the command that ends the notes of the last release.
+roles_pass_the_check() {
+    local words
+    read -ra words < <(grep . "$scratch/helm.out" | tail -1)
+    eventually "kflare check accepts the roles" check_says '^ok  *Roles' "${words[@]:2}"
+}
+
 # Pod Security only warns about a Deployment, so warnings count as errors.
 dry_run() { k apply --dry-run=server --warnings-as-errors "$@" >/dev/null; }
 is_admitted() { "$HELM" template edge "$CHART" --namespace restricted "$@" | dry_run -f -; }
@@ -45,6 +56,9 @@ chart_takes_over_from_kubectl() {
     ! field_is '{.spec.names.shortNames[0]}' outdated crd/zones.kflare.dev || fail "the outdated CRD was not upgraded"
     bytes=$(k get secret -n kflare-system sh.helm.release.v1.kflare.v1 -o 'jsonpath={.data.release}' | base64 --decode | wc -c)
     [ $((bytes * KINDS_PLANNED / ${#kinds[@]})) -lt "$SECRET_BYTES_MAX" ] || fail "the release has $bytes bytes, too many to grow"
+    roles_pass_the_check
+    quietly delete clusterrolebinding/kflare-manager
+    eventually "kflare check names the missing rights" check_says '^FAIL  *Roles.* may not '
     helm_does uninstall kflare --namespace kflare-system
     quietly get dnsrecord/www
     holds "the chart takes over CRDs from kubectl and keeps them on uninstall; its release has $bytes bytes"
@@ -60,6 +74,7 @@ strrl_release_is_upgraded() {
     helm_refuses "would delete cloudflared" upgrade "${release[@]}" --reuse-values --set upgradeFrom=none
     helm_refuses "would replace STRRL's controller" upgrade "${release[@]}" --reuse-values --set observeOnly=true
     helm_does install observer "$CHART" --namespace tunnel --values "$VALUES/tunnel.yaml" --set observeOnly=true,customResources=false
+    roles_pass_the_check
     helm_does upgrade "${release[@]}" --reuse-values
     field_is '{.spec.strategy.rollingUpdate.maxSurge}' 0 "${deployment[@]}" || fail "both controllers would run at once"
     helm_does upgrade "${release[@]}" --values "$VALUES/tunnel.yaml"
@@ -101,6 +116,7 @@ scoped_releases_run_side_by_side() {
     helm_does upgrade "${first[@]}" --set 'watchNamespaces={default},rbac.namespaced=false'
     field_is '{.spec.strategy.rollingUpdate.maxSurge} {..env[?(@.name=="SECRET_NAMESPACES")].value}' "0 kflare-system" \
         -n kflare-system deployment/kflare || fail "two Leases would be held at once, or the limit on Secrets was lost"
+    roles_pass_the_check
     helm_does install "${second[@]}"
     field_is '{.metadata.annotations.meta\.helm\.sh/release-name}' kflare crd/zones.kflare.dev || fail "the CRDs changed their owner"
     eventually "the second release may watch its namespace" may kflare-system:kflare-b watch dnsrecords -n restricted
@@ -135,6 +151,7 @@ scoped_operators_keep_to_their_namespaces() {
     lines=$(wc -l <"$audit")
     for team in a b; do
         helm_does install "kflare-$team$team" "$CHART" --namespace kflare-system --set "watchNamespaces={$team},serveIngresses=${ingresses[$team]}"
+        roles_pass_the_check
         start_release "kflare-$team$team"
     done
     for team in a b; do

@@ -39,7 +39,8 @@ Examples:
   # show what an update would change
   kflare crds | kubectl diff -f -
 
-Deleting a CRD deletes all resources of that kind, and with them the Cloudflare objects that they manage.";
+Deleting a CRD deletes all resources of that kind. Their Cloudflare objects are kept only if the deletion guards are on
+and the operator may get its CRDs.";
 
 /// Prints the CRDs to standard output.
 ///

@@ -1,19 +1,41 @@
 //! Command-line flags and help text of `kflare check`.
 
-use clap::Args;
+use std::path::PathBuf;
 
+use clap::Args;
+use clap::builder::BoolishValueParser;
+
+use crate::cluster::installation::OperatorArguments;
 use crate::flags::cluster::ClusterArguments;
-use crate::flags::ingress::IngressArguments;
-use crate::flags::scope::ScopeArguments;
+use crate::flags::manifests::ManifestArguments;
 use crate::flags::text::trimmed;
+use crate::output::format::Format;
 
 /// Arguments of `kflare check`.
 #[derive(Args, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckArguments {
-    /// Namespace of the operator
-    #[arg(long, env = "NAMESPACE", value_name = "NAME", default_value = "kflare-system", value_parser = trimmed)]
-    pub namespace: String,
+    /// Check only the token in CLOUDFLARE_API_TOKEN
+    ///
+    /// This is the default if there is no kubeconfig.
+    #[arg(long, env = "KFLARE_NO_CLUSTER", value_parser = BoolishValueParser::new())]
+    pub no_cluster: bool,
+
+    /// Print the least token permissions that manifests need, and check nothing
+    #[arg(long, env = "KFLARE_PERMISSIONS", value_parser = BoolishValueParser::new())]
+    pub permissions: bool,
+
+    /// Manifests for --permissions: a file, a directory, or - for standard input
+    #[arg(long, short, env = "KFLARE_FILENAME", value_name = "PATH")]
+    pub filename: Vec<PathBuf>,
+
+    /// The flags -R and -k.
+    #[command(flatten)]
+    pub manifests: ManifestArguments,
+
+    /// Output format
+    #[arg(long, short, env = "KFLARE_OUTPUT", value_name = "FORMAT", default_value = "text")]
+    pub output: Format,
 
     /// The flags --kubeconfig and --context.
     #[command(flatten)]
@@ -23,22 +45,23 @@ pub struct CheckArguments {
     #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
     pub cloudflare_api_url: String,
 
-    /// The scope of the operator, as for `kflare run`.
+    /// The operator to check.
     #[command(flatten)]
-    pub scope: ScopeArguments,
-
-    /// The Ingress flags, shared with `kflare run`.
-    #[command(flatten)]
-    pub ingress: IngressArguments,
+    pub operator: OperatorArguments,
 }
 
 const EXAMPLES: &str = "\
-Checks the CRDs, that an operator is leader, and each API token with its account ID and the products that resources
-use. Then it lists the resources, Ingresses, Gateways and routes that fail. It only reads, so a missing Edit permission
-shows once the operator has tried to write. It exits with 1 if a check fails or cannot be made.
+Checks the cluster's version, the CRDs, the operator with its roles, each API token with its account ID and the products
+in use, the zones and cloudflared. Then it groups what fails by its cause. It only reads, so a missing Edit permission
+shows once the operator has tried to write.
+
+Exit codes: 0 if nothing fails, also with warnings; 1 if a check fails or the command cannot run.
 
 Examples:
   kflare check
 
-  # Also check the default tunnel's token, which is in CLOUDFLARE_API_TOKEN
-  kflare check --cloudflare-account-id ID --cloudflare-tunnel-name my-cluster";
+  # Check the token in CLOUDFLARE_API_TOKEN before you install kflare
+  kflare check --no-cluster --cloudflare-account-id ID
+
+  # List the permissions to give a new token
+  kflare check --permissions -f cloudflare/";

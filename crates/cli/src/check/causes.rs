@@ -3,41 +3,60 @@
 use std::collections::BTreeMap;
 
 use k8s_openapi::api::events::v1::Event;
-use kinds::{Kind, Reason, Resource, names};
+use kinds::{Key, Kind, Reason, Resource, names};
 use operator::ingress::Watched;
-use plan::model::message::listed;
 use plan::model::policy::is_paused;
 
-use super::Resources;
+use super::groups::Groups;
 use super::report::{Report, Verdict};
+use super::{Resources, ancestors, zone_of};
 
 /// Reports each cause once, with its resources and the number of others that only wait for those.
 pub(super) fn of_resources(report: &mut Report, resources: &Resources) {
-    let mut causes: BTreeMap<String, (Vec<String>, usize)> = BTreeMap::new();
-    for entry in resources.values() {
-        let title = format!("{} {}", entry.0.name, entry.1.key());
+    let (mut failing, mut paused) = (Groups::default(), Groups::default());
+    let mut roots: BTreeMap<(&str, Key), usize> = BTreeMap::new();
+    for ((kind, key), entry) in resources {
         if is_paused(&entry.1) {
-            report.add(Verdict::Warning, &title, "paused");
+            paused.add(
+                kind,
+                key.clone(),
+                format!("paused; remove the annotation {} to resume", names::PAUSED),
+                0,
+            );
             continue;
         }
         // Access groups can wait for each other in a cycle.
         let root = std::iter::successors(awaited(resources, entry), |it| awaited(resources, it))
             .take(resources.len())
             .last();
-        let Some(problem) = problem(&root.unwrap_or(entry).1) else { continue };
-        let (titles, waiting) = causes.entry(problem).or_default();
-        match root {
-            Some(_) => *waiting += 1,
-            None => titles.push(title),
-        }
+        let (kind, resource) = root.unwrap_or(entry);
+        *roots.entry((kind.name, resource.key())).or_default() += usize::from(root.is_some());
     }
-    if causes.is_empty() {
+    for (id, blocks) in roots {
+        let entry = &resources[&id];
+        let Some(problem) = problem(&entry.1) else { continue };
+        failing.add(id.0, id.1, lacked_permission(resources, entry, &problem).unwrap_or(problem), blocks);
+    }
+    if failing.is_empty() {
         report.add(Verdict::Passed, "Resources", format!("none of {} is failing", resources.len()));
     }
-    for (problem, (titles, waiting)) in causes {
-        let waiting = if waiting == 0 { String::new() } else { format!(" (blocks {waiting} more)") };
-        report.add(Verdict::Failed, &format!("{}{waiting}", listed(&titles)), problem);
-    }
+    paused.report(report, Verdict::Warning);
+    failing.report(report, Verdict::Failed);
+}
+
+/// Words a refused read, create, update and delete alike, because they have one fix. For an account, a wrong ID is as likely.
+fn lacked_permission(
+    resources: &Resources,
+    entry: &(&'static Kind, Resource),
+    problem: &str,
+) -> Option<String> {
+    let (permission, rest) = problem.split_once(", which needs the permission \"")?.1.split_once('"')?;
+    let (kind, account) = ancestors(resources, entry).skip(1).last()?;
+    let place = if rest.starts_with(" on the zone") { zone_of(resources, entry)? } else { "the account" };
+    let (kind, name) = (kind.name, account.key());
+    Some(format!(
+        "the token lacks {permission} on {place}; add it to the token of {kind} {name}, and kflare retries within ten minutes"
+    ))
 }
 
 /// Returns the failing resource that this one waits for.
@@ -63,7 +82,7 @@ fn problem(resource: &Resource) -> Option<String> {
     }
 }
 
-/// Reports the Ingresses or published Gateways of one namespace that are not served, or whose last Event is a Warning.
+/// Reports the Ingresses or published Gateways that are not served, or whose last Event is a Warning.
 pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], events: &[Event]) {
     let mut events: Vec<&Event> = events
         .iter()
@@ -72,6 +91,7 @@ pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], e
     events.sort_by_key(|it| it.event_time.as_ref().map(|time| time.0));
     let last: BTreeMap<&str, &Event> =
         events.into_iter().filter_map(|it| Some((it.regarding.as_ref()?.uid.as_deref()?, it))).collect();
+    let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
     for owner in owners {
         let warning =
             last.get(owner.metadata.uid.as_str()).filter(|it| it.type_.as_deref() == Some("Warning"));
@@ -83,17 +103,18 @@ pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], e
             ),
             false => (owner.status.pointer("/loadBalancer/ingress/0").is_some(), "address"),
         };
-        let subject = format!("{} {}", of.kind, owner.key());
         match warning {
             Some((reason, note)) => {
                 // A recovery across a restart publishes no Event, so the last one may be outdated.
-                let verdict = if is_served { Verdict::Warning } else { Verdict::Failed };
-                report.add(verdict, &subject, format!("its last Event was {reason}: {note}"));
+                let groups = if is_served { &mut doubtful } else { &mut failing };
+                groups.add(of.kind, owner.key(), format!("its last Event was {reason}: {note}"), 0);
             }
             None if is_served => {}
             None => {
-                report.add(Verdict::Warning, &subject, format!("it has no {sign}; see the operator's log"))
+                doubtful.add(of.kind, owner.key(), format!("it has no {sign}; run `kflare status HOST`"), 0)
             }
         }
     }
+    doubtful.report(report, Verdict::Warning);
+    failing.report(report, Verdict::Failed);
 }

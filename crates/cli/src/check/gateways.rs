@@ -1,15 +1,15 @@
 //! Checks that Gateway API can be read, and that kflare's classes, Gateways and routes are accepted and synced.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use kinds::Resource;
 use operator::ingress::RoutingConfig;
-use plan::model::message::listed;
 use plan::model::policy::{forbids_writes, is_paused};
 use plan::routing::source::gateway::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
 use plan::routing::source::{Objects, RouteSource, Selection, Topology};
 use serde_json::Value;
 
+use super::groups::Groups;
 use super::report::{Report, Verdict};
 use crate::cluster::ClusterError;
 use crate::cluster::gateways::{Gateways, RIGHTS};
@@ -21,12 +21,17 @@ const SUBJECT: &str = "Gateway API";
 pub(super) struct Served {
     /// The published Gateways, which show their problems only in Events.
     pub(super) published: Vec<Resource>,
-    /// The routes whose hosts use the default tunnel's token.
-    pub(super) routes: Vec<Resource>,
+    /// The routes, each with a tunnel that serves it.
+    pub(super) routes: Vec<(Selection, Resource)>,
 }
 
 /// Reports each problem once, with its objects. Reports nothing if kflare has no part in Gateway API.
-pub(super) fn check(report: &mut Report, found: Gateways, routing: &RoutingConfig) -> Served {
+pub(super) fn check(
+    report: &mut Report,
+    found: Gateways,
+    routing: &RoutingConfig,
+    tunnels: &[Selection],
+) -> Served {
     let objects: Objects = found.objects.into_iter().map(|(name, it)| (name, it.into())).collect();
     let (topology, mut served) = (Topology::of(routing, &objects), Served::default());
     if !found.are_served && !topology.has_gateways() {
@@ -40,29 +45,29 @@ pub(super) fn check(report: &mut Report, found: Gateways, routing: &RoutingConfi
     let (native, published): (Vec<_>, Vec<_>) = topology.gateways().partition(|it| topology.is_native(it));
     served.published = published.into_iter().cloned().collect();
     let active: BTreeSet<_> = native.iter().filter(|it| !is_frozen(it)).map(|it| it.key()).collect();
-    let on_default = topology.gateways_through(|it| *it == Selection::DefaultTunnel);
+    let through =
+        Vec::from_iter(tunnels.iter().map(|tunnel| (tunnel, topology.gateways_through(|it| it == tunnel))));
     let mut checked: Vec<_> = topology.gateway_classes().map(|it| (GATEWAY_CLASS.kind, it)).collect();
     checked.extend(native.into_iter().map(|it| (GATEWAY.kind, it)));
     for ((kind, _), route) in objects.iter().filter(|((kind, _), _)| *kind == HTTP_ROUTE.kind) {
         let parents = RouteSource::of(kind).map(|it| (it.references)(route, GATEWAY)).unwrap_or_default();
         checked.extend((!parents.is_disjoint(&active)).then_some((*kind, route)));
-        served.routes.extend((!parents.is_disjoint(&on_default)).then(|| route.clone()));
+        let tunnels = through.iter().filter(|(_, gateways)| !parents.is_disjoint(gateways));
+        served.routes.extend(tunnels.map(|(tunnel, _)| ((*tunnel).clone(), route.clone())));
     }
-    let mut causes: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let (mut causes, mut frozen) = (Groups::default(), Groups::default());
     for (kind, object) in &checked {
-        let title = format!("{kind} {}", object.key());
         if routing.observes_only || is_frozen(object) {
-            report.add(Verdict::Warning, &title, "paused or observed");
+            frozen.add(kind, object.key(), "paused or observed".to_owned(), 0);
         } else if let Some(problem) = problem(object, routing) {
-            causes.entry(problem).or_default().push(title);
+            causes.add(kind, object.key(), problem, 0);
         }
     }
     if causes.is_empty() {
         report.add(Verdict::Passed, SUBJECT, format!("none of {} objects is failing", checked.len()));
     }
-    for (problem, titles) in causes {
-        report.add(Verdict::Failed, &listed(&titles), problem);
-    }
+    frozen.report(report, Verdict::Warning);
+    causes.report(report, Verdict::Failed);
     served
 }
 

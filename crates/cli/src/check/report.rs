@@ -1,24 +1,46 @@
-//! The results of `kflare check`, and their text.
+//! The results of `kflare check`, as text and as JSON.
 
 use std::fmt::Display;
+
+use serde::Serialize;
+use serde_json::{Value, json};
 
 use crate::cluster::ClusterError;
 use crate::output::terminal::{Tone, harmless};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The version of the JSON output. It changes only if a member is removed or changes its meaning.
+pub(super) const FORMAT_VERSION: u32 = 1;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
 pub(super) enum Verdict {
     Passed,
+    Skipped,
     Warning,
     Failed,
 }
 
+#[derive(Debug, Serialize)]
+pub(super) struct Line {
+    pub(super) result: Verdict,
+    pub(super) subject: String,
+    pub(super) message: String,
+    /// The Kubernetes objects that share this cause.
+    pub(super) objects: Vec<Value>,
+}
+
 /// One line for each check.
 #[derive(Debug, Default)]
-pub(super) struct Report(Vec<(Verdict, String)>);
+pub(super) struct Report(pub(super) Vec<Line>);
 
 impl Report {
-    pub(super) fn add(&mut self, verdict: Verdict, subject: &str, text: impl Display) {
-        self.0.push((verdict, format!("{subject}: {text}")));
+    pub(super) fn add(&mut self, result: Verdict, subject: &str, text: impl Display) {
+        self.0.push(Line {
+            result,
+            subject: subject.to_owned(),
+            message: text.to_string(),
+            objects: Vec::new(),
+        });
     }
 
     /// Adds a failure if the cluster could not be read.
@@ -27,17 +49,22 @@ impl Report {
     }
 
     pub(super) fn failures(&self) -> usize {
-        self.0.iter().filter(|(verdict, _)| *verdict == Verdict::Failed).count()
+        self.0.iter().filter(|it| it.result == Verdict::Failed).count()
+    }
+
+    pub(super) fn json(&self) -> Value {
+        json!({ "version": FORMAT_VERSION, "failed": self.failures(), "checks": self.0 })
     }
 
     pub(super) fn render(&self, colour: bool) -> String {
-        let line = |(verdict, text): &(Verdict, String)| {
-            let (tone, word) = match verdict {
+        let line = |Line { result, subject, message, .. }: &Line| {
+            let (tone, word) = match result {
                 Verdict::Passed => (Tone::Good, "ok  "),
+                Verdict::Skipped => (Tone::Unsure, "skip"),
                 Verdict::Warning => (Tone::Unsure, "warn"),
                 Verdict::Failed => (Tone::Bad, "FAIL"),
             };
-            format!("{}  {}\n", tone.paint(word, colour), harmless(text))
+            format!("{}  {}: {}\n", tone.paint(word, colour), harmless(subject), harmless(message))
         };
         let lines: String = self.0.iter().map(line).collect();
         format!("{lines}\n{} of {} checks failed.\n", self.failures(), self.0.len())

@@ -1,27 +1,42 @@
 //! Tests `kflare check` against the in-memory Kubernetes and Cloudflare APIs.
 
+use clap::{Args, FromArgMatches};
+use expect_test::expect;
 use harness::world::{ACCOUNT_ID, Options, SECRET_NAME, SECRET_NAMESPACE, TOKEN, World};
 use sandbox::cloudflare::{Permission, Token};
 use serde_json::json;
 
 use super::*;
+use crate::cluster::installation::OperatorArguments;
 use crate::plan::tests::gateways::{options, route, serve_both};
 use crate::plan::tests::{apply, in_world, run};
 
-/// Lets the operator settle, and asserts that these are all failures but that of the missing leader.
+/// Lets the operator settle, and asserts that these are all failures.
 async fn fails_with(world: &mut World, expected: &[&str]) -> String {
     run(world).await;
     let writes = || (world.cloudflare.log().writes(), world.kubernetes.log().writes());
     let (before, (client, cloudflare, config)) = (writes(), world.ways());
-    let (server, lease) = ("http://sandbox".to_owned(), Key::new(SECRET_NAMESPACE, names::LEASE));
-    let report = Check { client, server, cloudflare, config, lease }.run().await.unwrap();
+    let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
+    let report =
+        Check { client, server: "http://sandbox".to_owned(), cloudflare, operator }.run().await.unwrap();
     let text = report.render(false);
-    assert_eq!((report.failures(), writes()), (expected.len() + 1, before), "{text}");
-    for part in expected.iter().chain(&["no operator renews"]) {
+    assert_eq!((report.failures(), writes()), (expected.len(), before), "{text}");
+    for part in expected {
         assert!(text.lines().any(|line| line.starts_with("FAIL") && line.contains(part)), "{part}: {text}");
     }
     assert!(!text.contains(TOKEN));
     text
+}
+
+fn connect(world: &World) {
+    for tunnel in world.cloudflare.tunnels() {
+        world.cloudflare.connect_tunnel(tunnel["id"].as_str().unwrap(), 4).unwrap();
+    }
+}
+
+fn flags(line: &str) -> OperatorArguments {
+    let command = OperatorArguments::augment_args(clap::Command::new("check")).no_binary_name(true);
+    OperatorArguments::from_arg_matches(&command.get_matches_from(line.split_whitespace())).unwrap()
 }
 
 fn grant(world: &World, more: &[Permission]) {
@@ -33,23 +48,26 @@ fn grant(world: &World, more: &[Permission]) {
 fn each_mistake_in_an_account_is_named_once() {
     in_world(Options::default(), async |world| {
         apply(world, include_str!("../../../../scenarios/dns_record/zone.yaml"));
-        fails_with(world, &[]).await;
-        apply(world, include_str!("../../../../scenarios/dns_record/www.yaml"));
+        assert!(fails_with(world, &[]).await.contains("not active; set its name servers"));
+        let www = include_str!("../../../../scenarios/dns_record/www.yaml");
+        apply(world, www);
+        apply(world, &www.replace("www", "api"));
         grant(world, &[Permission::DnsRead]);
-        fails_with(world, &["DNS: Edit"]).await;
+        let lacks = "2 DNSRecords (default/api, default/www): the token lacks DNS: Edit on example.com";
+        fails_with(world, &[lacks]).await;
         grant(world, &[]);
-        fails_with(world, &["cannot read DNSRecord in Zone default/", "DNSRecord default/www"]).await;
+        fails_with(world, &["cannot read DNSRecord in Zone default/", "2 DNSRecords"]).await;
         let zone = world.cloudflare.zones()[0]["id"].clone();
         for (id, said) in [(zone, "is the zone ID of example.com"), (json!("f".repeat(32)), ACCOUNT_ID)] {
             world
                 .kubernetes
                 .patch("CloudflareAccount", None, "main", json!({"spec": {"accountID": id}}))
                 .unwrap();
-            fails_with(world, &[said, "main (blocks 2 more)"]).await;
+            fails_with(world, &[said, "main (blocks 3 more)"]).await;
         }
         let key = json!({"stringData": {"CF_API_TOKEN": "a".repeat(37)}});
         world.kubernetes.patch("Secret", Some(SECRET_NAMESPACE), SECRET_NAME, key).unwrap();
-        fails_with(world, &["Global API Key", "main (blocks 2 more): InvalidToken"]).await;
+        fails_with(world, &["Global API Key", "main (blocks 3 more): InvalidToken"]).await;
     });
 }
 
@@ -64,7 +82,10 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
         apply(world, include_str!("../../../../scenarios/ingress/class.yaml"));
         apply(world, include_str!("../../../../scenarios/ingress/web.yaml"));
         grant(world, &[Permission::TunnelEdit]);
-        let text = fails_with(world, &["Default tunnel: cannot read DNSRecord in example.com"]).await;
+        let text =
+            fails_with(world, &["Default tunnel: cannot read DNSRecord in example.com", "no cloudflared"])
+                .await;
+        connect(world);
         assert!(text.contains("Ingress default/web: its last Event was CloudflareSyncFailed"), "{text}");
         grant(world, &[Permission::TunnelEdit, Permission::DnsEdit]);
         fails_with(world, &[]).await;
@@ -80,6 +101,7 @@ fn gateways_are_checked_once_kflare_has_a_class() {
     in_world(options(), async |world| {
         assert!(!fails_with(world, &[]).await.contains("Gateway"));
         serve_both(world, "").await;
+        connect(world);
         fails_with(world, &[]).await;
         apply(
             world,
@@ -96,4 +118,139 @@ fn gateways_are_checked_once_kflare_has_a_class() {
             .unwrap();
         fails_with(world, &["install its CRDs"]).await;
     });
+}
+
+#[test]
+fn a_token_alone_shows_what_it_may_read() {
+    in_world(Options::default(), async |world| {
+        let zone = world.cloudflare.add_zone(ACCOUNT_ID, "example.com", Default::default());
+        grant(world, &[Permission::DnsRead]);
+        let (_, api, config) = world.ways();
+        for (token, account, failures, said) in [
+            (TOKEN, "", 0, "in example.com, it may read DNSRecord\n"),
+            (TOKEN, &zone, 1, "is the zone ID"),
+            (&"x".repeat(40), "", 1, "rejected the token"),
+        ] {
+            let (mut report, token) = (Report::default(), Secret::parse(token.as_bytes()).unwrap());
+            accounts::alone(&mut report, TokenCheck::new("Token", account, token, &api, &config)).await;
+            assert!(
+                report.json()["failed"] == failures && report.render(false).contains(said),
+                "{report:#?}"
+            );
+        }
+    });
+}
+
+#[test]
+fn the_settings_come_from_the_deployment() {
+    in_world(Options::default(), async |world| {
+        let all = manifest::parse("", include_str!("../../../../deploy/kustomize/operator.yaml")).unwrap();
+        let mut deployment = all.into_iter().find(|it| it.object["kind"] == "Deployment").unwrap().object;
+        let container = &mut deployment["spec"]["template"]["spec"]["containers"][0];
+        container["args"] = json!(["run", "--watch-namespaces=a,b", "--cloudflare-tunnel-name", "edge"]);
+        container["env"].as_array_mut().unwrap().extend([
+            json!({"name": "CLOUDFLARE_ACCOUNT_ID", "value": ACCOUNT_ID}),
+            json!({"name": "CLOUDFLARE_API_TOKEN", "valueFrom": {"secretKeyRef": {"name": SECRET_NAME, "key": "CF_API_TOKEN"}}}),
+        ]);
+        let (client, cloudflare, _) = world.ways();
+        let found = async |line| {
+            let operator = Installation::find(&client, "", &flags(line), Secrets::Read).await.unwrap();
+            assert_eq!(Vec::from_iter(&operator.config.scope.namespaces), ["a", "b"]);
+            let check = Check {
+                client: client.clone(),
+                server: String::new(),
+                cloudflare: cloudflare.clone(),
+                operator,
+            };
+            check.run().await.unwrap().render(false)
+        };
+        let missing = "FAIL  Default tunnel: Secret default/cloudflare-token does not exist";
+        apply(world, &deployment.to_string().replace(SECRET_NAMESPACE, "default"));
+        assert!(found("").await.contains(missing));
+        apply(world, &deployment.to_string());
+        assert!(found("-n default").await.contains(missing));
+        let text = found("").await;
+        for part in ["Default tunnel: the token is active", "FAIL  Operator", "FAIL  Leader"] {
+            assert!(text.contains(part), "{part}: {text}");
+        }
+    });
+}
+
+#[test]
+fn a_crashing_pod_is_explained_by_its_last_exit() {
+    let exit = json!({"terminated": {"reason": "Error", "message": "starting\nerror: no\n  next: fix\n"}});
+    let status = json!({"state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": exit});
+    let pod = json!({"metadata": {"name": "a"}, "status": {"containerStatuses": [status]}});
+    assert_eq!(workloads::pod_problem(&pod).unwrap(), "Pod a: Error: error: no next: fix");
+}
+
+#[test]
+fn the_printed_permissions_suffice_for_every_sample() {
+    let samples = manifest::samples().unwrap();
+    let needs = permissions::Needs::of(&samples, &flags("")).unwrap().json();
+    let names = needs["permissions"].as_array().unwrap().iter().map(|it| it["name"].as_str().unwrap());
+    let granted = names.map(|it| it.replace(": Edit", " Edit").replace(": Read", " Read").parse().unwrap());
+    let token = Token::all(ACCOUNT_ID).with_permissions(Vec::<Permission>::from_iter(granted));
+    in_world(Options::default(), async |world| {
+        world.cloudflare.set_token(TOKEN, token);
+        let others = samples.iter().filter(|it| it.location.file != "cloudflare_account.yaml");
+        others.for_each(|it| apply(world, &it.object.to_string()));
+        // Cloudflare fills lists in the background.
+        run(world).await;
+        tokio::time::sleep(std::time::Duration::from_mins(1)).await;
+        fails_with(world, &[]).await;
+    });
+}
+
+#[test]
+fn permissions_follow_policies_and_fields() {
+    let resource = |kind, name, annotation, spec| {
+        format!(
+            "---\napiVersion: kflare.dev/v1alpha1\nkind: {kind}\nmetadata: {{name: {name}, annotations: {{{annotation}}}}}\nspec: {{{spec}}}\n"
+        )
+    };
+    let text = [
+        resource(
+            "Zone",
+            "a",
+            "kflare.dev/adoption-policy: adopt",
+            "accountRef: {name: main}, name: example.com",
+        ),
+        resource("ZoneSettings", "a", "", "zoneRef: {name: a}, universalSSL: {enabled: true}"),
+        resource("Queue", "a", "kflare.dev/management-policy: observe", "accountRef: {name: main}, name: a"),
+        resource("Zone", "b", "", "accountRef: {name: other}, name: example.org, plan: pro"),
+        resource("DNSRecord", "c", "", "zoneRef: {name: c}, name: c.example.net, type: TXT, content: c"),
+        format!("---\n{}", include_str!("../../../../scenarios/ingress/web.yaml")),
+    ]
+    .concat();
+    let needs = |text: &str| permissions::Needs::of(&manifest::parse("a.yaml", text).unwrap(), &flags(""));
+    expect![[r#"
+        The token of CloudflareAccount main needs:
+          PERMISSION                  ON           FOR
+          Account Settings: Read      the account  CloudflareAccount
+          Queues: Read                the account  Queue
+          SSL and Certificates: Edit  example.com  ZoneSettings
+          Zone Settings: Edit         example.com  ZoneSettings
+          Zone: Read                  example.com  Zone
+
+        The token of CloudflareAccount other needs:
+          PERMISSION              ON           FOR
+          Account Settings: Read  the account  CloudflareAccount
+          Billing: Edit           the account  Zone
+          DNS: Read               example.org  Zone
+          Zone: Edit              all zones    Zone
+
+        The token of Zone default/c needs:
+          PERMISSION              ON                          FOR
+          Account Settings: Read  the account                 CloudflareAccount
+          DNS: Edit               the zone of Zone default/c  DNSRecord
+          Zone: Read              the zone of Zone default/c  Zone
+
+        The token of the default tunnel needs:
+          PERMISSION               ON           FOR
+          Cloudflare Tunnel: Edit  the account  Ingress
+          DNS: Edit                example.com  Ingress
+          Zone: Read               example.com  Ingress
+    "#]].assert_eq(&needs(&text).unwrap().render(false));
+    assert!(needs(&text.replace("Queue", "Qeue")).is_err());
 }

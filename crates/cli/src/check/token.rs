@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::dns::{TokenKind, verify};
 use cf_api::request::{Method, Request};
+use cf_api::token::Secret;
 use jiff::{SignedDuration, Timestamp};
-use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
-use kinds::{Kind, Resource};
+use kinds::Kind;
 use operator::cloudflare::reader::{Reader, is_temporary};
+use operator::{Config, Transport};
 use plan::ReadResponse;
 use plan::model::message::listed;
 use plan::model::read::unexpected_response;
@@ -15,11 +16,9 @@ use plan::model::snapshot::ReadFault;
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
-use super::Resources;
+use super::ZONE;
 use super::report::{Report, Verdict};
-use crate::export::read::{is_in_zone, objects};
-
-const ZONE: &str = "Zone";
+use crate::export::read::objects;
 
 /// How long before its expiry a token gets a warning. It is the operator's default too.
 const EXPIRY_WARNING: SignedDuration = SignedDuration::from_hours(14 * 24);
@@ -28,33 +27,25 @@ const EXPIRY_WARNING: SignedDuration = SignedDuration::from_hours(14 * 24);
 /// its headers.
 pub(super) type Uses = BTreeMap<(&'static str, String), (String, Vec<(&'static str, String)>)>;
 
-/// Returns what the resources below an account use. A parent that is not in Cloudflare yet has nothing to read.
-pub(super) fn uses(resources: &Resources, account: &Resource) -> Uses {
-    let parent = |(kind, resource): &(&Kind, Resource)| {
-        let reference = kind.parent()?;
-        resources.get(&(reference.kind, reference.targets(resource).next()?.1))
-    };
-    let used = resources.values().filter_map(|entry| {
-        let (_, root) = std::iter::successors(Some(entry), |it| parent(it)).last()?;
-        let (kind, parent) = parent(entry).filter(|_| root.key() == account.key())?;
-        let headers = kind.headers(parent).map(|(name, value)| (name, value.to_owned())).collect();
-        Some((
-            (entry.0.name, kind.shown_id(parent)?.to_owned()),
-            (format!("{} {}", kind.name, parent.key()), headers),
-        ))
-    });
-    used.collect()
-}
-
 pub(super) struct TokenCheck {
     pub(super) subject: String,
     pub(super) account: String,
-    pub(super) owner: TokenKind,
-    pub(super) now: Timestamp,
-    pub(super) reader: Reader,
+    owner: TokenKind,
+    now: Timestamp,
+    reader: Reader,
 }
 
 impl TokenCheck {
+    pub(super) fn new(subject: &str, account: &str, token: Secret, api: &Transport, config: &Config) -> Self {
+        Self {
+            subject: subject.to_owned(),
+            account: account.to_owned(),
+            owner: if account.is_empty() { TokenKind::User } else { token.kind() },
+            now: (config.clock)(),
+            reader: Reader::new(api.clone(), token, config),
+        }
+    }
+
     pub(super) async fn is_active(&self, report: &mut Report) -> bool {
         let at = async |owner| {
             self.reader.one(&verify(owner, &self.account).map_err(|_| unexpected_response())?).await
@@ -72,7 +63,8 @@ impl TokenCheck {
                 ("active", Ok(end)) if end.duration_since(self.now) < EXPIRY_WARNING => {
                     (Verdict::Warning, format!("the token expires at {end}; rotate it"))
                 }
-                ("active", _) => (Verdict::Passed, "the token is active".to_owned()),
+                ("active", Ok(end)) => (Verdict::Passed, format!("the token is active until {end}")),
+                ("active", _) => (Verdict::Passed, "the token is active and does not expire".to_owned()),
                 (status, _) => (Verdict::Failed, format!("the token is {status}; replace it")),
             },
             Err(fault) if is_temporary(&fault) => {
@@ -80,7 +72,12 @@ impl TokenCheck {
             }
             // An account's token is verified under the account ID, so that may be the cause.
             Err(fault) => {
-                let rejected = || format!("Cloudflare rejected the token; replace it: {}", why(&fault));
+                let rejected = || {
+                    format!(
+                        "Cloudflare rejected the token; replace it, unless it only excludes your IP address: {}",
+                        why(&fault)
+                    )
+                };
                 (Verdict::Failed, self.wrong_id().await.unwrap_or_else(rejected))
             }
         };
@@ -129,54 +126,70 @@ impl TokenCheck {
                 "the account ID is the zone ID of {name}; use that of its account, {account}"
             ));
         }
-        let zones = self.get("/zones", &[]).await.unwrap_or_default();
-        let seen: BTreeSet<String> = zones
-            .as_array()
-            .into_iter()
-            .flatten()
-            .map(|zone| text(&zone["account"]["id"]).to_owned())
-            .collect();
-        let is_wrong = !seen.is_empty() && !seen.contains(&self.account) && self.zones().await.is_empty();
+        let seen = self.accounts_of_zones().await;
+        let is_wrong = !seen.is_empty()
+            && !seen.contains(&self.account)
+            && self.objects(ZONE).await.unwrap_or_default().is_empty();
         is_wrong.then(|| {
             format!(
                 "check the account ID: the token cannot read that account, and its zones are in {}",
-                listed(&Vec::from_iter(seen))
+                listed(&seen)
             )
         })
     }
 
-    /// Returns the account's zones. [`Self::products`] reports a failure to read them.
-    async fn zones(&self) -> Vec<Value> {
-        let Some(list) = self.list(ZONE, &self.account) else { return Vec::new() };
-        objects(&self.reader, &list).await.unwrap_or_default()
+    /// Returns the accounts on the first page of the token's zones.
+    pub(super) async fn accounts_of_zones(&self) -> Vec<String> {
+        let zones = self.get("/zones", &[]).await.unwrap_or_default();
+        let ids = zones.as_array().into_iter().flatten().map(|zone| text(&zone["account"]["id"]).to_owned());
+        Vec::from_iter(BTreeSet::from_iter(ids))
     }
 
-    pub(super) async fn uses_of_ingresses(&self, ingresses: &[Resource]) -> Uses {
-        let mut uses = BTreeMap::from(
-            [ZONE, PARAMETERS_KIND].map(|it| ((it, self.account.clone()), "the account".to_owned())),
-        );
-        for zone in self.zones().await {
-            let rules = ingresses.iter().filter_map(|it| it.spec["rules"].as_array()).flatten();
-            let of_routes = ingresses.iter().filter_map(|it| it.spec["hostnames"].as_array()).flatten();
-            let mut hosts = rules.map(|rule| &rule["host"]).chain(of_routes);
-            if hosts.any(|host| is_in_zone(text(host), text(&zone["name"]))) {
-                uses.insert((RECORD_KIND, text(&zone["id"]).to_owned()), text(&zone["name"]).to_owned());
-            }
+    /// Lists the account's objects of one kind.
+    pub(super) async fn objects(&self, kind: &str) -> Result<Vec<Value>, ReadFault> {
+        let list = kinds::kind(kind).and_then(|kind| self.list(kind, &self.account));
+        objects(&self.reader, &list.ok_or_else(unexpected_response)?).await
+    }
+
+    /// Like [`Self::objects`], if the kind is in use. [`Self::products`] reports a refusal.
+    pub(super) async fn objects_in_use(
+        &self,
+        report: &mut Report,
+        kind: &'static str,
+        uses: &Uses,
+    ) -> Option<Vec<Value>> {
+        uses.get(&(kind, self.account.clone()))?;
+        let found = self.objects(kind).await;
+        if let Some(fault) = found.as_ref().err().filter(|it| is_temporary(it)) {
+            report.add(Verdict::Failed, &self.subject, format!("cannot list each {kind}: {}", why(fault)));
         }
-        uses.into_iter().map(|(list, title)| (list, (title, Vec::new()))).collect()
+        found.ok()
+    }
+
+    /// Reads the first page of a kind's objects.
+    pub(super) async fn read(
+        &self,
+        kind: &'static Kind,
+        parent: &str,
+        headers: &[(&'static str, String)],
+    ) -> Result<(), ReadFault> {
+        let list = self.list(kind, parent).ok_or_else(unexpected_response)?;
+        let list = list.inheriting(headers.iter().map(|(name, value)| (*name, value.as_str())));
+        let (request, _) = list.request().ok_or_else(unexpected_response)?;
+        self.reader
+            .one(&request)
+            .await
+            .map(drop)
+            .or_else(|fault| list.objects(ReadResponse::Failed(fault)).map(drop))
     }
 
     /// Reads the first page of each product.
     pub(super) async fn products(&self, report: &mut Report, uses: &Uses) {
         let mut refused: BTreeMap<(&str, String), Vec<String>> = BTreeMap::new();
         for ((kind, parent), (title, headers)) in uses {
-            let Some(list) = self.list(kind, parent) else { continue };
-            let list = list.inheriting(headers.iter().map(|(name, value)| (*name, value.as_str())));
-            let Some((request, _)) = list.request() else { continue };
-            if let Err(fault) = self.reader.one(&request).await
-                && let Err(fault) = list.objects(ReadResponse::Failed(fault))
-            {
-                refused.entry((kind, refusal(list.kind, &fault))).or_default().push(title.clone());
+            let Some(kind) = kinds::kind(kind) else { continue };
+            if let Err(fault) = self.read(kind, parent, headers).await {
+                refused.entry((kind.name, refusal(kind, &fault))).or_default().push(title.clone());
             }
         }
         let mut readable: BTreeSet<&str> = uses.keys().map(|(kind, _)| *kind).collect();
@@ -190,16 +203,12 @@ impl TokenCheck {
         }
         if !readable.is_empty() {
             let kinds = Vec::from_iter(readable).join(", ");
-            report.add(
-                Verdict::Passed,
-                &self.subject,
-                format!("the token may read {kinds} (writes are not tested)"),
-            );
+            report.add(Verdict::Passed, &self.subject, format!("the token may read {kinds}"));
         }
     }
 
-    fn list(&self, kind: &str, parent: &str) -> Option<ObjectList> {
-        ObjectList::all(kinds::kind(kind)?, &self.account, parent).into_iter().next()
+    fn list(&self, kind: &'static Kind, parent: &str) -> Option<ObjectList> {
+        ObjectList::all(kind, &self.account, parent).into_iter().next()
     }
 
     async fn get(&self, template: &'static str, values: &[&str]) -> Result<Value, ReadFault> {
@@ -222,13 +231,13 @@ fn refusal(kind: &Kind, fault: &ReadFault) -> String {
     }
 }
 
-fn why(fault: &ReadFault) -> String {
+pub(super) fn why(fault: &ReadFault) -> String {
     match fault {
         ReadFault::Api(error) => error.text(),
         ReadFault::Cause(cause) => cause.to_string(),
     }
 }
 
-fn text(value: &Value) -> &str {
+pub(super) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }

@@ -45,7 +45,7 @@ impl Topology {
     }
 
     /// The Gateways that may have rules in a matching tunnel. A native one without an address was never served.
-    pub fn gateways_through(&self, matches: fn(&Selection) -> bool) -> BTreeSet<Key> {
+    pub fn gateways_through(&self, matches: impl Fn(&Selection) -> bool) -> BTreeSet<Key> {
         let served =
             self.gateways().filter(|one| !self.is_native(one) || class::tunnel_address(one).is_some());
         served.filter(|one| matches(&class::select(one, self))).map(Resource::key).collect()

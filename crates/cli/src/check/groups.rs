@@ -1,0 +1,73 @@
+//! Groups objects by their problem, so that one cause takes one line however many objects it affects.
+
+use std::collections::BTreeMap;
+
+use kinds::Key;
+use serde_json::json;
+
+use super::report::{Line, Report, Verdict};
+
+/// More messages than these for one kind and reason probably differ only in names, and would bury the other lines.
+const MESSAGES_SHOWN: usize = 5;
+
+/// The names that stand for a group. The JSON output has all.
+const NAMES_SHOWN: usize = 3;
+
+struct Affected {
+    key: Key,
+    problem: String,
+    /// The number of resources that only wait for this one.
+    blocks: usize,
+}
+
+/// The objects by kind and reason. The reason is the part of a problem before its first colon.
+#[derive(Default)]
+pub(super) struct Groups(BTreeMap<(&'static str, String), Vec<Affected>>);
+
+impl Groups {
+    pub(super) fn add(&mut self, kind: &'static str, key: Key, problem: String, blocks: usize) {
+        let reason = problem.split(':').next().unwrap_or_default().to_owned();
+        self.0.entry((kind, reason)).or_default().push(Affected { key, problem, blocks });
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn report(self, report: &mut Report, result: Verdict) {
+        for ((kind, _), mut all) in self.0 {
+            all.sort_by(|a, b| a.problem.cmp(&b.problem));
+            let groups = Vec::from_iter(all.chunk_by(|a, b| a.problem == b.problem));
+            if groups.len() > MESSAGES_SHOWN {
+                let mut line = line(result, kind, &all);
+                line.message.push_str(" (the first one's message; -o json has all)");
+                report.0.push(line);
+            } else {
+                report.0.extend(groups.into_iter().map(|group| line(result, kind, group)));
+            }
+        }
+    }
+}
+
+fn line(result: Verdict, kind: &str, group: &[Affected]) -> Line {
+    let names = Vec::from_iter(group.iter().take(NAMES_SHOWN).map(|it| it.key.to_string())).join(", ");
+    let mut subject = match group.len() {
+        1 => format!("{kind} {names}"),
+        count => {
+            format!("{count} {} ({names}{})", plural(kind), if count > NAMES_SHOWN { ", …" } else { "" })
+        }
+    };
+    if let blocks @ 1.. = group.iter().map(|it| it.blocks).sum::<usize>() {
+        subject.push_str(&format!(" (blocks {blocks} more)"));
+    }
+    let object = |it: &Affected| json!({ "kind": kind, "namespace": it.key.namespace, "name": it.key.name, "message": it.problem });
+    Line { result, subject, message: group[0].problem.clone(), objects: group.iter().map(object).collect() }
+}
+
+fn plural(kind: &str) -> String {
+    let stem = kind.len() - 1;
+    match kinds::kind(kind).and_then(|it| it.plural.get(stem..)) {
+        Some(ending) => format!("{}{ending}", &kind[..stem]),
+        None => format!("{kind}{}", if kind.ends_with('s') { "es" } else { "s" }),
+    }
+}

@@ -1,0 +1,104 @@
+//! Checks that the Pods of the operator and of cloudflared run, and says why they do not.
+
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::apps::v1::Deployment;
+use k8s_openapi::api::core::v1::Pod;
+use kinds::{Key, names};
+use kube::api::ListParams;
+use kube::{Api, ResourceExt};
+use plan::routing::source::Selection;
+use serde_json::{Value, json};
+
+use super::Check;
+use super::report::{Report, Verdict};
+use super::token::text;
+use crate::cluster::{list, timed_request};
+
+/// The last lines of a container's output that explain its exit. kflare prints an error and then its fix.
+const EXIT_LINES_SHOWN: usize = 2;
+
+impl Check {
+    pub(super) async fn operator_pods(&self, report: &mut Report) {
+        match &self.operator.deployment {
+            Some(deployment) => self.pods(report, "Operator", deployment, false).await,
+            None => report.add(
+                Verdict::Skipped,
+                "Operator",
+                "no Deployment of kflare is visible, so its Pods and roles are not checked",
+            ),
+        }
+    }
+
+    pub(super) async fn connectors(&self, report: &mut Report, tunnels: &[Selection], is_sandbox: bool) {
+        let own = &self.operator.lease.namespace;
+        let namespaces =
+            tunnels.iter().map(|it| if let Selection::Tunnel(key) = it { &key.namespace } else { own });
+        let apis = BTreeSet::from_iter(namespaces)
+            .into_iter()
+            .map(|it| Api::<Deployment>::namespaced(self.client.clone(), it));
+        let found = list::list(&Vec::from_iter(apis), &self.server, "deployments").await;
+        for deployment in report.read("cloudflared", found).unwrap_or_default() {
+            let labels = deployment.labels();
+            if labels.contains_key(names::TUNNEL_LABEL)
+                || labels.contains_key(names::connector::CONNECTOR_LABEL)
+            {
+                self.pods(report, "cloudflared", &deployment, is_sandbox).await;
+            }
+        }
+    }
+
+    /// A simulated Pod stays Pending, and counts as soon as it exists.
+    async fn pods(&self, report: &mut Report, subject: &str, deployment: &Deployment, is_simulated: bool) {
+        let (key, object) =
+            (Key::new(deployment.namespace().unwrap_or_default(), deployment.name_any()), json!(deployment));
+        let count = |name: &str| object["status"][name].as_u64().unwrap_or_default();
+        let (wanted, available) =
+            (&object["spec"]["replicas"], count(if is_simulated { "replicas" } else { "availableReplicas" }));
+        let state = format!("Deployment {key} has {available} of {wanted} Pods available");
+        // During a stuck rollout, the old Pods are all available.
+        if available > 0 && (is_simulated || count("unavailableReplicas") == 0) {
+            return report.add(Verdict::Passed, subject, state);
+        }
+        let labels = object["spec"]["selector"]["matchLabels"].as_object().into_iter().flatten();
+        let labels = Vec::from_iter(labels.map(|(name, value)| format!("{name}={}", text(value)))).join(",");
+        let (api, params) = (
+            Api::<Pod>::namespaced(self.client.clone(), &key.namespace),
+            ListParams::default().labels(&labels),
+        );
+        let pods = timed_request(&self.server, "pods".to_owned(), api.list(&params)).await;
+        let cause = (*wanted == 0).then(|| "scale it up".to_owned());
+        let cause = cause.or_else(|| condition(&object, "ReplicaFailure", "True"));
+        let cause = cause.or_else(|| pods.into_iter().flatten().find_map(|pod| pod_problem(&json!(pod))));
+        let cause =
+            cause.unwrap_or_else(|| format!("see `kubectl -n {} describe pod -l {labels}`", key.namespace));
+        report.add(
+            if available == 0 { Verdict::Failed } else { Verdict::Warning },
+            subject,
+            format!("{state}; {cause}"),
+        );
+    }
+}
+
+fn condition(object: &Value, name: &str, status: &str) -> Option<String> {
+    let found = object["status"]["conditions"]
+        .as_array()?
+        .iter()
+        .find(|it| it["type"] == name && it["status"] == status)?;
+    Some(format!("{}: {}", text(&found["reason"]), text(&found["message"])))
+}
+
+pub(super) fn pod_problem(pod: &Value) -> Option<String> {
+    let containers = ["initContainerStatuses", "containerStatuses"].map(|it| pod["status"][it].as_array());
+    let stopped =
+        containers.into_iter().flatten().flatten().filter(|it| it["ready"] != true).find_map(|it| {
+            let state = ["/state/terminated", "/lastState/terminated", "/state/waiting"]
+                .iter()
+                .find_map(|at| it.pointer(at))?;
+            let lines = Vec::from_iter(text(&state["message"]).lines().map(str::trim));
+            let last = lines[lines.len().saturating_sub(EXIT_LINES_SHOWN)..].join(" ");
+            Some(format!("{}{}{last}", text(&state["reason"]), if last.is_empty() { "" } else { ": " }))
+        });
+    let cause = condition(pod, "PodScheduled", "False").or(stopped)?;
+    Some(format!("Pod {}: {cause}", text(&pod["metadata"]["name"])))
+}
