@@ -56,7 +56,7 @@ test("hostile text stays text, and fits a narrow screen", async () => {
     { hostname: "b.example.com", service: "http://me:hunter2@origin.example.com" },
   ]);
   await withPage(async (page, texts) => {
-    assert.ok((await texts("h3 code")).includes(hostile));
+    assert.ok((await texts("h3 code")).includes(`${hostile} (regex)`));
     assert.ok((await texts(".name")).includes(`unix:/${hostile}`));
     assert.equal(await page.locator("img, main script").count(), 0);
     await page.setViewportSize({ width: 360, height: 700 });

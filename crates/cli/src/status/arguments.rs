@@ -12,10 +12,11 @@ use crate::flags::cluster::ClusterArguments;
 #[command(after_help = EXAMPLES)]
 pub struct StatusArguments {
     /// Hostname or URL to trace
+    #[arg(env = "KFLARE_HOST")]
     pub host: Option<String>,
 
     /// Output format
-    #[arg(long, short, value_name = "FORMAT", default_value = "text")]
+    #[arg(long, short, env = "KFLARE_OUTPUT", value_name = "FORMAT", default_value = "text")]
     pub output: Format,
 
     /// The cluster to read.
@@ -31,6 +32,7 @@ pub struct StatusArguments {
 pub enum Format {
     Text,
     Json,
+    Yaml,
     Html,
 }
 

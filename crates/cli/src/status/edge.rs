@@ -1,7 +1,7 @@
 //! The links within Cloudflare: a host's zone, its DNS record and its Worker routes.
 
 use kinds::hooks::domain_name::canonical;
-use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 use kinds::{Kind, Reason, Resource, names};
 use plan::routing::index::{TunnelSource, zone_kind};
 
@@ -96,11 +96,9 @@ fn zone(hosts: &Hosts<'_>, host: &str, reported: &Reported<'_>) -> (Link, bool) 
         // No Event tells when the zone becomes active, so this one may be outdated.
         let inactive = find(&reported.all, &[Reason::ZoneNotActive], State::Warning);
         let problem = missing.or(inactive).or(snapshot.unknown(&[zone_kind()]));
+        let name = if snapshot.unread.contains_key(zone_kind()) { "zones" } else { "no Zone resource" };
         let is_active = problem.is_none();
-        return (
-            Step::Zone.link("no Zone resource", problem.unwrap_or(State::Unchecked.because(""))),
-            is_active,
-        );
+        return (Step::Zone.link(name, problem.unwrap_or(State::Unchecked.because(""))), is_active);
     };
     let health = snapshot.health(zone_kind(), zone).or_worse(pending(snapshot, zone)).or_worse(missing);
     let is_active = health.state < State::Broken && zone.spec["type"] != "partial";
@@ -182,6 +180,11 @@ fn records(hosts: &Hosts<'_>, entry: &Entry<'_>) -> Resolution {
             .get(&address.unwrap_or(canonical(content)))
             .cloned()
             .or(key.map(TunnelSource::Tunnel));
+        // A published Gateway does not show the default tunnel's address.
+        let may_be_default =
+            content.ends_with(TUNNEL_DOMAIN) && hosts.tunnels.values().all(|it| *it != TunnelSource::Default);
+        let mut used = entry.owners.iter().map(|it| it.tunnel.clone());
+        let tunnel = tunnel.or(used.find(|it| may_be_default && *it == TunnelSource::Default));
         let is_elsewhere = entry.rules.iter().all(|it| Some(&it.tunnel) != tunnel.as_ref());
         let health = match entry.rules.iter().find_map(|it| it.owner.as_ref()).filter(|_| is_elsewhere) {
             Some(owner) => snapshot.unknown(&[PARAMETERS_KIND]).unwrap_or(State::Broken.because(format!(

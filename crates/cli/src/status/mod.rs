@@ -31,7 +31,7 @@ use self::report::Report;
 use self::snapshot::Snapshot;
 use crate::cluster::installation::{Installation, Secrets};
 use crate::output::progress::Progress;
-use crate::output::terminal;
+use crate::output::{format, terminal};
 
 /// Reads the cluster and prints its status.
 ///
@@ -54,6 +54,7 @@ pub fn execute(arguments: &StatusArguments) -> anyhow::Result<ExitCode> {
     let text = match arguments.output {
         Format::Text => text::render(&report, request.is_some(), terminal::wants_colour(&io::stdout())),
         Format::Json => serde_json::to_string_pretty(&report)? + "\n",
+        Format::Yaml => format::yaml(&serde_json::to_value(&report)?)?,
         Format::Html => html::render(&report)?,
     };
     io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
@@ -68,7 +69,7 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
                 .map_or("`kflare status -o html` lists all hosts".to_owned(), |it| {
                     format!("did you mean {it}?")
                 });
-            anyhow::bail!("no Ingress, route or resource that kflare watches names {host}; {advice}");
+            anyhow::bail!("no Ingress, route, address record or custom domain names {host}; {advice}");
         }
         Some(Request { host, path }) => (Vec::new(), vec![trace::host(&index, host, path.as_deref())]),
         None => (tree::of(&index), index.names().map(|host| trace::host(&index, host, None)).collect()),

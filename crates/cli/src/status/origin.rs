@@ -124,9 +124,13 @@ fn fixed_response(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId, status: &str
             Some(why.clone())
         }
         Some(PathOutcome::Leads(_)) => None,
-        None => {
-            hosts.notices(owner, host).into_iter().find(|it| it.0 != Reason::AccessNotReady).map(|it| it.1)
-        }
+        None => hosts
+            .notices(owner, host)
+            .into_iter()
+            .rfind(|it| {
+                [Reason::BackendUnavailable, Reason::PathRefused, Reason::RuleSkipped].contains(&it.0)
+            })
+            .map(|it| it.1),
     };
     let Some(mut why) = why else {
         return Step::Origin.link(format!("HTTP {status}"), State::Unchecked.because(""));

@@ -32,13 +32,14 @@ function drawPath({ path, access, links }, _, all) {
   const box = (link) =>
     element("li", link === first ? "broken first" : link.state,
       element("div", "step", icon(link.state), link.step),
-      element("div", "name", link.name),
+      // A long kind wraps between its words.
+      element("div", "name", ...link.name.split(/(?<=[a-z])(?=[A-Z])/).flatMap((word) => [word, element("wbr", "")])),
       !hasProblem(link) && element("small", "", link.message));
   const problem = (link) =>
     element("p", `problem ${link.state}`,
       element("b", "", link === first ? `First broken link: ${link.step}` : link.step), " ", link.message);
   return element("section", "",
-    (all.length > 1 || path !== "/") && element("h3", "", element("code", "", path), all.length > 1 && badge(access)),
+    (all.length > 1 || path !== "/") && element("h3", "", element("code", "", path), badge(access)),
     element("ol", "", ...links.map(box)),
     ...links.filter(hasProblem).map(problem));
 }
@@ -48,7 +49,7 @@ function drawHost({ name, state, access, paths }) {
 }
 
 function drawNode({ kind, names, state, message, healthy, children }) {
-  const counts = Object.entries(healthy).map(([kind, count]) => `${count} ${kind}`).join(", ");
+  const counts = Object.entries(healthy).map(([kind, count]) => `${count}\u00a0${kind}`).join(", ");
   return element("li", "", icon(state), element("b", "", kind), ` ${names.join(", ")} `, element("small", "", message),
     element("ul", "", ...children.map(drawNode), counts && element("li", "", icon("ok"), counts)));
 }

@@ -24,6 +24,7 @@ use crate::cluster::gateways::Gateways;
 use crate::cluster::installation::Installation;
 use crate::cluster::list::{self, list};
 use crate::cluster::{ClusterError, timed_request};
+use crate::run::Controller;
 
 pub(super) const DEPLOYMENT: &str = "Deployment";
 pub(super) const ENDPOINT_SLICE: &str = "EndpointSlice";
@@ -92,8 +93,10 @@ impl Snapshot {
             objects.extend(found.into_iter().map(|it| ((of.kind, it.key()), it)));
         }
         let gateways = Gateways::read(client, server, watched, installation.config.ingress.as_ref()).await;
+        let is_off =
+            installation.deployment.is_some() && !installation.controllers.contains(&Controller::Gateway);
         let gateways = gateways.and_then(|it| match it.obstacle {
-            Some(error @ ClusterError::ReadOnlyForbidden { .. }) => Err(error),
+            Some(error @ ClusterError::ReadOnlyForbidden { .. }) if it.are_served || !is_off => Err(error),
             _ => Ok(it.objects),
         });
         objects.extend(

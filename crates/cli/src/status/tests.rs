@@ -34,29 +34,32 @@ fn resource(kind: &str, name: &str, spec: &str) -> String {
     )
 }
 
+async fn serve_with_mistakes(world: &mut World) {
+    serve_both(world, "").await;
+    let zone = world.cloudflare.zones()[0]["id"].clone();
+    let foreign = json!({"type": "A", "name": "taken.example.com", "content": "192.0.2.1"});
+    world.cloudflare.put_record(zone.as_str().unwrap(), foreign).unwrap();
+    let manifests = [
+        ingress("gone", "gone", 80),
+        ingress("port", "origin", 81),
+        ingress("taken", "origin", 80),
+        ingress("typo", "origin", 80).replace("-tunnel", "-tunel"),
+        ingress("far", "origin", 80).replace(".com", ".net"),
+        ingress("any", "origin", 80).replace("any.", "*.").replace("\"/\"", "\"/api\""),
+        ingress("paused", "origin", 80)
+            .replace("paused}", "paused, annotations: {kflare.dev/paused: 'true'}}"),
+        ingress("login", "origin", 80).replace("login}", "login, annotations: {kflare.dev/access: gone}}"),
+        route("listener", "edge, sectionName: htp"),
+        route("parent", "egde"),
+    ];
+    apply(world, &manifests.concat());
+    run(world).await;
+}
+
 #[test]
 fn each_broken_route_is_named_with_its_fix() {
     in_world(Options { connector: true, ..options() }, async |world| {
-        serve_both(world, "").await;
-        let zone = world.cloudflare.zones()[0]["id"].clone();
-        let foreign = json!({"type": "A", "name": "taken.example.com", "content": "192.0.2.1"});
-        world.cloudflare.put_record(zone.as_str().unwrap(), foreign).unwrap();
-        let manifests = [
-            ingress("gone", "gone", 80),
-            ingress("port", "origin", 81),
-            ingress("taken", "origin", 80),
-            ingress("typo", "origin", 80).replace("-tunnel", "-tunel"),
-            ingress("far", "origin", 80).replace(".com", ".net"),
-            ingress("any", "origin", 80).replace("any.", "*.").replace("\"/\"", "\"/api\""),
-            ingress("paused", "origin", 80)
-                .replace("paused}", "paused, annotations: {kflare.dev/paused: 'true'}}"),
-            ingress("login", "origin", 80)
-                .replace("login}", "login, annotations: {kflare.dev/access: gone}}"),
-            route("listener", "edge, sectionName: htp"),
-            route("parent", "egde"),
-        ];
-        apply(world, &manifests.concat());
-        run(world).await;
+        serve_with_mistakes(world).await;
         let mut snapshot = read(world, denying(world, |path| path.contains("secrets"))).await;
         let all = report(&snapshot, None).unwrap();
         assert_eq!(all.exit_code(), 2);
@@ -130,6 +133,20 @@ fn each_broken_route_is_named_with_its_fix() {
     });
 }
 
+/// The path and the policy of an application.
+type Application = (&'static str, &'static str);
+
+const CASES: [(&str, &[Application], Access); 8] = [
+    ("whole", &[("", "staff")], Access::Protected),
+    ("admin", &[("/admin", "staff")], Access::Partial),
+    ("hook", &[("/*", "staff"), ("/hook", "all")], Access::Partial),
+    ("*.dev", &[("", "staff")], Access::Partial),
+    ("open.dev", &[("", "all")], Access::Public),
+    ("a.b.dev", &[], Access::Public),
+    ("direct", &[("", "staff")], Access::Public),
+    ("typo", &[("", "stuff")], Access::Unknown),
+];
+
 #[test]
 fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
     in_world(Options::default(), async |world| {
@@ -144,19 +161,9 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
                 &format!("{account}, name: {name}, decision: {decision}, include: [{{{rule}}}]"),
             );
         }
-        let cases = [
-            ("whole", &[("", "staff")][..], Access::Protected),
-            ("admin", &[("/admin", "staff")], Access::Partial),
-            ("hook", &[("/*", "staff"), ("/hook", "all")], Access::Partial),
-            ("*.dev", &[("", "staff")], Access::Partial),
-            ("open.dev", &[("", "all")], Access::Public),
-            ("a.b.dev", &[], Access::Public),
-            ("direct", &[("", "staff")], Access::Public),
-            ("typo", &[("", "stuff")], Access::Unknown),
-        ];
-        for (at, (host, applications, _)) in cases.iter().enumerate() {
+        for (at, (host, applications, _)) in CASES.iter().enumerate() {
             let spec = format!(
-                "{zone}, name: '{host}', type: A, content: 192.0.2.1, proxied: {}",
+                "{zone}, name: '{host}', type: CNAME, content: example.net, proxied: {}",
                 *host != "direct"
             );
             manifests += &resource("DNSRecord", &format!("r{at}"), &spec);
@@ -175,7 +182,7 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
         apply(world, &manifests);
         run(world).await;
         let mut snapshot = read(world, world.ways().0).await;
-        for (host, _, access) in cases {
+        for (host, _, access) in CASES {
             assert_eq!(
                 trace::host(&Hosts::of(&snapshot), &format!("{host}.example.com"), None).access,
                 access,
@@ -202,10 +209,32 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
 
             2 of 8 hosts broken. Trace one with `kflare status HOST`.
         "#]].assert_eq(&text::render(&report(&snapshot, None).unwrap(), false, false));
+        let admin = trace::host(&Hosts::of(&snapshot), "admin.example.com", Some("/admin"));
+        assert_eq!((admin.access, admin.paths[0].access), (Access::Partial, Access::Protected));
         // The zone is still pending, which only the sandbox ignores.
         snapshot.is_sandbox = false;
         assert!(traced(&snapshot, "whole.example.com").unwrap().contains("(protection unknown)\nFAIL  Zone"));
         let snapshot = read(world, denying(world, |path| path.ends_with("accesspolicies"))).await;
         assert!(!traced(&snapshot, "whole.example.com").unwrap().contains("behind Access"));
+        expressions_are_partly_public(world).await;
     });
+}
+
+/// The first expression serves more than its application covers, and the second a part of the bypassed path.
+async fn expressions_are_partly_public(world: &mut World) {
+    let rules = "[{hostname: admin.example.com, path: ^/admin, service: hello_world}, {hostname: hook.example.com, path: '[.]php$', service: hello_world}]";
+    apply(world, &resource("Tunnel", "edge", "accountRef: {name: main}, name: edge"));
+    apply(
+        world,
+        &resource("TunnelConfiguration", "edge", &format!("tunnelRef: {{name: edge}}, ingress: {rules}")),
+    );
+    for name in ["r1", "r2"] {
+        let patch = json!({"spec": {"content": null, "tunnelRef": {"name": "edge"}}});
+        world.kubernetes.patch("DNSRecord", Some("default"), name, patch).unwrap();
+    }
+    run(world).await;
+    let snapshot = read(world, world.ways().0).await;
+    for host in ["admin.example.com", "hook.example.com"] {
+        assert_eq!(trace::host(&Hosts::of(&snapshot), host, None).access, Access::Partial, "{host}");
+    }
 }

@@ -35,9 +35,20 @@ impl<'h> Probe<'h> {
     fn of_rule(rule: &'h Rule) -> Self {
         let path =
             Path::of_expression(rule.json["path"].as_str().filter(|it| !matches_all(Some(it))).or(Some("/")));
-        let start = Some(path.literal_start()).filter(|it| !it.is_empty()).unwrap_or("/".to_owned());
-        let is_exact = path.kind == PathKind::Exact;
-        Self { label: path.text + if is_exact { " (exact)" } else { "" }, start, is_exact, rule: Some(rule) }
+        let mut start = Some(path.literal_start()).filter(|it| !it.is_empty()).unwrap_or("/".to_owned());
+        // `^/admin` also matches `/admins`, which an application for `/admin` does not cover.
+        let rest = path.text.split_once(&start).map_or("", |it| it.1);
+        let starts_with = |all: &[&str]| all.iter().any(|it| rest.starts_with(it));
+        let ends_segment = starts_with(&["/", "(/|$)"]) && !starts_with(&["/?", "/*"]);
+        if path.kind == PathKind::Expression && !ends_segment && !rule.is_protected {
+            start.push('~');
+        }
+        let suffix = match path.kind {
+            PathKind::Exact => " (exact)",
+            PathKind::Expression => " (regex)",
+            PathKind::Prefix => "",
+        };
+        Self { label: path.text + suffix, start, is_exact: path.kind == PathKind::Exact, rule: Some(rule) }
     }
 }
 
@@ -61,6 +72,8 @@ pub(super) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
     };
     let is_routed = path.is_none() && probes.iter().any(|it| it.rule.is_some());
     let unknown = snapshot.unknown(&[INGRESS.kind, INGRESS_CLASS.kind, HTTP_ROUTE.kind, CONFIGURATION_KIND]);
+    let mut held = rules.iter().filter_map(|it| hosts.held.get(it.owner.as_ref()?));
+    let may_serve_more = unknown.is_some() || to.sync.is_some() || held.any(|it| it.state > State::Ok);
     let mut paths = Vec::new();
     for probe in &probes {
         let (access, link) = access::link(hosts, name, &applications, probe, &to);
@@ -70,7 +83,9 @@ pub(super) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
         match (&to.tunnel, probe.rule.and_then(|it| Some((it, it.owner.as_ref()?)))) {
             (None, _) => links.extend(to.origin.clone()),
             (Some(_), None) if has_worker && !snapshot.unread.contains_key(WORKER_ROUTE) => {}
-            (Some(_), None) if is_routed => continue,
+            (Some(_), None) if is_routed && access == Access::Protected => continue,
+            // A regular expression may serve something below a bypassed path.
+            (Some(_), None) if is_routed => {}
             (Some(source), rule) => {
                 let tunnel = origin::tunnel(snapshot, source);
                 links.push(Link { health: tunnel.health.or_worse(to.sync.clone()), ..tunnel });
@@ -80,14 +95,10 @@ pub(super) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
             }
         }
         links.extend(unknown.clone().map(|it| Step::Route.link("other routes", it)));
-        // A route that was not read may serve more paths.
-        let access = if unknown.is_some() && access == Access::Protected { Access::Unknown } else { access };
+        let access = if may_serve_more && access == Access::Protected { Access::Unknown } else { access };
         paths.push(Trace { path: probe.label.clone(), access, links });
     }
-    let access = paths.iter().map(|it| it.access).reduce(|all, it| match all.max(it) {
-        most if all == it || most == Access::Unknown => most,
-        _ => Access::Partial,
-    });
+    let access = if path.is_some() { host(hosts, name, None).access } else { overall(&paths) };
     let is_served = to.origin.is_some() || probes.iter().any(|it| it.rule.is_some());
     let entry = hosts.covering(name).next().filter(|_| path.is_none() || !is_served);
     for (link, is_meant) in entry.iter().flat_map(|(_, it)| &it.unserved) {
@@ -101,12 +112,15 @@ pub(super) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
         }
     }
     let state = paths.iter().flat_map(|it| &it.links).map(|it| it.health.state).max();
-    Host {
-        name: name.to_owned(),
-        state: state.unwrap_or(State::Unchecked),
-        access: access.unwrap_or(Access::Unknown),
-        paths,
-    }
+    Host { name: name.to_owned(), state: state.unwrap_or(State::Unchecked), access, paths }
+}
+
+fn overall(paths: &[Trace]) -> Access {
+    let access = paths.iter().map(|it| it.access).reduce(|all, it| match all.max(it) {
+        most if all == it || most == Access::Unknown => most,
+        _ => Access::Partial,
+    });
+    access.unwrap_or(Access::Unknown)
 }
 
 /// The rules that requests for a host can reach, in the order of cloudflared.
