@@ -17,5 +17,6 @@ pub mod plan;
 pub mod process;
 pub mod run;
 pub mod sandbox;
+pub mod selftest;
 pub mod status;
 pub mod uninstall;

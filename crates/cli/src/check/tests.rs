@@ -251,6 +251,7 @@ fn permissions_follow_policies_and_fields() {
           Cloudflare Tunnel: Edit  the account  Ingress
           DNS: Edit                example.com  Ingress
           Zone: Read               example.com  Ingress
-    "#]].assert_eq(&needs(&text).unwrap().render(false));
+    "#]]
+    .assert_eq(&needs(&text).unwrap().render(false));
     assert!(needs(&text.replace("Queue", "Qeue")).is_err());
 }

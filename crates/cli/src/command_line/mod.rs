@@ -8,7 +8,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::failure::{FAILED, failed};
-use crate::{check, completions, crds, export, plan, run, sandbox, status, uninstall};
+use crate::{check, completions, crds, export, plan, run, sandbox, selftest, status, uninstall};
 
 /// The command line of `kflare`.
 #[derive(Parser, Debug)]
@@ -58,6 +58,8 @@ pub enum Command {
     Check(Box<check::CheckArguments>),
     /// Show the resources, and trace the requests for a host
     Status(Box<status::StatusArguments>),
+    /// Test kflare on your Cloudflare account, with temporary objects
+    Selftest(Box<selftest::SelftestArguments>),
     /// Write manifests that adopt the objects of a Cloudflare account
     Export(Box<export::ExportArguments>),
     /// Delete what kflare created for Ingresses and routes, or its finalizers
@@ -78,6 +80,7 @@ impl Command {
             | Self::Plan(_)
             | Self::Check(_)
             | Self::Status(_)
+            | Self::Selftest(_)
             | Self::Export(_)
             | Self::Uninstall(_) => true,
             Self::Crds(_) | Self::Completions(_) => false,
@@ -106,6 +109,7 @@ pub fn main() -> ExitCode {
         }
         Command::Check(arguments) => check::execute(&arguments),
         Command::Status(arguments) => status::execute(&arguments),
+        Command::Selftest(arguments) => selftest::execute(&arguments),
         Command::Export(arguments) => export::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Uninstall(arguments) => uninstall::execute(&arguments),
         Command::Crds(arguments) => crds::execute(&arguments).map(|()| ExitCode::SUCCESS),

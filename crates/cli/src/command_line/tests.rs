@@ -185,8 +185,14 @@ fn every_name_id_and_token_is_trimmed() {
             }
             let parse = |value: &str| {
                 let flag = format!("--{}={value}", argument.get_long().unwrap());
-                let all = (command.get_name() == "plan").then_some("--all");
-                let line = Cli::try_parse_from(["kflare", command.get_name(), &flag].into_iter().chain(all));
+                let required: &[&str] = match command.get_name() {
+                    "plan" => &["--all"],
+                    "selftest" => &["--account-id=a", "--zone=example.org"],
+                    _ => &[],
+                };
+                let line = Cli::try_parse_from(
+                    [&["kflare", command.get_name()], required, &[flag.as_str()]].concat(),
+                );
                 line.map(|it| format!("{it:?}")).ok()
             };
             let value =

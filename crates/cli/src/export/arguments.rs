@@ -18,7 +18,7 @@ const LABEL_CHARACTERS_MAX: usize = 63;
 const ID_DIGITS: usize = 32;
 
 /// Arguments of `kflare export`.
-#[derive(Args, Debug)]
+#[derive(Args, Debug, Default)]
 #[command(after_help = EXAMPLES, override_usage = USAGE)]
 pub struct ExportArguments {
     /// ID of the Cloudflare account
@@ -76,13 +76,7 @@ impl ExportArguments {
     pub(super) fn account_id(&self) -> anyhow::Result<&str> {
         let id = self.account_id.as_deref();
         let id = id.context("nothing to export: pass --account-id ID, or --from-zone-file FILE")?;
-        // The value is not quoted, because it may be a token that was passed by mistake.
-        if id.len() != ID_DIGITS || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
-            bail!(
-                "--account-id must be {ID_DIGITS} lowercase hexadecimal digits: copy it from the dashboard's overview page"
-            );
-        }
-        Ok(id)
+        account_id(id)
     }
 
     /// The zone of a zone file.
@@ -105,11 +99,21 @@ fn needs(kind: &Kind, other: &Kind) -> bool {
     kind.name == other.name || required.filter_map(|it| kinds::kind(it.kind)).any(|it| needs(it, other))
 }
 
-fn zone(text: &str) -> Result<String, String> {
+pub(crate) fn account_id(id: &str) -> anyhow::Result<&str> {
+    // The value is not quoted, because it may be a token that was passed by mistake.
+    if id.len() != ID_DIGITS || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
+        bail!(
+            "--account-id must be {ID_DIGITS} lowercase hexadecimal digits: copy it from the dashboard's overview page"
+        );
+    }
+    Ok(id)
+}
+
+pub(crate) fn zone(text: &str) -> Result<String, String> {
     domain_name::parse(text.trim()).map_err(|error| format!("the name {error}"))
 }
 
-fn kind(text: &str) -> Result<&'static Kind, String> {
+pub(crate) fn kind(text: &str) -> Result<&'static Kind, String> {
     let text = text.trim().to_lowercase();
     let is_it =
         |kind: &&Kind| [kind.singular, kind.plural].iter().chain(kind.short_names).any(|name| *name == text);

@@ -44,7 +44,9 @@ pub(super) fn all(
     progress: &ProgressHandle,
 ) -> anyhow::Result<Vec<Document>> {
     let verifier = Verifier::new(arguments.namespace.as_deref()).map_err(|status| anyhow!(status.message))?;
-    let schemas = kinds::KINDS.iter().map(|kind| (kind.name, kind.spec_schema())).collect();
+    let present =
+        kinds::KINDS.iter().filter(|kind| inventory.objects.iter().any(|it| it.kind().name == kind.name));
+    let schemas = present.map(|kind| (kind.name, kind.spec_schema())).collect();
     let mut keys = BTreeMap::new();
     for object in inventory.objects.iter().filter(|_| inventory.lines.is_none()) {
         *keys.entry(scoped_key(object)).or_default() += 1;
@@ -255,7 +257,7 @@ fn config_map(metadata: Value, data: &Data) -> Value {
 }
 
 /// Removes the values that the API server fills in by itself.
-fn strip_defaults(value: &mut Value, schema: &Value) {
+pub(super) fn strip_defaults(value: &mut Value, schema: &Value) {
     match value {
         Value::Object(members) => members.retain(|name, member| {
             let schema = &schema["properties"][name];

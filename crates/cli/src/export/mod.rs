@@ -6,7 +6,7 @@
 //! result (`files`, `summary`) with what no kind covers (`coverage`). Nearly all of this follows the kind tables.
 //! It sends only reads.
 
-mod arguments;
+pub(crate) mod arguments;
 mod convert;
 mod coverage;
 mod external_dns;
@@ -16,9 +16,10 @@ mod names;
 mod object;
 pub(crate) mod read;
 mod settings;
+pub(crate) mod single;
 mod summary;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod verify;
 mod yaml;
 mod zone_file;

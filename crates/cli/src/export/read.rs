@@ -39,10 +39,10 @@ const ENTRY_POINT: &str = "cf-entrypoint";
 /// R2's error codes for a jurisdiction that the account lacks, and for an account without R2. Both come with HTTP 403,
 /// but no permission helps.
 const NO_JURISDICTION: i64 = 10_003;
-const NOT_ENABLED: i64 = 10_042;
+pub(crate) const NOT_ENABLED: i64 = 10_042;
 
 /// The error code, also with HTTP 403, for an account without Zero Trust. It has no Access objects.
-const NO_ZERO_TRUST: i64 = 9_999;
+pub(crate) const NO_ZERO_TRUST: i64 = 9_999;
 
 struct Reading<'r> {
     reader: &'r Reader,
@@ -327,7 +327,7 @@ fn refusal(kind: &Kind, fault: &ReadFault) -> anyhow::Result<String> {
     }
 }
 
-pub(super) fn described(fault: &ReadFault) -> String {
+pub(crate) fn described(fault: &ReadFault) -> String {
     match fault {
         ReadFault::Api(error) => error.text(),
         ReadFault::Cause(cause) => cause.to_string(),
@@ -369,7 +369,7 @@ pub(crate) async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Va
     list.objects(response.unwrap_or_else(ReadResponse::Failed))
 }
 
-async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> {
+pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> {
     let (kind, list, id) = (object.kind(), Rc::clone(&object.list), object.id().to_owned());
     if kind.routes.list.is_none() || kind.fields.iter().any(|field| !field.listed) {
         object.wire = get(reader, &list, kind.routes.item, &id).await?;

@@ -12,6 +12,7 @@ mod rust;
 mod sample;
 mod scenarios;
 mod schema;
+mod selftest;
 
 use crate::MARK;
 use crate::project::{Kind, Project};
@@ -46,6 +47,7 @@ pub const STAGES: &[Stage] = &[
     Stage { name: "reasons", run: reasons::files },
     Stage { name: "scenarios", run: scenarios::files },
     Stage { name: "api-server", run: api_server::files },
+    Stage { name: "selftest", run: selftest::files },
 ];
 
 /// What the top of a file says of where it came from: one kind's table.

@@ -126,6 +126,8 @@ pub struct Table {
     /// Edits that the CRD must reject.
     #[serde(default)]
     pub invalid: Vec<Invalid>,
+    /// Set if `kflare selftest` may create an object in a production account.
+    pub selftest: Option<Selftest>,
 }
 
 impl Table {
@@ -427,6 +429,21 @@ pub struct Scenarios {
     pub before: Option<Map<String, Value>>,
     /// The same fields after the edit. By default, the values of the edit.
     pub after: Option<Map<String, Value>>,
+}
+
+/// The changes that make a sample harmless in a production account.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Selftest {
+    /// The sample's name, if it is not the last one.
+    pub sample: Option<String>,
+    /// The kind whose test object this one uses, other than its parent.
+    pub needs: Option<String>,
+    /// Fields that replace the sample's.
+    #[serde(default)]
+    pub spec: Map<String, Value>,
+    /// The fields to edit, instead of those of [`Scenarios::edit`].
+    pub edit: Option<Map<String, Value>>,
 }
 
 /// An edit of a sample that the API server must reject.

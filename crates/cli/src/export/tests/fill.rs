@@ -46,9 +46,9 @@ const RULES: [&str; 3] = [
 const EVERY_PARAMETER: &str =
     include_str!("../../../../sandbox/src/cloudflare/tests/products/rule_samples.json");
 
-pub(super) struct Filler<'w> {
-    pub(super) world: &'w World,
-    pub(super) random: Random,
+pub(crate) struct Filler<'w> {
+    pub(crate) world: &'w World,
+    pub(crate) random: Random,
 }
 
 impl Filler<'_> {
@@ -61,7 +61,7 @@ impl Filler<'_> {
     }
 
     /// Returns the number of objects that must each get a resource.
-    pub(super) fn fill(&mut self) -> usize {
+    pub(crate) fn fill(&mut self) -> usize {
         self.world.cloudflare.set_enterprise(ACCOUNT_ID);
         let bindings = self.storage();
         let (tunnel, worker) = (self.tunnels(), self.workers(&bindings));

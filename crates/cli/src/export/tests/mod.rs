@@ -6,7 +6,7 @@ mod again;
 mod bind;
 mod coverage;
 mod external_dns;
-mod fill;
+pub(crate) mod fill;
 mod logins;
 mod round_trip;
 mod zone_file;

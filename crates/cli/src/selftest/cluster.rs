@@ -1,0 +1,126 @@
+//! Runs the operator on the in-memory Kubernetes API, with one resource of each kind under test.
+
+use std::time::Duration;
+
+use anyhow::{anyhow, bail};
+use harness::world::{Options, SECRET_NAME, SECRET_NAMESPACE, TOKEN_KEY, World};
+use kinds::table::Scope;
+use kinds::{Kind, names};
+use operator::queue::RequeueCause;
+use operator::{Config, Operator};
+use serde_json::{Value, json};
+use tokio::time::{Instant, sleep};
+
+use super::guard::Guard;
+use super::outcome::skip_reason;
+
+/// The longest wait for the operator. It outlasts the time for which the operator expects reads to lag.
+const STEP_TIMEOUT: Duration = Duration::from_secs(90);
+
+/// The interval between checks of a resource, which is short compared with a call to Cloudflare.
+const POLL: Duration = Duration::from_millis(50);
+
+/// A step takes two writes at most. Further retries than these would use up the calls of the other kinds.
+const STEP_WRITES_MAX: usize = 4;
+
+pub(super) struct Cluster {
+    /// Only its Kubernetes API is used.
+    world: World,
+    pub(super) operator: Operator,
+    guard: Guard,
+    /// The name of every resource.
+    name: String,
+}
+
+impl Cluster {
+    pub(super) fn start(guard: Guard, config: Config, name: String) -> anyhow::Result<Self> {
+        let world = World::starting_at((config.clock)(), Options { empty: true, ..Options::default() });
+        let world = world.map_err(|status| anyhow!(status.message))?;
+        let secret = json!({
+            "apiVersion": "v1", "kind": "Secret", "metadata": { "name": SECRET_NAME, "namespace": SECRET_NAMESPACE },
+            "stringData": { TOKEN_KEY: String::from_utf8_lossy(guard.secret.expose()) },
+        });
+        world.kubernetes.apply(secret).map_err(|_| anyhow!("cannot store the token"))?;
+        let operator = Operator::start(world.ways().0, guard.transport(), config);
+        Ok(Self { world, operator, guard, name })
+    }
+
+    /// Applies the kind's resource, and waits until it is Ready. Even an unchanged spec is reconciled.
+    pub(super) async fn apply(
+        &self,
+        kind: &Kind,
+        spec: &Value,
+        mut annotations: Value,
+    ) -> anyhow::Result<()> {
+        let calls = self.guard.calls();
+        annotations[names::RECONCILE_AT] = calls.to_string().into();
+        let metadata = json!({ "name": self.name, "namespace": namespace(kind), "annotations": annotations });
+        let manifest = json!({ "apiVersion": names::API_VERSION, "kind": kind.name, "metadata": metadata, "spec": spec });
+        self.world.kubernetes.apply(manifest).map_err(|status| anyhow!(status.message))?;
+        self.wait(kind, |it| condition(it, names::READY)["status"] == "True" && self.guard.calls() > calls)
+            .await
+    }
+
+    pub(super) async fn delete(&self, kind: &Kind) -> anyhow::Result<()> {
+        self.world
+            .kubernetes
+            .delete(kind.name, namespace(kind), &self.name)
+            .map_err(|it| anyhow!(it.message))?;
+        self.wait(kind, Value::is_null).await
+    }
+
+    /// Removes a resource whatever its state, so that the operator stops retrying it.
+    pub(super) async fn abandon(&self, kind: &Kind) {
+        let (kubernetes, patch) = (&self.world.kubernetes, json!({ "metadata": { "finalizers": null } }));
+        // Both fail if the resource is already gone.
+        drop(kubernetes.delete(kind.name, namespace(kind), &self.name));
+        drop(kubernetes.patch(kind.name, namespace(kind), &self.name, patch));
+        // The operator's own timeouts end this wait.
+        while self.operator.activity().running > 0 {
+            sleep(POLL).await;
+        }
+        if kind.issued.is_some() {
+            // The next such kind needs the name.
+            drop(kubernetes.delete("Secret", namespace(kind), &self.name));
+        }
+    }
+
+    async fn wait(&self, kind: &Kind, is_done: impl Fn(&Value) -> bool) -> anyhow::Result<()> {
+        let (calls, deadline) = (self.guard.calls(), Instant::now() + STEP_TIMEOUT);
+        loop {
+            sleep(POLL).await;
+            let (activity, is_late) = (self.operator.activity(), Instant::now() > deadline);
+            let is_busy = activity.ready + activity.running > 0
+                || activity.delayed.contains_key(&RequeueCause::HoldOff);
+            if is_busy && !is_late {
+                continue;
+            }
+            let resource =
+                self.world.kubernetes.get(kind.name, namespace(kind), &self.name).unwrap_or_default();
+            if is_done(&resource) && !is_busy {
+                return Ok(());
+            }
+            let (ready, exchanges) = (condition(&resource, names::READY), self.guard.since(calls));
+            let is_hopeless = condition(&resource, names::STALLED)["status"] == "True"
+                || exchanges.iter().filter(|it| it.is_write()).count() > STEP_WRITES_MAX
+                || exchanges.last().and_then(|it| skip_reason(kind, it.error.as_ref()?)).is_some()
+                || self.guard.lock().refusal.is_some();
+            match ready["message"].as_str().filter(|_| ready["status"] != "True") {
+                _ if !is_late && !is_hopeless => {}
+                Some(message) => bail!("{message}"),
+                None => bail!("the operator did not finish in time"),
+            }
+        }
+    }
+}
+
+fn namespace(kind: &Kind) -> Option<&'static str> {
+    (kind.scope == Scope::Namespaced).then_some("default")
+}
+
+/// Returns a condition of the resource's current generation, or null.
+fn condition<'r>(resource: &'r Value, name: &str) -> &'r Value {
+    let mut all = resource["status"]["conditions"].as_array().into_iter().flatten();
+    all.find(|it| it["type"] == name && it["observedGeneration"] == resource["metadata"]["generation"])
+        .unwrap_or(&Value::Null)
+}
