@@ -26,7 +26,7 @@ use self::product::Build;
 struct Arguments {
     #[command(subcommand)]
     chore: Chore,
-    /// Build kflare with the release profile; the default for `bench`
+    /// Build kflare with the release profile; `bench` defaults to the shipped build
     #[arg(long, global = true)]
     release: bool,
     /// Build kflare with the dev profile; the default for everything but `bench`
@@ -37,8 +37,11 @@ struct Arguments {
 impl Arguments {
     /// The benchmark's targets for time, memory and size are those of the shipped binary, so it differs, as `cargo bench` does.
     fn build(&self) -> Build {
-        let is_release = self.release || matches!(self.chore, Chore::Bench(_)) && !self.debug;
-        if is_release { Build::Release } else { Build::Debug }
+        match self.chore {
+            _ if self.release => Build::Release,
+            Chore::Bench(_) if !self.debug => Build::Shipped,
+            _ => Build::Debug,
+        }
     }
 }
 
@@ -128,7 +131,8 @@ mod tests {
         {
             assert_eq!(build(line), Build::Debug, "{line}");
         }
-        for line in ["xtask --release sim --seeds 2", "xtask sim --release --seeds 2", "xtask bench"] {
+        assert_eq!(build("xtask bench"), Build::Shipped);
+        for line in ["xtask --release sim --seeds 2", "xtask sim --release --seeds 2"] {
             assert_eq!(build(line), Build::Release, "{line}");
         }
     }

@@ -9,6 +9,8 @@ use anyhow::{Context, bail};
 /// The cargo profile that kflare is built with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Build {
+    /// As in the image and the archives.
+    Shipped,
     /// Optimised for speed.
     Release,
     /// What `cargo test` has built already.
@@ -16,12 +18,20 @@ pub(crate) enum Build {
 }
 
 impl Build {
-    fn flag(self) -> Option<&'static str> {
-        (self == Self::Release).then_some("--release")
+    fn flags(self) -> &'static [&'static str] {
+        match self {
+            Self::Shipped if cfg!(target_os = "linux") => {
+                &["--profile=dist", "--", "-C", "target-feature=+crt-static"]
+            }
+            Self::Shipped => &["--profile=dist"],
+            Self::Release => &["--release"],
+            Self::Debug => &[],
+        }
     }
 
     fn folder(self) -> &'static str {
         match self {
+            Self::Shipped => "dist",
             Self::Release => "release",
             Self::Debug => "debug",
         }
@@ -43,13 +53,13 @@ pub(crate) fn cargo(root: &Path) -> Command {
 
 /// Builds the product and runs `kflare sandbox VERB ARGUMENTS…`.
 pub(crate) fn sandbox(root: &Path, build: Build, verb: &str, arguments: &[String]) -> anyhow::Result<()> {
-    let status = cargo(root)
-        .args(["run", "--quiet", "--package", "kflare"])
-        .args(build.flag())
-        .args(["--", "sandbox", verb])
+    let mut kflare = Command::new(given_or_built(root, build, None)?);
+    let status = kflare
+        .current_dir(root)
+        .args(["sandbox", verb])
         .args(arguments)
         .status()
-        .context("cannot start cargo")?;
+        .context("cannot start kflare")?;
     if !status.success() {
         bail!("`kflare sandbox {verb}` failed");
     }
@@ -61,7 +71,10 @@ pub(crate) fn given_or_built(root: &Path, build: Build, kflare: Option<&Path>) -
     if let Some(path) = kflare {
         return Ok(std::path::absolute(path)?);
     }
-    let built = cargo(root).args(["build", "--quiet", "--package", "kflare"]).args(build.flag()).status();
+    let built = cargo(root)
+        .args(["rustc", "--quiet", "--package", "kflare", "--bin", "kflare"])
+        .args(build.flags())
+        .status();
     if !built.context("cannot start cargo")?.success() {
         bail!("kflare does not build");
     }

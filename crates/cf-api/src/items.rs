@@ -41,7 +41,7 @@ impl Items {
     }
 
     /// Adds an item whose text is known to be JSON.
-    pub(crate) fn push(&mut self, text: &str) {
+    pub fn push(&mut self, text: &str) {
         self.text.push_str(text);
         self.ends.push(self.text.len());
     }

@@ -13,10 +13,18 @@ pub const SLICE_MAX: usize = 20_000;
 /// each, they are small compared with that list. A lower value would lock the cache more often for little gain.
 pub const PORTION: usize = 500;
 
-/// Number of out-of-sync members after which a reconcile stops loading more. It equals the largest batch, because
-/// members that do not fit in the batch must wait for the next reconcile anyway. Together with [`PORTION`], it bounds
-/// the memory use of a reconcile regardless of the unit's size.
-pub const OUT_OF_SYNC_MAX: usize = cf_api::limits::BATCH_MAX_PAID;
+/// The smallest portion that fills up a pass. Smaller ones would make the rest of a drift check slow.
+pub const PORTION_MIN: usize = 50;
+
+/// Number of out-of-sync members in one pass of a reconcile. Each takes about 16 kB, so this bounds the memory use
+/// regardless of the unit's size, at the cost of one write per pass.
+pub const OUT_OF_SYNC_MAX: usize = 500;
+
+/// The time for which one list serves further passes. It does not show what others have changed in Cloudflare since.
+pub const LIST_AGE_MAX: Duration = Duration::from_secs(120);
+
+/// The same while other work waits for the unit, such as an edit or an Ingress in the same zone.
+pub const BACKLOG_TURN: Duration = Duration::from_secs(30);
 
 /// Number of due members that ends a batching delay (hold-off) early: the largest DNS batch that Cloudflare accepts.
 pub const SLICE_FULL: usize = cf_api::limits::BATCH_MAX_PAID;

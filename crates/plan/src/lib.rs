@@ -84,5 +84,5 @@ pub use model::unit::{MemberId, UnitKey};
 pub use observe::absorb::absorb;
 pub use observe::read::{fold, reads};
 pub use predict::predict;
-pub use report::{NextCheck, Report, is_in_sync, lacks_only_status, report};
+pub use report::{NextCheck, Report, is_in_sync, report};
 pub use shape::List;

@@ -102,6 +102,9 @@ pub const UNBATCHED_CREATES_MAX: usize = 50;
 /// its size, because the lookup responses would outweigh the pages of the list.
 pub const LOOKUPS_MAX: usize = 8;
 
+/// The most writes in one batch for routes: the two records of 500 hosts. A batch and its response are held whole.
+pub const HOST_BATCH_MAX: usize = 1_000;
+
 /// The maximum number of characters in a string that is copied from Cloudflare to a status. The longest expected values
 /// are domain and account names.
 pub const SHOWN_CHARACTERS_MAX: usize = 512;

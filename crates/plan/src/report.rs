@@ -96,20 +96,6 @@ pub fn is_in_sync(snapshot: &Snapshot, id: &MemberId, now: Timestamp) -> Option<
     (report.status.is_none() && report.event.is_none() && !goes_on).then_some(report)
 }
 
-/// Returns true if this reconcile has created the member's first object and recorded its ID in the label. The label proves
-/// ownership, so the status can be written later.
-#[must_use]
-pub fn lacks_only_status(member: &Member) -> bool {
-    let (kind, progress) = (member.kind, &member.progress);
-    let id = member.live.seen().and_then(|live| kind.id_of(live));
-    progress.create.done
-        && progress.hold.is_none()
-        && member.object.status_str(kind.identity.status).is_none()
-        && id.is_some_and(|id| member.label() == Some(id))
-        && CreateIntent::of(&member.object).is_none()
-        && kind.routes.batch.is_some()
-}
-
 fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step, now: Timestamp) -> Report {
     let progress = &member.progress;
     let silent =

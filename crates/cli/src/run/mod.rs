@@ -46,6 +46,7 @@ const INTERRUPTED: u8 = 130;
 /// # Errors
 /// Fails if the operator cannot start or loses the Lease.
 pub fn execute(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
+    crate::process::allocator::prefer_less_memory();
     let time = arguments.zap_time_encoding.as_deref().map(log::Time::of_zap).unwrap_or_default();
     log::begin_with(arguments.log_level, arguments.log_format.into(), time);
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(WORKERS).enable_all().build();

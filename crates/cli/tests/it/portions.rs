@@ -1,5 +1,5 @@
-//! Tests a unit (the resources that are reconciled together) that is too large for one reconcile. The remaining
-//! resources must be handled by a later reconcile, and no change may be lost or applied twice.
+//! Tests a unit (the resources that are reconciled together) that is too large for one pass. The remaining
+//! resources must be handled by later passes, and no change may be lost or applied twice.
 
 use harness::scenario::simulate;
 use harness::world::{Options, World};
@@ -49,9 +49,6 @@ fn more_new_records_than_a_pass_takes_in_are_created_pass_by_pass() {
     let calls = |method: &str, route: &str| counts.get(&(method.to_owned(), route.to_owned())).copied();
     assert_eq!(calls("POST", "/zones/{zone_id}/dns_records/batch"), Some(3));
     assert_eq!(calls("POST", "/zones/{zone_id}/dns_records"), None);
-    assert_eq!(
-        calls("GET", "/zones/{zone_id}/dns_records"),
-        Some(5),
-        "one list for each batch, and for the postponed statuses"
-    );
+    assert_eq!(calls("GET", "/zones/{zone_id}/dns_records"), Some(1));
+    assert_eq!(calls("GET", "/zones/{zone_id}/dns_records/usage"), Some(1));
 }

@@ -76,7 +76,7 @@ const LOOK: Duration = Duration::from_millis(20);
 /// Calls of an idle reconcile: record 1, zone 1, account 2 (its token and itself).
 const IDLE_CALLS: u64 = 4;
 /// Records of one batch, of one page.
-const BATCH: usize = 3_500;
+const BATCH: usize = 500;
 const PAGE: usize = 5_000;
 /// The drift interval of an account alone.
 const ACCOUNT_DRIFT: Duration = Duration::from_secs(2);
@@ -119,10 +119,10 @@ pub(super) async fn idle(server: Server<'_>) -> Result<Row, BenchError> {
     })
 }
 
-/// What creating the records of one zone may cost: two batches for each that it takes at least.
+/// What creating the records of one zone may cost: one batch more than it takes at least.
 pub(super) fn create(sample: &Sample, is_timed: bool) -> Row {
     let Sample { records, counts, took, .. } = *sample;
-    let batches = 2 * u64_of(records.div_ceil(BATCH));
+    let batches = 1 + u64_of(records.div_ceil(BATCH));
     let (writes, events) = (share(counts.kubernetes_writes, records), share(counts.events, records));
     Row {
         name: "create",

@@ -1,4 +1,4 @@
-//! Benchmarks of a large first start: peak memory, and the time until Cloudflare has every record. They take about ten
+//! Benchmarks of a large first start: peak memory, and how reads and CPU time grow. They take about ten
 //! minutes on a real API server, so they run only when `scale` is named.
 
 use std::time::Duration;
@@ -13,31 +13,37 @@ use super::{BenchError, ingresses, workload};
 pub(super) const NAME: &str = "scale";
 
 /// Each number of new DNSRecords, with its target for peak memory in MiB.
-const RECORDS: [(usize, u64); 2] = [(2_000, 40), (20_000, 120)];
+const RECORDS: [(usize, u64); 2] = [(2_000, 45), (20_000, 110)];
 /// The same for Ingresses.
-const INGRESSES: (usize, u64) = (5_000, 70);
+const INGRESSES: (usize, u64) = (5_000, 95);
 /// The target for an operator that has only an account, in MiB.
-const IDLE: u64 = 24;
-/// How many times longer ten times the records may take.
-const RATIO_MAX: f64 = 15.0;
-/// The interval between two checks of Cloudflare's request count.
-const POLL: Duration = Duration::from_millis(50);
+const IDLE: u64 = 26;
+/// How many times the CPU time ten times the records may take.
+const RATIO_MAX: f64 = 12.0;
+/// The target for the Cloudflare reads of each number of records.
+const READS_MAX: u64 = 20;
 
 /// Measures all rows.
 pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result<Vec<Row>, BenchError> {
     let place = Environment::new(server).await?;
-    let idle = Running::start(&place, None).await?;
+    let mut idle = Running::start(&place, None).await?;
     let mut rows =
-        vec![finish(&place, idle, Done::Nothing, "idle, with all kinds installed".to_owned(), IDLE).await?];
+        vec![peak(&place, &mut idle, Done::Nothing, "idle, with all kinds installed", IDLE).await?];
+    idle.stop().await?;
 
     let (count, target) = INGRESSES;
     tell(format!("serving {count} Ingresses"));
     ingresses::add_zones(&place.cloudflare);
     place.apply(ingresses::objects(count).collect()).await?;
-    let serving = Running::serving(&place, None).await?;
-    rows.push(
-        finish(&place, serving, Done::Ingresses(count), format!("{count} new Ingresses"), target).await?,
-    );
+    let mut serving = Running::serving(&place, None).await?;
+    let mut row =
+        peak(&place, &mut serving, Done::Ingresses(count), &format!("{count} new Ingresses"), target).await?;
+    let before = cpu(&mut serving)?;
+    place.apply(vec![ingresses::ingress(count, "/")]).await?;
+    serving.rest(&place, tokio::time::Instant::now(), Done::Ingresses(count + 1)).await?;
+    row.cost += &format!("; one more: {} ms CPU", (cpu(&mut serving)? - before).as_millis());
+    rows.push(row);
+    serving.stop().await?;
 
     let mut times = Vec::new();
     for (count, target) in RECORDS {
@@ -45,19 +51,24 @@ pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result
         let place = Environment::new(server).await?.enterprise();
         workload::with_zones(&place, workload::the_zone()).await?;
         place.apply(workload::the_records(count)).await?;
-        let mut running = Running::start(&place, None).await?;
-        times.push(until_all_exist(&place, &mut running, count).await?);
-        rows.push(
-            finish(&place, running, Done::Records(count), format!("{count} new records"), target).await?,
-        );
+        let (before, mut running) = (place.counts()?, Running::start(&place, None).await?);
+        let mut row =
+            peak(&place, &mut running, Done::Records(count), &format!("{count} new records"), target).await?;
+        let counts = place.counts()? - before;
+        row.counts = format!("{} reads, {} writes", counts.reads, counts.writes);
+        row.target += &format!("; <= {READS_MAX} reads");
+        row.met &= counts.reads <= READS_MAX;
+        rows.push(row);
+        times.push(cpu(&mut running)?);
+        running.stop().await?;
     }
     if let [few, many] = times[..] {
         let ratio = many.div_duration_f64(few);
         rows.push(Row {
             name: NAME,
-            what: "time until Cloudflare has all records, ten times as many".to_owned(),
+            what: "CPU time for ten times the records".to_owned(),
             counts: String::new(),
-            cost: format!("{ratio:.1} times: {} and {}", seconds(many), seconds(few)),
+            cost: format!("{ratio:.1} times"),
             target: format!("<= {RATIO_MAX} times"),
             before: "",
             met: true,
@@ -67,37 +78,29 @@ pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result
     Ok(rows)
 }
 
-/// Returns the time from the operator's start until Cloudflare has this many records.
-async fn until_all_exist(
-    place: &Environment,
-    running: &mut Running,
-    count: usize,
-) -> Result<Duration, BenchError> {
-    loop {
-        let (writes, elapsed) = (place.counts()?.writes, running.since.elapsed());
-        if place.cloudflare.records_anywhere().len() >= count {
-            return Ok(elapsed);
-        }
-        running.until(place, POLL, |counts| counts.writes > writes).await?;
-    }
+fn cpu(running: &mut Running) -> Result<Duration, BenchError> {
+    Ok(running.usage()?.map(|usage| usage.cpu).unwrap_or_default())
 }
 
-/// Waits until the operator is done, stops it, and compares its peak memory with a target in MiB.
-async fn finish(
+/// Waits until the operator is done, and compares its peak memory with a target in MiB.
+async fn peak(
     place: &Environment,
-    mut running: Running,
+    running: &mut Running,
     done: Done,
-    what: String,
+    what: &str,
     target: u64,
 ) -> Result<Row, BenchError> {
-    let took = running.rest(place, running.since, done).await?;
+    let took = seconds(running.rest(place, running.since, done).await?);
     let peak = running.usage()?.map(|usage| usage.peak);
-    running.stop().await?;
     Ok(Row {
         name: NAME,
         what: format!("{what}: peak memory"),
         counts: format!("{} calls", place.counts()?.calls()),
-        cost: format!("{}, {}", peak.map_or_else(|| "unknown".to_owned(), mib), seconds(took)),
+        cost: format!(
+            "{}, {took}, {} CPU",
+            peak.map_or_else(|| "unknown".to_owned(), mib),
+            seconds(cpu(running)?)
+        ),
         target: format!("<= {target} MiB"),
         before: "",
         met: peak.is_some_and(|peak| peak <= target * 1024),

@@ -63,7 +63,8 @@ pub struct Change {
 #[derive(Debug)]
 struct Store {
     kind: &'static Kind,
-    rows: BTreeMap<Key, Row>,
+    /// Boxed, because a B-tree's nodes are about half empty.
+    rows: BTreeMap<Key, Box<Row>>,
     /// Claims by external ID. Stored as pairs rather than a set per ID, because nearly every ID is claimed once.
     claims: BTreeSet<(Box<str>, Key)>,
     /// Objects that are not Ready because a Cloudflare object conflicts or is missing, by immutable-field hash.
@@ -138,7 +139,7 @@ impl Cache {
             }
             return None;
         }
-        let mut row = Row::of(kind, resource)?;
+        let mut row = Box::new(Row::of(kind, resource)?);
         let foreign = match (source, store.rows.get(&key)) {
             (Source::Own(expected), Some(old)) if old.uid == row.uid => {
                 row.fingerprint != expected.unwrap_or(old.fingerprint)
@@ -388,7 +389,7 @@ impl Cache {
         (self.objects, self.bytes)
     }
 
-    fn insert_row(&mut self, member: &MemberId, row: Row) {
+    fn insert_row(&mut self, member: &MemberId, row: Box<Row>) {
         for (kind, key) in &row.seen.references {
             self.children.entry((kind, key.clone())).or_default().insert(member.clone());
             if !row.ready {
@@ -418,7 +419,7 @@ impl Cache {
     }
 
     /// Removes a row from all indexes except those of Secrets and ConfigMaps, whose state must survive an update of the row.
-    fn remove_row(&mut self, member: &MemberId) -> Option<Row> {
+    fn remove_row(&mut self, member: &MemberId) -> Option<Box<Row>> {
         let store = self.stores.get_mut(member.kind)?;
         let row = store.rows.remove(&member.key)?;
         self.unanswered.remove(member);

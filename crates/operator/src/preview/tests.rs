@@ -74,7 +74,7 @@ fn snapshot() -> Snapshot {
         phase: Default::default(),
         complete: true,
         rival: plan::Lookup::Missing,
-        usage_asked: false,
+        quota_room: None,
         deletions: Default::default(),
         unanswered: BTreeMap::new(),
         refused: Default::default(),

@@ -18,7 +18,11 @@ impl Queue {
 
     /// Returns the detached members of a unit.
     pub(crate) fn detached_from(&self, unit: &UnitKey) -> BTreeSet<MemberId> {
-        self.detached.iter().filter(|member| self.running.get(*member) == Some(unit)).cloned().collect()
+        self.detached
+            .iter()
+            .filter(|member| self.running.get(*member).is_some_and(|of| **of == *unit))
+            .cloned()
+            .collect()
     }
 
     pub(super) fn finish_detached(&mut self, unit: &UnitKey, again: Vec<(MemberId, Requeue)>, now: Instant) {

@@ -17,6 +17,7 @@ pub mod routing;
 mod schedule;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::time::Duration;
 
 use cf_api::budget::Class;
@@ -41,7 +42,7 @@ pub struct Queue {
     ready: BTreeMap<(Class, u64), UnitKey>,
     timers: BTreeMap<(Instant, u64), Timer>,
     members: BTreeMap<MemberId, MemberState>,
-    running: BTreeMap<MemberId, UnitKey>,
+    running: BTreeMap<MemberId, Arc<UnitKey>>,
     /// The running members that their unit does not wait for.
     detached: BTreeSet<MemberId>,
     /// For each member, the held members that are waiting for its reconcile to finish.
@@ -87,12 +88,12 @@ impl Queue {
         };
         if let Some(due) = known {
             (due.class, due.is_joined) = (due.class.min(class), false);
-            self.queue_unit(unit, now, false);
+            self.queue_for(unit, class, now, false);
             return false;
         }
         entry.due.insert(member.clone(), Due { class, asked: now, is_joined: false });
         self.members.entry(member).or_default().due += 1;
-        self.queue_unit(unit, now, false);
+        self.queue_for(unit, class, now, false);
         true
     }
 
@@ -177,8 +178,9 @@ impl Queue {
             if let Some(timer) = hold_timer {
                 self.timers.remove(&timer);
             }
+            let shared = Arc::new(key.clone());
             for member in members.keys() {
-                self.running.insert(member.clone(), key.clone());
+                self.running.insert(member.clone(), Arc::clone(&shared));
                 self.cancel(member);
                 self.decrement_due(member);
             }
@@ -232,7 +234,7 @@ impl Queue {
         let Some(unit) = self.units.get_mut(&slice.unit) else { return false };
         let was_due = unit.due.remove(member);
         unit.running.insert(member.clone());
-        self.running.insert(member.clone(), slice.unit.clone());
+        self.running.insert(member.clone(), Arc::new(slice.unit.clone()));
         if was_due.is_some() {
             self.cancel(member);
             self.decrement_due(member);
@@ -261,6 +263,12 @@ impl Queue {
     /// Returns true if a member is queued for a reconcile that has not started yet.
     pub(crate) fn is_due(&self, member: &MemberId) -> bool {
         self.members.get(member).is_some_and(|state| state.due > 0)
+    }
+
+    /// Returns true if further members or other units wait for a running unit.
+    pub(crate) fn is_awaited(&self, key: &UnitKey) -> bool {
+        self.units.get(key).is_some_and(|unit| !unit.due.is_empty())
+            || place_of(key).and_then(|place| self.places.get(&place)).is_some_and(|it| !it.is_empty())
     }
 
     /// Returns true if a member is being reconciled.
@@ -337,10 +345,16 @@ impl Queue {
         Depth { ready: self.ready.len(), running, held, delayed }
     }
 
+    /// Queues a unit for one more member. It avoids a scan of the others, which for a whole zone would be quadratic.
+    fn queue_for(&mut self, key: &UnitKey, class: Class, now: Instant, at_once: bool) {
+        if self.units.get(key).and_then(|unit| unit.ready).is_none_or(|(ready, _)| class < ready) {
+            self.queue_unit(key, now, at_once);
+        }
+    }
+
     fn queue_unit(&mut self, key: &UnitKey, now: Instant, at_once: bool) {
         let Some(unit) = self.units.get_mut(key) else { return };
-        let Some(class) = unit.due.values().map(|due| due.class).min() else { return };
-        if unit.is_running {
+        if unit.is_running || unit.due.is_empty() {
             return;
         }
         if let Some(until) = unit.hold_until.filter(|until| *until > now)
@@ -354,6 +368,7 @@ impl Queue {
             }
             return;
         }
+        let Some(class) = unit.due.values().map(|due| due.class).min() else { return };
         match unit.ready {
             Some((ready, _)) if ready <= class => {}
             place => {
@@ -446,7 +461,7 @@ impl Queue {
             let Some(unit) = self.units.get_mut(&key) else { continue };
             if let Some(due) = unit.held.remove(&held) {
                 unit.due.insert(held, due);
-                self.queue_unit(&key, now, true);
+                self.queue_for(&key, due.class, now, true);
             }
         }
     }

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use plan::decide::stage::class_of;
 use plan::{Act, Outcome, Read, ReadResponse};
 
+use super::portions::Shared;
 use super::{Reconcile, expect_watch_event, gather, note, token_verdict};
 use crate::limits::MAX_CONCURRENT_SENDS;
 
@@ -91,7 +92,17 @@ impl Reconcile<'_> {
             Answer::Write(act, outcome, at) => {
                 self.moved |= matches!(outcome, Outcome::Done(_));
                 token_verdict::note_outcome(&mut self.snapshot, act, &outcome);
-                plan::absorb(&mut self.snapshot, act, outcome, at);
+                let absorb = |snapshot: &mut _, outcome| plan::absorb(snapshot, act, outcome, at);
+                match self.list.take() {
+                    Some(Shared::Listed(list, read)) => {
+                        let list = list.after(&mut self.snapshot, act, outcome, absorb);
+                        self.list = Some(list.map_or(Shared::Outdated, |list| Shared::Listed(list, read)));
+                    }
+                    other => {
+                        absorb(&mut self.snapshot, outcome);
+                        self.list = other;
+                    }
+                }
                 self.record_creation_time(act);
             }
         }

@@ -70,6 +70,7 @@ impl<'c> Reconcile<'c> {
             left: self.left.clone(),
             elsewhere: self.elsewhere.clone(),
             detached: None,
+            list: None,
             ..*self
         };
         answers.values().for_each(|answer| rest.apply(answer.clone()));

@@ -77,6 +77,7 @@ impl Dispatcher {
                 () = due => {}
             }
         }
+        self.context.shared.lock().is_stopping = true;
         let drained = tokio::time::timeout(self.timings.drain, async {
             while reconciles.join_next().await.is_some() {}
         });

@@ -20,7 +20,7 @@ pub mod send;
 pub mod status;
 mod token_verdict;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::panic::AssertUnwindSafe;
 use std::time::Duration;
 
@@ -91,10 +91,12 @@ struct Reconcile<'c> {
     snapshot: Snapshot,
     tokens: Tokens,
     time: ReconcileTimer,
-    /// Members that are not part of the snapshot, and when to requeue them. They were found in sync, could not be read,
-    /// or were deferred to the next reconcile.
-    left: BTreeMap<MemberId, Requeue>,
-    /// True if members were deferred because one reconcile cannot hold them all.
+    /// Members that are not part of the snapshot, and when to requeue them. They were reported, found in sync, could not
+    /// be read, or were deferred to the next reconcile.
+    left: Vec<(MemberId, Requeue)>,
+    /// The list that later portions still need.
+    list: Option<portions::Shared>,
+    /// True if one pass cannot hold all members.
     has_backlog: bool,
     /// True if a write succeeded, so an immediate requeue may make further progress.
     moved: bool,
@@ -109,10 +111,7 @@ struct Reconcile<'c> {
 impl<'c> Reconcile<'c> {
     async fn run(context: &'c Context, slice: &'c Slice) -> Vec<(MemberId, Requeue)> {
         let mut reconcile = Reconcile::begin(context, slice);
-        let detached = context.shared.lock().queue.detached_from(&slice.unit);
-        reconcile.gather(slice).await;
-        reconcile.add_detached_rules(detached);
-        reconcile.rounds().await;
+        reconcile.passes().await;
         reconcile.finish().await
     }
 
@@ -132,7 +131,7 @@ impl<'c> Reconcile<'c> {
         let now = (context.clock)();
         let mut state = context.shared.lock();
         let snapshot = gather::begin(&mut state, slice, context.default_deletion, now);
-        let (tokens, left) = (Tokens::new(), BTreeMap::new());
+        let (tokens, left) = (Tokens::new(), Vec::with_capacity(slice.members.len()));
         Self {
             context,
             slice,
@@ -140,6 +139,7 @@ impl<'c> Reconcile<'c> {
             tokens,
             time,
             left,
+            list: None,
             has_backlog: false,
             moved: false,
             is_terminal: false,
@@ -165,7 +165,7 @@ impl<'c> Reconcile<'c> {
         drop(state);
         for (member, why) in unknown {
             tracing::warn!(%member, why, "cannot read the resource from the cache; will retry");
-            self.left.insert(member, Requeue::Fault(None));
+            self.left.push((member, Requeue::Fault(None)));
         }
     }
 
@@ -242,18 +242,33 @@ impl<'c> Reconcile<'c> {
     }
 
     async fn finish(mut self) -> Vec<(MemberId, Requeue)> {
+        self.report().await;
+        let (slice, now) = (self.slice, self.now());
+        if self.is_terminal {
+            self.context.shared.metrics.reconcile_was_terminal(controller(&slice.unit));
+        }
+        let mut state = self.context.shared.lock();
+        match self.detached {
+            Some(members) => state.memories.keep_late(&slice.unit, members, self.snapshot.memory, now),
+            None => state.remember(&slice.unit, self.snapshot.memory, now),
+        }
+        let known = BTreeSet::from_iter(self.left.iter().map(|(id, _)| id));
+        let gone = Vec::from_iter(slice.members.keys().filter(|id| !known.contains(id)));
+        self.left.splice(..0, gone.into_iter().map(|id| (id.clone(), Requeue::Forget)));
+        self.left.retain(|(id, _)| !self.elsewhere.contains(id));
+        self.left
+    }
+
+    /// Writes the status of the snapshot's members, and moves them to `left`.
+    async fn report(&mut self) {
         let slice = self.slice;
         if self.time.is_over() {
             self.context.shared.metrics.reconcile_timed_out(controller(&slice.unit));
             self.time_out();
         }
-        self.postpone_statuses();
         let mut reports = plan::report(&self.snapshot, self.now());
         reports.retain(|(id, _)| !self.elsewhere.contains(id));
         self.is_terminal |= reports.iter().any(|(_, report)| report.reason == Some(Reason::TerminalError));
-        if self.is_terminal {
-            self.context.shared.metrics.reconcile_was_terminal(controller(&slice.unit));
-        }
         let status_updates = self.status_updates(&mut reports);
         let failed = self.context.write_statuses(status_updates).await;
         // A member whose status was not written is reconciled again, which would repeat its notice.
@@ -263,18 +278,6 @@ impl<'c> Reconcile<'c> {
             }
         }
         let mut state = self.context.shared.lock();
-        let now = self.now();
-        let memory = std::mem::take(&mut self.snapshot.memory);
-        match self.detached.take() {
-            Some(members) => state.memories.keep_late(&slice.unit, members, memory, now),
-            None => state.remember(&slice.unit, memory, now),
-        }
-        let mut again = Vec::with_capacity(slice.members.len());
-        let is_gone =
-            |id: &&MemberId| !self.snapshot.members.contains_key(*id) && !self.left.contains_key(*id);
-        again.extend(slice.members.keys().filter(is_gone).map(|id| (id.clone(), Requeue::Forget)));
-        again.extend(self.left);
-        again.retain(|(id, _)| !self.elsewhere.contains(id));
         for (id, report) in reports {
             let Some(member) = self.snapshot.members.get(&id) else { continue };
             let version = member.object.metadata.resource_version.as_str();
@@ -290,9 +293,9 @@ impl<'c> Reconcile<'c> {
                     Requeue::Fault(None)
                 }
             };
-            again.push((id, next));
+            self.left.push((id, next));
         }
-        again
+        self.snapshot.members.clear();
     }
 
     /// Sets a timeout error on the members that were interrupted. Members that had finished keep their result.

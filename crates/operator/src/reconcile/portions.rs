@@ -2,19 +2,20 @@
 //!
 //! The list of Cloudflare objects is read once and compared with each portion. Resources that are in sync, usually
 //! nearly all, are dropped from the snapshot immediately, so a drift check of 10,000 records never holds them all.
-//! About one batch of the others goes on to the rest of the reconcile in [`super`].
+//! The others go through the rest of the reconcile in passes of about one batch. Their responses update the list.
 
 use std::collections::BTreeMap;
 
-use cf_api::budget::Class;
 use jiff::Timestamp;
+use kinds::table::Grouping;
 use kinds::{Key, Reason};
 use plan::model::read::ReadTarget;
-use plan::{List, MemberId, Read, ReadResponse};
+use plan::{List, MemberId, Read, ReadResponse, UnitKey};
+use tokio::time::Instant;
 
 use super::{Reconcile, settle, token_verdict};
-use crate::limits::{OUT_OF_SYNC_MAX, PORTION};
-use crate::queue::{Due, Requeue, Slice};
+use crate::limits::{BACKLOG_TURN, LIST_AGE_MAX, OUT_OF_SYNC_MAX, PORTION, PORTION_MIN};
+use crate::queue::{Due, Requeue, Slice, routing};
 use crate::reconcile::{age, gather};
 
 /// Limits on how many members of a large unit are loaded at a time.
@@ -22,7 +23,7 @@ use crate::reconcile::{age, gather};
 pub struct Portions {
     /// The number of members in one portion.
     pub size: usize,
-    /// Once this many members need work, the remaining portions are deferred to the next reconcile.
+    /// Once this many members need work, the remaining portions wait for the next pass.
     pub open: usize,
 }
 
@@ -33,40 +34,89 @@ impl Default for Portions {
 }
 
 /// The list of Cloudflare objects that all members of a unit share. It is read once, for the first portion.
-enum Shared {
+pub(super) enum Shared {
     Listed(List, Read),
-    /// The read failed. The failure applies to every member, so it is recorded after all portions are loaded.
+    /// The read failed. The failure applies to every member, so it is recorded after a pass's portions are loaded.
     Failed(Read, ReadResponse, Timestamp),
+    /// A write may have changed the list in an unknown way.
+    Outdated,
 }
 
+type Members<'s> = [(&'s MemberId, &'s Due)];
+
 impl Reconcile<'_> {
-    /// Fills the snapshot with the slice's members, except those that turn out to be in sync and those that are
-    /// deferred to the next reconcile.
-    pub(crate) async fn gather(&mut self, slice: &Slice) {
-        let due = self.by_priority(slice);
+    /// Reconciles the slice pass by pass. The members of the last pass stay in the snapshot, to be reported.
+    pub(super) async fn passes(&mut self) {
+        let (due, began) = (self.by_priority(self.slice), Instant::now());
+        let detached = self.context.shared.lock().queue.detached_from(&self.slice.unit);
+        let mut rest = self.gather(&due).await;
+        self.has_backlog = !rest.is_empty();
+        self.add_detached_rules(detached);
+        self.rounds().await;
+        while !rest.is_empty() && self.may_go_on(began) {
+            self.report().await;
+            // A rotated token takes effect with the next pass.
+            self.tokens.clear();
+            gather::next_pass(&mut self.snapshot, (self.context.clock)());
+            rest = self.gather(rest).await;
+            let members = self.snapshot.members.len();
+            self.snapshot.quota_room = self.snapshot.quota_room.and_then(|room| room.checked_sub(members));
+            self.rounds().await;
+        }
+        self.list = None;
+        self.defer(rest);
+    }
+
+    fn may_go_on(&self, began: Instant) -> bool {
+        let state = self.context.shared.lock();
+        let limit = if state.queue.is_awaited(&self.slice.unit) { BACKLOG_TURN } else { LIST_AGE_MAX };
+        // The other half of the timeout is for the pass itself.
+        began.elapsed() < limit.min(self.context.reconcile_timeout / 2)
+            && !state.is_stopping
+            && !matches!(self.list, Some(Shared::Outdated))
+    }
+
+    /// Fills the snapshot with the members of one pass, except those that turn out to be in sync. Returns the rest.
+    async fn gather<'d, 's>(&mut self, mut due: &'d Members<'s>) -> &'d Members<'s> {
         let Portions { size, open: most } = self.context.portions;
-        let mut open = Vec::new();
-        let mut shared = None;
-        for (number, portion) in due.chunks(size.max(1)).enumerate() {
-            if open.len() >= most && matches!(shared, Some(Shared::Listed(..))) {
-                self.defer_portion(portion);
-                continue;
+        let is_divisible = matches!(self.slice.unit, UnitKey::Children { kind, .. }
+            if kinds::kind(kind).is_some_and(|kind| kind.grouping == Grouping::ParentList));
+        let (most, mut open) = (if is_divisible { most } else { usize::MAX }, Vec::new());
+        while !due.is_empty() && open.len() < most {
+            let portion;
+            (portion, due) = due.split_at((most - open.len()).max(PORTION_MIN).min(size).clamp(1, due.len()));
+            let portion = self.without_moved(portion);
+            self.load_portion(&portion, self.slice).await;
+            if self.list.is_none() && open.is_empty() && !due.is_empty() {
+                self.list = self.shared_list().await;
             }
-            self.load_portion(portion, slice).await;
-            if number == 0 && portion.len() < due.len() {
-                shared = self.shared_list().await;
-            }
-            if let Some(Shared::Listed(list, read)) = &shared {
+            if let Some(Shared::Listed(list, read)) = &self.list {
                 list.show(&mut self.snapshot);
+                gather::renew_claims(&self.context.shared.lock().cache, &mut self.snapshot);
                 token_verdict::note_read(&mut self.snapshot, read);
                 self.drop_in_sync();
             }
             open.extend(std::mem::take(&mut self.snapshot.members));
         }
         self.snapshot.members = open.into_iter().collect();
-        if let Some(Shared::Failed(read, answer, began)) = shared {
-            self.fold(&read, answer, began);
+        match &self.list {
+            Some(Shared::Listed(..)) => {
+                gather::renew_claims(&self.context.shared.lock().cache, &mut self.snapshot)
+            }
+            Some(Shared::Failed(read, answer, began)) => self.fold(&read.clone(), answer.clone(), *began),
+            Some(Shared::Outdated) | None => {}
         }
+        self.list.take_if(|_| due.is_empty());
+        due
+    }
+
+    /// Defers the members whose parent has got another object during an earlier pass, because the list is not theirs.
+    fn without_moved<'s>(&mut self, portion: &Members<'s>) -> Vec<(&'s MemberId, &'s Due)> {
+        let state = self.context.shared.lock();
+        let has_moved = |id| self.has_backlog && routing::unit_of(&state.cache, id) != self.slice.unit;
+        let (moved, own): (Vec<_>, _) = portion.iter().partition(|(id, _)| has_moved(id));
+        self.defer(&moved);
+        own
     }
 
     /// Sorts the members in the order that `plan` uses: by priority, then by age. The list is thus read at the highest
@@ -79,19 +129,8 @@ impl Reconcile<'_> {
     }
 
     /// Defers members to the unit's next reconcile.
-    fn defer_portion(&mut self, portion: &[(&MemberId, &Due)]) {
-        self.has_backlog = true;
-        self.left.extend(portion.iter().map(|(id, due)| (MemberId::clone(id), Requeue::Now(due.class))));
-    }
-
-    /// Leaves the status of newly created objects to a later reconcile while a backlog waits. Statuses and their Events
-    /// are half of the Kubernetes writes, and would delay the next batch.
-    pub(super) fn postpone_statuses(&mut self) {
-        if !self.has_backlog || self.context.effects.overlay().is_some() {
-            return;
-        }
-        let done = self.snapshot.members.extract_if(.., |_, member| plan::lacks_only_status(member));
-        self.left.extend(done.map(|(id, _)| (id, Requeue::Now(Class::Retry))));
+    fn defer(&mut self, members: &Members<'_>) {
+        self.left.extend(members.iter().map(|(id, due)| (MemberId::clone(id), Requeue::Now(due.class))));
     }
 
     /// Adds a portion to the snapshot, together with its references and tokens from Kubernetes.
@@ -126,9 +165,7 @@ impl Reconcile<'_> {
         let answer = context.read(&self.snapshot, &read, &account, &self.tokens, &self.time).await;
         Some(match answer {
             ReadResponse::Many { items, one_page } => {
-                let list = List::of(&self.snapshot, items, one_page, began);
-                gather::claims_of(&context.shared.lock().cache, &mut self.snapshot, list.ids());
-                Shared::Listed(list, read)
+                Shared::Listed(List::of(&self.snapshot, items, one_page, began), read)
             }
             answer => Shared::Failed(read, answer, began),
         })
@@ -146,7 +183,7 @@ impl Reconcile<'_> {
             let Some(member) = self.snapshot.members.remove(&id) else { continue };
             self.is_terminal |= report.reason == Some(Reason::TerminalError);
             let again = settle(&mut state, &id, &member, &report);
-            self.left.insert(id, again);
+            self.left.push((id, again));
         }
     }
 }

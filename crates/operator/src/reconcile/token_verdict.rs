@@ -117,7 +117,7 @@ mod tests {
             complete: true,
             rival: plan::Lookup::Missing,
             refused: BTreeSet::new(),
-            usage_asked: false,
+            quota_room: None,
             deletions: Default::default(),
             unanswered: BTreeMap::new(),
             memory: Memory::default(),

@@ -46,6 +46,8 @@ pub struct State {
     started: Instant,
     /// The time at which this process became leader. Writes from before it are not in any unit's memory.
     pub since: Option<Instant>,
+    /// Whether the process only finishes its running reconciles.
+    pub(crate) is_stopping: bool,
     pub(crate) memories: Memories,
     /// Creation times of parent objects that this process just created, and that may still be propagating within
     /// Cloudflare.
@@ -83,6 +85,7 @@ impl Shared {
             running: BTreeMap::new(),
             started: Instant::now(),
             since: None,
+            is_stopping: false,
             memories: Memories::default(),
             founded: BTreeMap::new(),
             deletions: 0,

@@ -396,8 +396,8 @@ pub struct Snapshot {
     /// For each object key, the latest create that may have produced an object that no resource has claimed yet. Covers
     /// all members of the unit, including those outside this reconcile.
     pub unanswered: BTreeMap<String, (MemberId, CreateIntent)>,
-    /// Whether this reconcile has requested the parent's quota usage, successfully or not.
-    pub usage_asked: bool,
+    /// How many objects fit into the parent besides those of the members, once its quota has been requested.
+    pub quota_room: Option<usize>,
     /// The tokens that Cloudflare rejected for the shared list or entry point in this reconcile.
     pub refused: BTreeSet<CredId>,
     /// What has been read for the members that are being deleted.

@@ -23,7 +23,7 @@ const CREATES_MIN: usize = 2;
 /// Returns the quota read, if one is needed for the pending creates under a parent and this reconcile has not sent it
 /// yet.
 pub(crate) fn read(snapshot: &Snapshot) -> Option<Read> {
-    if !matches!(snapshot.unit, UnitKey::Children { .. }) || snapshot.usage_asked {
+    if !matches!(snapshot.unit, UnitKey::Children { .. }) || snapshot.quota_room.is_some() {
         return None;
     }
     // A false positive only costs one extra read.
@@ -47,7 +47,7 @@ pub(crate) fn read(snapshot: &Snapshot) -> Option<Read> {
 /// Applies the quota response to the snapshot and flags the members whose creates would exceed the quota. If the read
 /// failed, the creates proceed and Cloudflare enforces the limit.
 pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, answer: &ReadResponse, began: Timestamp) {
-    snapshot.usage_asked = true;
+    snapshot.quota_room = Some(usize::MAX);
     let usage = read.members.first().and_then(|id| usage(snapshot.members.get(id)?));
     let (Some(usage), ReadResponse::One(answer)) = (usage, answer) else { return };
     let number = |pointer: &str| answer.pointer(pointer).and_then(Value::as_u64);
@@ -55,6 +55,7 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, answer: &ReadResponse, 
     let (deletes, creating) = pending(snapshot, began);
     // Cloudflare executes the deletes of a batch before its creates.
     let room = usize::try_from(most.saturating_sub(held)).unwrap_or(usize::MAX).saturating_add(deletes);
+    snapshot.quota_room = Some(room.saturating_sub(creating.len()));
     snapshot.memory.full = creating.len() > room;
     for id in creating.into_iter().skip(room) {
         if let Some(member) = snapshot.members.get_mut(&id) {

@@ -34,7 +34,7 @@ fn snapshot(kind: &str, object: Value, live: Value) -> Snapshot {
         phase: Default::default(),
         complete: true,
         rival: Lookup::Missing,
-        usage_asked: false,
+        quota_room: None,
         deletions: Default::default(),
         unanswered: [].into(),
         refused: Default::default(),

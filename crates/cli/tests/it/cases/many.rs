@@ -71,26 +71,27 @@ fn one_record_whose_writes_hang_holds_up_neither_the_others_nor_later_edits() {
 }
 
 #[test]
-fn a_backlog_is_created_before_the_statuses_of_earlier_batches_are_written() {
-    simulate(async {
-        let portions = operator::reconcile::Portions { size: 10, open: 10 };
-        let latency = Duration::from_millis(20);
-        let (mut world, zone) = with_zone(Options { portions, latency, ..Options::default() }).await;
-        world.crash();
-        for n in 0..100 {
-            let spec = json!({ "type": "A", "name": format!("h{n}"), "content": "192.0.2.1" });
-            world.kubernetes.apply(record(&format!("h{n}"), &spec)).unwrap();
-        }
-        world.start();
-        while world.cloudflare.records(&zone).len() < 100 {
-            world.advance(latency).await;
-        }
-        assert!(unready(&world, "DNSRecord").len() >= 90);
-        world.settle().await;
-        assert_eq!(unready(&world, "DNSRecord"), [""; 0]);
-        assert_eq!(changes(&world, 0), [("Create".to_owned(), 100)].into());
-    })
-    .unwrap();
+fn a_backlog_sees_the_writes_of_its_earlier_passes_until_the_list_is_old() {
+    // Each twin comes passes after its record. Only the updated list shows who manages that.
+    for (latency, lists) in [(Duration::ZERO, 1..=1), (Duration::from_secs(2), 2..=8)] {
+        simulate(async {
+            let portions = operator::reconcile::Portions { size: 4, open: 4 };
+            let (mut world, zone) = with_zone(Options { portions, latency, ..Options::default() }).await;
+            world.crash();
+            for (prefix, n) in (0..100).map(|n| ("h", n)).chain((0..4).map(|n| ("twin", n))) {
+                let spec = json!({ "type": "A", "name": format!("h{n}"), "content": "192.0.2.1" });
+                world.kubernetes.apply(record(&format!("{prefix}{n}"), &spec)).unwrap();
+            }
+            world.cloudflare.log().reset();
+            world.start();
+            world.settle().await;
+            assert_eq!((world.cloudflare.records(&zone).len(), unready(&world, "DNSRecord").len()), (100, 4));
+            assert_eq!(world.cloudflare.log().writes(), 25);
+            let listed = super::calls(&world, "GET", "/zones/{zone_id}/dns_records");
+            assert!(lists.contains(&listed), "{listed}");
+        })
+        .unwrap();
+    }
 }
 
 /// Records whose target changes.

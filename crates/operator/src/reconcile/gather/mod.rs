@@ -59,12 +59,20 @@ pub fn begin(
         complete: slice.complete,
         rival: state.rival(&slice.unit),
         refused: BTreeSet::new(),
-        usage_asked: false,
+        quota_room: None,
         deletions: DeletionState { began: now, ..DeletionState::default() },
         unanswered: unanswered(&state.cache, &slice.unit),
         memory: state.memory(&slice.unit, now),
         deletion_default,
     }
+}
+
+/// Forgets what a pass has read for its own members.
+pub fn next_pass(snapshot: &mut Snapshot, now: Timestamp) {
+    snapshot.claims.clear();
+    snapshot.refused.clear();
+    snapshot.listing = Observed::Unread;
+    snapshot.deletions = DeletionState { began: now, ..DeletionState::default() };
 }
 
 /// Returns the latest creating annotation for each object key. Only this unit's resources count, and none that shares
@@ -186,6 +194,16 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
             member.sharers.extend(sharers);
         }
     }
+}
+
+/// Replaces the claims with those on the objects that the members name or have found in the list.
+pub fn renew_claims(cache: &Cache, snapshot: &mut Snapshot) {
+    let Some(kind) = claiming_kind(snapshot) else { return };
+    let found = snapshot.members.values().flat_map(|member| member.found.seen().into_iter().flatten());
+    let ids = snapshot.members.values().flat_map(named_ids).chain(found.filter_map(|it| kind.id_of(it)));
+    let claims = cache.claims(kind.name, ids);
+    snapshot.claims.clear();
+    add_claims(cache, snapshot, claims);
 }
 
 /// Adds the claims on the Cloudflare objects with these IDs.

@@ -4,8 +4,10 @@
 //! Each resource keeps only its own items, so the list can be dropped afterwards. [`read`](super::read) decides when to
 //! request a list, and `shape::reading` handles a failed request.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
+use cf_api::error::Class as ErrorClass;
 use cf_api::items::Items;
 use cf_api::request::Request;
 use jiff::Timestamp;
@@ -18,7 +20,7 @@ use crate::model::create_intent::CreateIntent;
 use crate::model::read::unexpected_response;
 use crate::model::request::{full_key, loose_key, reading_context};
 use crate::shape::reading::shared_read_failed;
-use crate::{Member, Observed, Read, ReadResponse, Snapshot};
+use crate::{Act, Member, Observed, Outcome, Read, ReadResponse, Snapshot, Write};
 
 /// Adds the kind's fixed query filter, which excludes deleted objects, to a list or lookup request.
 pub(crate) fn filtered(call: Request, kind: &Kind) -> Request {
@@ -54,38 +56,88 @@ pub struct List {
     one_page: bool,
     began: Timestamp,
     items: Items,
-    by_id: BTreeMap<String, usize>,
-    by_key: BTreeMap<String, Vec<usize>>,
+    /// Lacks the items that a write has replaced or deleted.
+    by_id: Positions,
+    by_key: Positions,
+}
+
+/// The positions of items, by a hash of their ID or key. The texts would take as much memory as the items.
+#[derive(Debug, Default)]
+struct Positions(BTreeSet<(u64, usize)>);
+
+fn hash(text: &str) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::default().hash_one(text)
+}
+
+impl Positions {
+    /// The caller must compare each item, because hashes can collide.
+    fn candidates(&self, text: &str) -> impl Iterator<Item = usize> + use<'_> {
+        self.0.range((hash(text), 0)..=(hash(text), usize::MAX)).map(|(_, at)| *at)
+    }
 }
 
 impl List {
     /// Indexes the items of a list that was read for members of this snapshot.
     #[must_use]
     pub fn of(snapshot: &Snapshot, items: Items, one_page: bool, began: Timestamp) -> Self {
-        let (by_id, by_key) = (BTreeMap::new(), BTreeMap::new());
-        let mut list = Self { one_page, began, items, by_id, by_key };
-        let Some(member) = snapshot.members.values().find(|member| reading_context(member).is_ok()) else {
-            return list;
-        };
-        let Ok(context) = reading_context(member) else { return list };
-        for (position, item) in list.items.iter().enumerate().filter(|(_, item)| exists(member.kind, item)) {
-            if let Some(id) = member.kind.id_of(&item) {
-                list.by_id.insert(id.to_owned(), position);
-            }
-            list.by_key.entry(loose_key(member, &item, &context.parents)).or_default().push(position);
+        let mut list =
+            Self { one_page, began, items, by_id: Positions::default(), by_key: Positions::default() };
+        if let Some(member) = snapshot.members.values().find(|member| reading_context(member).is_ok()) {
+            list.index(member, 0);
         }
         list
     }
 
-    /// The Cloudflare IDs of the listed objects.
-    pub fn ids(&self) -> impl Iterator<Item = &str> {
-        self.by_id.keys().map(String::as_str)
+    fn index(&mut self, member: &Member, from: usize) -> Option<()> {
+        let context = reading_context(member).ok()?;
+        for at in from..self.items.len() {
+            let Some(item) = self.items.get(at).filter(|item| exists(member.kind, item)) else { continue };
+            self.by_id.0.insert((hash(member.kind.id_of(&item).unwrap_or_default()), at));
+            self.by_key.0.insert((hash(&loose_key(member, &item, &context.parents)), at));
+        }
+        Some(())
+    }
+
+    fn find(&self, kind: &Kind, id: &str) -> Option<(usize, Value)> {
+        let items = self.by_id.candidates(id).filter_map(|at| Some((at, self.items.get(at)?)));
+        items.filter(|(_, item)| kind.id_of(item) == Some(id)).last()
+    }
+
+    /// Absorbs an outcome with `absorb`, and updates the list. Returns `None` if the write's effect is not known.
+    #[must_use]
+    pub fn after(
+        mut self,
+        snapshot: &mut Snapshot,
+        act: &Act,
+        outcome: Outcome,
+        absorb: impl FnOnce(&mut Snapshot, Outcome),
+    ) -> Option<Self> {
+        let is_done = matches!(outcome, Outcome::Done(_));
+        let is_rejected = matches!(&outcome, Outcome::Refused(error)
+            if matches!(error.class(), ErrorClass::Invalid | ErrorClass::AlreadyExists));
+        absorb(snapshot, outcome);
+        if is_rejected || matches!(act.request, crate::Request::Kubernetes(_)) {
+            return Some(self);
+        }
+        for part in &act.parts {
+            let member = snapshot.members.get(&part.member).filter(|_| is_done)?;
+            if let Write::Update(id, _) | Write::Delete(id) = &part.write {
+                while let Some((at, _)) = self.find(member.kind, id) {
+                    self.by_id.0.remove(&(hash(id), at));
+                }
+            }
+            if matches!(part.write, Write::Create(_) | Write::Update(..)) {
+                self.items.push(&member.live.seen()?.to_string());
+                self.index(member, self.items.len() - 1)?;
+            }
+        }
+        Some(self)
     }
 
     /// Stores the matching items on each member that is currently in the snapshot.
     pub fn show(&self, snapshot: &mut Snapshot) {
         snapshot.listing = Observed::Seen((), self.began);
-        snapshot.memory.listed = Some(self.items.len());
+        snapshot.memory.listed = Some(self.by_id.0.len());
         for member in snapshot.members.values_mut() {
             member.progress.listed = true;
             self.show_to(member);
@@ -95,7 +147,7 @@ impl List {
     fn show_to(&self, member: &mut Member) {
         let (one_page, began) = (self.one_page, self.began);
         let external = member.kind.external_id(&member.object);
-        if let Some(item) = external.and_then(|id| self.by_id.get(id)).and_then(|at| self.items.get(*at)) {
+        if let Some((_, item)) = external.and_then(|id| self.find(member.kind, id)) {
             let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
             let has_new_key = if is_edited { changes_key } else { is_renaming };
             let needs_key = CreateIntent::of(&member.object).is_some()
@@ -112,9 +164,14 @@ impl List {
         let Ok(context) = reading_context(member) else { return };
         let Ok(desired) = context::desired(member, &context) else { return };
         let former = CreateIntent::former_key(member, desired);
-        let positions =
-            former.iter().chain([&desired.loose_key]).filter_map(|key| self.by_key.get(key)).flatten();
-        let matching: Vec<Value> = positions.filter_map(|at| self.items.get(*at)).collect();
+        let current = |key: &str, at| {
+            let item = self.items.get(at).filter(|item| loose_key(member, item, &context.parents) == key)?;
+            self.by_id.0.contains(&(hash(member.kind.id_of(&item).unwrap_or_default()), at)).then_some(item)
+        };
+        let keys = former.iter().chain([&desired.loose_key]);
+        let matching = Vec::from_iter(
+            keys.flat_map(|key| self.by_key.candidates(key).filter_map(|at| current(key, at))),
+        );
         let intent = CreateIntent::of(&member.object).map(|intent| intent.key);
         let exact = matching.iter().any(|item| {
             let key = full_key(member, item, &context.parents);

@@ -314,7 +314,7 @@ impl World {
                 Some("unknown") => Lookup::Unknown("the Ingresses were not read yet".to_owned()),
                 Some(rival) => Lookup::Found(rival.to_owned()),
             },
-            usage_asked: false,
+            quota_room: None,
             deletions: Default::default(),
             unanswered: BTreeMap::new(),
             refused: Default::default(),

@@ -18,7 +18,9 @@ use kinds::names::routing::RECORD_KIND;
 use super::batches::{Batches, deletes};
 use super::takeover::is_connected;
 use super::{Answers, Endpoint, Flow, NextStep, ReconcileError, Unit, UnitContext, end, send};
-use crate::limits::{CATCH_UP_DELAY, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
+use crate::limits::{
+    CATCH_UP_DELAY, HOST_BATCH_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX,
+};
 use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -86,7 +88,7 @@ impl Unit for Records {
             self.hold_moves(seen, cx)?;
             self.select(seen, cx)?;
         }
-        let batch = self.batches.next(dns_batch(&self.facts.plan));
+        let batch = self.batches.next(dns_batch(&self.facts.plan).min(HOST_BATCH_MAX));
         match seen.writer(&self.source)?.records(&self.facts.zone.id, batch)? {
             Some(act) => send(act),
             None => self.finish(seen, cx),
