@@ -168,6 +168,8 @@ impl Queue {
             if members.is_empty() {
                 continue;
             }
+            // An emptied map keeps its last node, and thousands of units may wait for one parent.
+            unit.due = std::mem::take(&mut unit.due).into_iter().collect();
             unit.is_running = true;
             if let Some(place) = place_of(&key) {
                 self.places.insert(place, BTreeSet::new());

@@ -128,6 +128,14 @@ fn desired_host(exposed: &Exposed, host: &str, tunnel: &TunnelName) -> DesiredHo
 }
 
 impl DesiredHosts {
+    /// Drops the hosts that cannot be in a zone, so that concurrent reconciles do not each hold the whole account.
+    pub(crate) fn within(mut self, zone: &str) -> Self {
+        self.hosts.retain(|host, _| host.ends_with(zone));
+        self.named_by.retain(|host, _| host.ends_with(zone));
+        self.through.retain(|host, _| host.ends_with(zone));
+        self
+    }
+
     /// Merges a desired state into a host. If two Ingresses serve it, the older one's tunnel wins, and either may allow
     /// adoption.
     fn add(&mut self, host: &str, desired_host: DesiredHost) {

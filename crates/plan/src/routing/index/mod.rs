@@ -53,6 +53,8 @@ pub type Wakes = Vec<MemberId>;
 pub struct Index {
     /// The configuration of the controller.
     pub config: Arc<RoutingConfig>,
+    /// The view that running reconciles hold.
+    last_view: std::sync::Weak<view::RoutingView>,
     /// Other Ingresses may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
     /// removed merely because no cached Ingress declares it.
     pub is_partial: bool,
@@ -119,6 +121,7 @@ impl Index {
             },
             has_namespaces: false,
             config: Arc::new(config),
+            last_view: std::sync::Weak::new(),
             is_partial: false,
             deletion_guards: true,
             predicted: None,

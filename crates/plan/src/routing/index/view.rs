@@ -4,6 +4,7 @@
 //! *released* when it still has kflare's finalizer but kflare should stop serving it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use super::Index;
 use super::store::Row;
@@ -25,7 +26,7 @@ use kinds::names::ALLOWED_NAMESPACES;
 use kinds::{Key, Resource};
 
 /// An Ingress that is served or held, with its tunnel.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Routed {
     /// `None` if the tunnel cannot be determined. The Ingress's rules are then kept in every tunnel.
     pub source: Option<TunnelSource>,
@@ -41,7 +42,7 @@ impl Routed {
 }
 
 /// The assignment of Ingresses to tunnels at one point in time.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct RoutingView {
     /// The change counter at that time.
     pub(crate) at: u64,
@@ -85,6 +86,14 @@ impl Index {
         Some(view)
     }
 
+    /// Like [`Self::view`], but reconciles that run at the same time share one copy if they can.
+    pub(crate) fn shared_view(&mut self) -> Option<Arc<RoutingView>> {
+        let view = self.view()?;
+        let view = self.last_view.upgrade().filter(|last| **last == view).unwrap_or_else(|| Arc::new(view));
+        self.last_view = Arc::downgrade(&view);
+        Some(view)
+    }
+
     /// Like [`Self::view`], but every Ingress keeps the hosts of other namespaces.
     pub(crate) fn view_without_host_ownership(&self) -> Option<RoutingView> {
         self.view_of(self.owners())
@@ -103,6 +112,7 @@ impl Index {
             return None;
         }
         let mut view = RoutingView { at: self.changes, ..RoutingView::default() };
+        view.exposed.reserve_exact(rows.clone().count());
         self.with_inputs(rows.clone().map(|(.., row)| row), |inputs| {
             for (from, key, row) in rows {
                 let (key, mut object) = (from.key(key.clone()), row.object());
@@ -196,7 +206,10 @@ impl RoutingView {
         }
         let tunnel = if let Destination::To(source) = &destination { index.of(source) } else { None };
         let account = tunnel.and_then(|tunnel| tunnel.account.as_deref());
-        let exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
+        let mut exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
+        // Most owners have one path, and a vector starts with room for four.
+        exposed.exposures.shrink_to_fit();
+        exposed.paths.shrink_to_fit();
         self.awaited.extend(exposed.awaited_hosts.iter().cloned());
         self.withdrawn.extend(exposed.withdrawn_hosts.iter().cloned());
         let before = index.previous_tunnel(&exposed, None).cloned();

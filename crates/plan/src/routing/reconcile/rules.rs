@@ -35,7 +35,7 @@ use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
 pub(super) struct Rules {
     source: TunnelSource,
     tunnel: TunnelName,
-    view: RoutingView,
+    view: Arc<RoutingView>,
     /// The Ingresses that the rules are assembled from.
     exposed: Vec<Exposed>,
     /// The live configuration and its version.
@@ -144,7 +144,7 @@ impl Unit for Rules {
 
 impl Rules {
     pub(super) fn begin(id: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let (Some(source), Some(view)) = (cx.index.source_of(id).cloned(), cx.index.view()) else {
+        let (Some(source), Some(view)) = (cx.index.source_of(id).cloned(), cx.index.shared_view()) else {
             return end(NextCheck::Forget);
         };
         let Some(served) = cx.index.served.get_mut(&source) else { return end(NextCheck::Forget) };

@@ -7,6 +7,7 @@ mod detach;
 mod finish;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
@@ -39,7 +40,7 @@ use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 
 pub(super) struct Records {
-    view: RoutingView,
+    view: Arc<RoutingView>,
     account: String,
     /// The tunnel whose API token is used.
     source: TunnelSource,
@@ -164,7 +165,7 @@ impl Records {
 
     /// Until kflare owns a tunnel in the account, records are read only to prove ownership.
     fn snapshot(zone: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let index = &*cx.index;
+        let (view, index) = (cx.index.shared_view(), &*cx.index);
         let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
         let asks = |(source, served): (&TunnelSource, &ManagedTunnel)| match &served.taken {
             TunnelOwnership::Asked { zones, .. } if zones.contains(zone) => {
@@ -174,10 +175,10 @@ impl Records {
         };
         let (asked, tunnels): (Vec<_>, _) =
             (index.within(account).filter_map(asks).collect(), index.tunnels(account));
-        let Some(view) = index.view().filter(|_| !(tunnels.is_empty() && asked.is_empty())) else {
+        let Some(view) = view.filter(|_| !(tunnels.is_empty() && asked.is_empty())) else {
             return end(NextCheck::Wait);
         };
-        let desired = index.desired_hosts(&view, account).unwrap_or_default();
+        let desired = index.desired_hosts(&view, account).unwrap_or_default().within(&facts.zone.name);
         let source = index.writer(&desired, &view, account, &facts.zone);
         let Some(source) = source.or_else(|| Some(asked.first()?.0.clone())) else {
             return end(NextCheck::Wait);
