@@ -59,9 +59,12 @@ pub const GATEWAY_API_DENIED_INTERVAL: Duration = Duration::from_secs(45);
 /// Each lists the records of their zones.
 pub const OBSERVATION_INTERVAL: Duration = Duration::from_secs(600);
 
-/// The time after which the Warnings on an observed Ingress are published again. Events expire after an hour, and an
+/// The time after which the Warnings on an Ingress are published again. Events expire after an hour, and an
 /// Ingress has no condition.
-pub const OBSERVATION_REPEAT: Duration = Duration::from_secs(3_000);
+pub const WARNING_REPEAT: Duration = Duration::from_secs(3_000);
+
+/// The same for a new leader, because the previous one's Events may be about to expire.
+pub const WARNING_REPEAT_FIRST: Duration = Duration::from_secs(300);
 
 /// Maximum concurrent requests per Cloudflare token, across all units. Keeps requests from piling up when Cloudflare is
 /// slow.

@@ -255,3 +255,21 @@ fn permissions_follow_policies_and_fields() {
     .assert_eq(&needs(&text).unwrap().render(false));
     assert!(needs(&text.replace("Queue", "Qeue")).is_err());
 }
+
+#[test]
+fn a_warning_that_still_applies_outlives_its_event() {
+    in_world(Options { empty: true, ingress: Some(String::new()), ..Options::default() }, async |world| {
+        apply(world, include_str!("../../../../scenarios/ingress/class.yaml"));
+        apply(world, include_str!("../../../../scenarios/ingress/web.yaml"));
+        let (client, cloudflare, mut config) = world.ways();
+        Arc::make_mut(&mut config.settings).events_expire = true;
+        let _operator = operator::Operator::start(client, cloudflare, config);
+        let after_an_hour = async || {
+            tokio::time::sleep(std::time::Duration::from_hours(1)).await;
+            world.kubernetes.list("Event").iter().filter(|it| it["reason"] == "ZoneNotFound").count()
+        };
+        assert_eq!([after_an_hour().await, after_an_hour().await], [3, 4]);
+        world.cloudflare.add_zone(ACCOUNT_ID, "example.com", Default::default());
+        assert_eq!(after_an_hour().await, 4);
+    });
+}

@@ -30,6 +30,7 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
         config.concurrency = config.concurrency.max(2 * config.concurrency_per_kind);
     }
     config.settings = Arc::new(Settings {
+        events_expire: true,
         rename_grace: arguments.rename_grace_period,
         token_check_interval: arguments.token_check_interval,
         token_expiry_warning: arguments.token_expiry_warning,

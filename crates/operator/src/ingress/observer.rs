@@ -14,13 +14,13 @@ use tokio::time::Instant;
 
 use super::{Index, Watched, watched_resource};
 use crate::leader::Lease;
-use crate::limits::{OBSERVATION_INTERVAL, OBSERVATION_REPEAT};
+use crate::limits::{OBSERVATION_INTERVAL, WARNING_REPEAT, WARNING_REPEAT_FIRST};
 use crate::preview::{Extent, IngressObjects, Scope, World, preview};
 use crate::reconcile::events::Publisher;
 use crate::state::{Shared, State};
 use crate::{Config, Transport};
 
-/// The task that reports on observed Ingresses.
+/// The task that reports on observed Ingresses, and repeats the Warnings of the others.
 pub(crate) struct Observer {
     pub(crate) shared: Arc<Shared>,
     pub(crate) kubernetes: Client,
@@ -39,6 +39,21 @@ impl Observer {
             biased;
             _ = stopping.wait_for(|stopping| *stopping) => {}
             () = self.observe() => {}
+            () = self.repeat_warnings(), if self.config.settings.events_expire => {}
+        }
+    }
+
+    /// Keeps the Warnings of served Ingresses from expiring, because `kflare check` and `kflare status` have no other source.
+    async fn repeat_warnings(&self) {
+        self.lease.won().await;
+        for pause in [WARNING_REPEAT_FIRST].into_iter().chain(std::iter::repeat(WARNING_REPEAT)) {
+            tokio::time::sleep(pause).await;
+            let state = self.shared.lock();
+            for (kind, owner, event) in state.ingress.iter().flat_map(Index::standing_warnings) {
+                if let Some(of) = Watched::of(kind).filter(|_| self.lease.may_send()) {
+                    self.events.publish_as(&watched_resource(of), &owner, event);
+                }
+            }
         }
     }
 
@@ -60,7 +75,7 @@ impl Observer {
                 continue;
             }
             last = Some((version, Instant::now()));
-            if repeated.elapsed() >= timings.pause(OBSERVATION_REPEAT) {
+            if repeated.elapsed() >= timings.pause(WARNING_REPEAT) {
                 published
                     .values_mut()
                     .for_each(|events: &mut Vec<Event>| events.retain(|event| event.normal));

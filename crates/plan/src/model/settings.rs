@@ -18,6 +18,8 @@ pub struct Settings {
     pub token_check_interval: Duration,
     /// How long before a token expires each check warns.
     pub token_expiry_warning: Duration,
+    /// Whether Events expire, as they do everywhere but in the sandbox.
+    pub events_expire: bool,
     /// The only namespaces whose Secrets may be used. Empty allows all.
     pub secret_namespaces: BTreeSet<String>,
 }

@@ -249,8 +249,8 @@ pub(crate) struct Reported {
     pub(crate) queued: Vec<Notice>,
     /// The Ingress's UID. A recreated Ingress starts with no history.
     pub(crate) uid: String,
-    /// The reason and message of each published Event that still applies.
-    pub(crate) notices: BTreeSet<(&'static str, String)>,
+    /// The published Events that still apply.
+    pub(crate) notices: Vec<crate::Event>,
     /// Whether this process last served the Ingress or last released it. `None` if it has done neither.
     pub(crate) is_ours: Option<bool>,
     /// The recent writes of its address. More than one means that another writer undid them.

@@ -3,8 +3,6 @@
 //! The finalizer is removed only after reconciles that saw the Ingress's deletion or change of class have confirmed
 //! that its rules and records are cleaned up.
 
-use std::collections::BTreeSet;
-
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use cf_api::sanitize::one_line;
@@ -199,14 +197,25 @@ impl Status {
         let is_done = self.settled.is_some()
             && reported.settled != self.settled
             && !(is_unchanged && reported.settled.is_none());
-        let text = |event: &Event| (event.reason.name(), event.note.clone());
         let mut events: Vec<Event> = notices.iter().map(event).collect();
-        let current: BTreeSet<_> = events.iter().map(text).collect();
-        events.retain(|event| !reported.notices.contains(&text(event)));
+        let current = events.clone();
+        events.retain(|event| !reported.notices.contains(event));
         events.extend(reported.queued.drain(..).map(|notice| event(&notice)));
         events.extend(is_done.then(|| event(&Notice::Synced)));
         (reported.notices, reported.settled) = (current, self.settled);
         cx.effects.events.extend(events.into_iter().map(|event| (object.clone(), event)));
+    }
+}
+
+impl Index {
+    /// Returns the published Warnings that still apply, each with the kind and the object that it is about.
+    pub fn standing_warnings(&self) -> impl Iterator<Item = (&'static str, Resource, &Event)> {
+        self.reported.iter().flat_map(move |(owner, reported)| {
+            let warnings = reported.notices.iter().filter(|event| !event.normal);
+            warnings.filter_map(move |event| {
+                Some((owner.kind, self.object(owner.kind, &owner.member().key)?, event))
+            })
+        })
     }
 }
 
