@@ -63,8 +63,9 @@ pub const OBSERVATION_INTERVAL: Duration = Duration::from_secs(600);
 /// Ingress has no condition.
 pub const WARNING_REPEAT: Duration = Duration::from_secs(3_000);
 
-/// The same for a new leader, because the previous one's Events may be about to expire.
-pub const WARNING_REPEAT_FIRST: Duration = Duration::from_secs(300);
+/// The first pauses of a new leader, because the commands ignore the Warnings of earlier ones. The second pause is for
+/// a slow first sync.
+pub const WARNING_REPEAT_FIRST: [Duration; 2] = [Duration::from_secs(20), Duration::from_secs(300)];
 
 /// Maximum concurrent requests per Cloudflare token, across all units. Keeps requests from piling up when Cloudflare is
 /// slow.

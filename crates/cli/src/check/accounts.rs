@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cf_api::token::Secret;
-use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{DISABLE_DNS_MANAGEMENT, PARAMETERS_KIND, RECORD_KIND};
 use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::cloudflare::reader::is_temporary;
@@ -130,7 +130,10 @@ impl Served<'_> {
             }
         }
         let routes = self.routes.iter().filter(|(via, _)| tunnels.iter().any(|(tunnel, ..)| tunnel == via));
-        let hosts = Vec::from_iter(routes.flat_map(|(_, route)| traffic::hosts(route)));
+        let hosts = Vec::from_iter(routes.flat_map(|(_, route)| {
+            let manages_dns = route.annotation(DISABLE_DNS_MANAGEMENT) != Some("true");
+            traffic::hosts(route).map(move |host| (host, manages_dns))
+        }));
         if self.default_tunnel.is_some() || !hosts.is_empty() {
             let account = ("the account".to_owned(), Vec::new());
             uses.extend([ZONE, PARAMETERS_KIND].map(|it| ((it, token.account.clone()), account.clone())));
@@ -138,8 +141,9 @@ impl Served<'_> {
         let mut zones = Vec::new();
         for zone in token.objects_in_use(report, ZONE, &uses).await.unwrap_or_default() {
             let (id, name) = (text(&zone["id"]), text(&zone["name"]));
-            let is_routed = hosts.iter().any(|host| is_in_zone(host, name));
-            uses.extend(is_routed.then(|| ((RECORD_KIND, id.to_owned()), (name.to_owned(), Vec::new()))));
+            let is_routed = hosts.iter().any(|(host, _)| is_in_zone(host, name));
+            let has_records = hosts.iter().any(|(host, manages_dns)| *manages_dns && is_in_zone(host, name));
+            uses.extend(has_records.then(|| ((RECORD_KIND, id.to_owned()), (name.to_owned(), Vec::new()))));
             zones.extend(
                 (is_routed || zone_ids.contains(id)).then(|| (zone.clone(), is_routed && !self.is_sandbox)),
             );

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use k8s_openapi::api::events::v1::Event;
 use kinds::{Key, Kind, Reason, Resource, names};
 use operator::ingress::Watched;
 use plan::model::policy::is_paused;
@@ -10,6 +9,24 @@ use plan::model::policy::is_paused;
 use super::groups::Groups;
 use super::report::{Report, Verdict};
 use super::{Resources, ancestors, zone_of};
+use crate::cluster::events::Events;
+
+/// The Warnings that mean that a host is down, or that its changes are not applied.
+const FAILURES: [Reason; 10] = [
+    Reason::AccessNotReady,
+    Reason::BackendUnavailable,
+    Reason::CloudflareSyncFailed,
+    Reason::DNSRecordConflict,
+    Reason::DeletionBlocked,
+    Reason::HostNotAllowed,
+    Reason::TransformFailed,
+    Reason::TunnelAlreadyConfigured,
+    Reason::TunnelConfigurationConflict,
+    Reason::ZoneNotFound,
+];
+
+/// The Warnings about what this command reads itself, and so knows better.
+const CHECKED: [Reason; 2] = [Reason::ConnectorUnavailable, Reason::ZoneNotActive];
 
 /// Reports each cause once, with its resources and the number of others that only wait for those.
 pub(super) fn of_resources(report: &mut Report, resources: &Resources) {
@@ -82,20 +99,17 @@ fn problem(resource: &Resource) -> Option<String> {
     }
 }
 
-/// Reports the Ingresses or published Gateways that are not served, or whose last Event is a Warning.
-pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], events: &[Event]) {
-    let mut events: Vec<&Event> = events
-        .iter()
-        .filter(|it| it.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER))
-        .collect();
-    events.sort_by_key(|it| it.event_time.as_ref().map(|time| time.0));
-    let last: BTreeMap<&str, &Event> =
-        events.into_iter().filter_map(|it| Some((it.regarding.as_ref()?.uid.as_deref()?, it))).collect();
+/// Reports the Ingresses or published Gateways that are not served, or that have Warnings since their last sync.
+pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], events: &Events) {
     let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
     for owner in owners {
-        let warning =
-            last.get(owner.metadata.uid.as_str()).filter(|it| it.type_.as_deref() == Some("Warning"));
-        let warning = warning.and_then(|it| it.reason.as_deref().zip(it.note.as_deref()));
+        let recent = events.get(&owner.metadata.uid).into_iter().flatten();
+        let recent = recent.take_while(|it| it.reason.as_deref() != Some(Reason::CloudflareSynced.name()));
+        let mut warnings = BTreeMap::new();
+        for event in recent.filter(|it| it.type_.as_deref() == Some("Warning")) {
+            warnings.entry(event.reason.as_deref().unwrap_or_default()).or_insert(event.note.as_deref());
+        }
+        warnings.retain(|reason, _| CHECKED.iter().all(|it| it.name() != *reason));
         let (is_served, sign) = match of.is_optional {
             true => (
                 owner.metadata.finalizers.iter().any(|it| it.starts_with(names::gateway::CONTROLLER_PREFIX)),
@@ -103,16 +117,13 @@ pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], e
             ),
             false => (owner.status.pointer("/loadBalancer/ingress/0").is_some(), "address"),
         };
-        match warning {
-            Some((reason, note)) => {
-                // A recovery across a restart publishes no Event, so the last one may be outdated.
-                let groups = if is_served { &mut doubtful } else { &mut failing };
-                groups.add(of.kind, owner.key(), format!("its last Event was {reason}: {note}"), 0);
-            }
-            None if is_served => {}
-            None => {
-                doubtful.add(of.kind, owner.key(), format!("it has no {sign}; run `kflare status HOST`"), 0)
-            }
+        if !is_served && warnings.is_empty() {
+            doubtful.add(of.kind, owner.key(), format!("it has no {sign}; run `kflare status HOST`"), 0);
+        }
+        for (reason, note) in warnings {
+            let groups =
+                if FAILURES.iter().any(|it| it.name() == reason) { &mut failing } else { &mut doubtful };
+            groups.add(of.kind, owner.key(), format!("{reason}: {}", note.unwrap_or_default()), 0);
         }
     }
     doubtful.report(report, Verdict::Warning);

@@ -5,8 +5,8 @@
 
 mod accounts;
 mod arguments;
-pub(crate) mod causes;
-pub(crate) mod gateways;
+mod causes;
+mod gateways;
 mod groups;
 mod permissions;
 mod report;
@@ -41,7 +41,7 @@ use self::report::{Report, Verdict};
 use self::token::TokenCheck;
 use crate::cluster::gateways::Gateways;
 use crate::cluster::installation::{Installation, Secrets};
-use crate::cluster::{ClusterError, list};
+use crate::cluster::{ClusterError, events, list};
 use crate::flags::cloudflare_url;
 use crate::manifest;
 use crate::output::format::{self, Format};
@@ -51,7 +51,7 @@ use crate::output::terminal;
 const ZONE: &str = "Zone";
 
 /// The custom resources, by kind and key.
-pub(crate) type Resources = BTreeMap<(&'static str, Key), (&'static Kind, Resource)>;
+type Resources = BTreeMap<(&'static str, Key), (&'static Kind, Resource)>;
 
 /// Runs the checks and prints their results.
 ///
@@ -154,8 +154,11 @@ impl Check {
         for (of, owners) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
             let namespaces = BTreeSet::from_iter(owners.iter().map(|it| &it.metadata.namespace));
             let apis = namespaces.into_iter().map(|it| Api::<Event>::namespaced(self.client.clone(), it));
-            let events =
-                report.read("Events", list::list(&Vec::from_iter(apis), &self.server, "events").await);
+            let events = report.read(
+                "Events",
+                events::current(&self.client, &self.server, &Vec::from_iter(apis), &self.operator.lease)
+                    .await,
+            );
             causes::of_owners(&mut report, of, &owners, &events.unwrap_or_default());
         }
         Ok(report)

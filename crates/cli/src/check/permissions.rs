@@ -22,6 +22,7 @@ use crate::manifest::{Manifest, validation};
 use crate::output::table::{self, Cell, TableStyle};
 use crate::output::terminal::harmless;
 
+const DEFAULT_CLASS: &str = "ingressclass.kubernetes.io/is-default-class";
 const ACCOUNT: &str = "the account";
 const ALL_ZONES: &str = "all zones";
 const DEFAULT_TUNNEL: &str = "the default tunnel";
@@ -77,7 +78,9 @@ impl Needs {
                         zones.iter().filter(|zone| is_in_zone(host, zone)).max_by_key(|zone| zone.len());
                     let zone = zone.map_or_else(|| format!("the zone of {host}"), |it| (*it).to_owned());
                     needs.add_kind(&token, ZONE, false, &zone, id.0);
-                    needs.add_kind(&token, RECORD_KIND, writes, &zone, id.0);
+                    if owner.annotation(names::routing::DISABLE_DNS_MANAGEMENT) != Some("true") {
+                        needs.add_kind(&token, RECORD_KIND, writes, &zone, id.0);
+                    }
                 }
             }
         }
@@ -121,6 +124,8 @@ impl Needs {
         };
         let (of, name, controller, reference) = if id.0 == INGRESS.kind {
             let name = owner.annotation(names::ingress::LEGACY_CLASS).or(owner.spec_str("/ingressClassName"));
+            let default = || routing.values().find(|it| it.annotation(DEFAULT_CLASS) == Some("true"));
+            let name = name.or_else(|| Some(&default()?.metadata.name));
             (INGRESS_CLASS.kind, name, ("controller", &flags.controller_class), "parameters")
         } else if id.0 == GATEWAY.kind {
             let name =

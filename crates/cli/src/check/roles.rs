@@ -21,6 +21,7 @@ use crate::run::Controller;
 /// Enough to finish a few hundred reviews in seconds on a distant cluster.
 const CONCURRENT_REVIEWS: usize = 16;
 
+const GATEWAYS: &str = names::gateway::GROUP;
 const NETWORKING: &str = "networking.k8s.io";
 
 impl Check {
@@ -145,6 +146,8 @@ fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -
             cluster,
         );
     }
+    let tunnels = resources.keys().filter(|(kind, _)| *kind == names::routing::PARAMETERS_KIND);
+    let tunnels = &BTreeSet::from_iter(tunnels.map(|(_, key)| key.namespace.clone()));
     let routing = [
         (Controller::Ingress, NETWORKING, "ingressclasses", cluster, "list watch", ""),
         (Controller::Ingress, NETWORKING, "ingresses", watched, "list watch", "patch"),
@@ -152,6 +155,14 @@ fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -
         (Controller::Ingress, "", "services", watched, "list watch", ""),
         (Controller::Connector, "apps", "deployments", own, "list watch", "create patch"),
         (Controller::Connector, "", "secrets", own, "", "create"),
+        (Controller::Connector, "apps", "deployments", tunnels, "list watch", "create patch"),
+        (Controller::Gateway, GATEWAYS, "gatewayclasses", cluster, "list watch", ""),
+        (Controller::Gateway, GATEWAYS, "gatewayclasses/status", cluster, "", "patch"),
+        (Controller::Gateway, GATEWAYS, "gateways", watched, "list watch", "patch"),
+        (Controller::Gateway, GATEWAYS, "gateways/status", watched, "", "patch"),
+        (Controller::Gateway, GATEWAYS, "httproutes", watched, "list watch", "patch"),
+        (Controller::Gateway, GATEWAYS, "httproutes/status", watched, "", "patch"),
+        (Controller::Gateway, GATEWAYS, "referencegrants", watched, "list watch", ""),
     ];
     for (_, group, resource, place, reads, writes) in routing.iter().filter(|it| controllers.contains(&it.0))
     {

@@ -82,13 +82,25 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
         apply(world, include_str!("../../../../scenarios/ingress/class.yaml"));
         apply(world, include_str!("../../../../scenarios/ingress/web.yaml"));
         grant(world, &[Permission::TunnelEdit]);
-        let text =
-            fails_with(world, &["Default tunnel: cannot read DNSRecord in example.com", "no cloudflared"])
-                .await;
+        let text = fails_with(
+            world,
+            &[
+                "Default tunnel: cannot read DNSRecord in example.com",
+                "no cloudflared",
+                "Ingress default/web",
+            ],
+        )
+        .await;
         connect(world);
-        assert!(text.contains("Ingress default/web: its last Event was CloudflareSyncFailed"), "{text}");
+        assert!(text.contains("Ingress default/web: CloudflareSyncFailed"), "{text}");
         grant(world, &[Permission::TunnelEdit, Permission::DnsEdit]);
         fails_with(world, &[]).await;
+        for _ in 0..2 {
+            world.kubernetes.delete("Service", Some("default"), "web").unwrap();
+            fails_with(world, &["Ingress default/web: BackendUnavailable"]).await;
+            apply(world, include_str!("../../../../scenarios/ingress/web.yaml"));
+            fails_with(world, &[]).await;
+        }
         world.kubernetes.delete("CustomResourceDefinition", None, "queues.kflare.dev").unwrap();
         assert!(fails_with(world, &[]).await.contains("queues.kflare.dev is missing"));
         world.kubernetes.delete("CustomResourceDefinition", None, "dnsrecords.kflare.dev").unwrap();
@@ -253,6 +265,12 @@ fn permissions_follow_policies_and_fields() {
           Zone: Read               example.com  Ingress
     "#]]
     .assert_eq(&needs(&text).unwrap().render(false));
+    let class = include_str!("../../../../scenarios/ingress/class.yaml");
+    let mut both =
+        manifest::parse("", &format!("{class}\n{text}").replace("ingressClassName", "unused")).unwrap();
+    both[0].object["metadata"]["annotations"] =
+        json!({"ingressclass.kubernetes.io/is-default-class": "true"});
+    assert!(permissions::Needs::of(&both, &flags("")).unwrap().render(false).contains("the default tunnel"));
     assert!(needs(&text.replace("Queue", "Qeue")).is_err());
 }
 
@@ -268,8 +286,8 @@ fn a_warning_that_still_applies_outlives_its_event() {
             tokio::time::sleep(std::time::Duration::from_hours(1)).await;
             world.kubernetes.list("Event").iter().filter(|it| it["reason"] == "ZoneNotFound").count()
         };
-        assert_eq!([after_an_hour().await, after_an_hour().await], [3, 4]);
+        assert_eq!([after_an_hour().await, after_an_hour().await], [4, 5]);
         world.cloudflare.add_zone(ACCOUNT_ID, "example.com", Default::default());
-        assert_eq!(after_an_hour().await, 4);
+        assert_eq!(after_an_hour().await, 5);
     });
 }

@@ -58,6 +58,11 @@ impl fmt::Display for OutdatedCrd {
 
 /// Returns the outdated CRDs. Checks that need discovery or OpenAPI data are skipped if the server does not provide it.
 pub(crate) async fn outdated(client: &Client, server: &str) -> Vec<OutdatedCrd> {
+    compared(client, server).await.0
+}
+
+/// Like [`outdated`], and also returns whether the fields could be compared.
+pub(crate) async fn compared(client: &Client, server: &str) -> (Vec<OutdatedCrd>, bool) {
     let resources = get(client, server, &format!("/apis/{}", names::API_VERSION)).await;
     let described: Option<Document> =
         get(client, server, &format!("/openapi/v3/apis/{}", names::API_VERSION)).await;
@@ -66,7 +71,7 @@ pub(crate) async fn outdated(client: &Client, server: &str) -> Vec<OutdatedCrd> 
         let theirs = described.as_ref().and_then(|document| document.schema(&crd["spec"]["names"]["kind"]));
         gap(&crd, resources.as_ref(), theirs.as_ref())
     };
-    ours.filter_map(check).collect()
+    (ours.filter_map(check).collect(), described.is_some())
 }
 
 /// The OpenAPI document of kflare's API group. Parsed as a whole, it would be the operator's peak of memory, so its

@@ -5,6 +5,7 @@
 
 pub(super) mod crds;
 mod error;
+pub(super) mod events;
 pub(super) mod gateways;
 pub(super) mod installation;
 pub(super) mod leader;

@@ -111,11 +111,24 @@ impl Test<'_> {
         let (account, mut row) = (self.account, Row::new(kind));
         self.open.push(kind);
         let missing = case::needs(kind).filter(|name| self.existing.iter().all(|it| it.0.kind.name != *name));
-        let mut object = None;
+        let (mut object, calls) = (None, account.guard.calls());
         match (missing, case::of(kind)) {
             (Some(name), _) => row.end(Verdict::Skipped("dependency", format!("{name} did not pass"))),
             (None, Some(case)) => object = Box::pin(self.lifecycle(kind, case, &mut row)).await,
             (None, None) => drop(self.step(kind, &mut row, "read", self.find(kind)).await),
+        }
+        // Cloudflare refuses some hostnames in a zone that is not active, which is no fault of kflare's.
+        let is_refused =
+            || account.guard.since(calls).iter().any(|it| it.is_write() && it.status == Some(400));
+        if kind.hosts.is_some()
+            && account.target.zone_object["status"] != "active"
+            && row.steps.is_empty()
+            && is_refused()
+        {
+            row.end(Verdict::Skipped(
+                "dependency",
+                "Cloudflare refused it, and the zone is not active".to_owned(),
+            ));
         }
         self.existing.extend(object);
         for dependent in account.kinds.iter().filter(|it| case::needs(it) == Some(kind.name)) {

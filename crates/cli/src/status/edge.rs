@@ -105,8 +105,11 @@ fn zone(hosts: &Hosts<'_>, host: &str, reported: &Reported<'_>) -> (Link, bool) 
     (Step::Zone.link(name, health), is_active)
 }
 
-/// A Zone is Ready while Cloudflare waits for its name servers.
+/// A Zone is Ready while Cloudflare waits for its name servers, and while it is paused there.
 pub(super) fn pending(snapshot: &Snapshot, zone: &Resource) -> Option<Health> {
+    if zone.condition().is_some_and(|it| text(&it["message"]).contains(names::ZONE_IS_PAUSED)) {
+        return Some(State::Broken.because(names::ZONE_IS_PAUSED));
+    }
     let status = zone.status_str("/status").filter(|it| *it != "active")?;
     let servers = Vec::from_iter(items(&zone.status["cloudflareMetadata"]["nameServers"]).map(text));
     let fix = match servers.is_empty() || zone.spec["type"] == "partial" {
@@ -215,7 +218,14 @@ fn custom_domain(snapshot: &Snapshot, kind: &Kind, domain: &Resource) -> Link {
 fn attached(snapshot: &Snapshot, kind: &Kind, resource: &Resource) -> Health {
     let target = kind.references.iter().filter(|it| it.kind != zone_kind()).find_map(|it| {
         let named = it.plain_name(resource).map(|name| format!("to {name}"));
-        named.or_else(|| Some(format!("to {} {}", it.kind, it.targets(resource).next()?.1)))
+        named.or_else(|| {
+            let key = it.targets(resource).next()?.1;
+            let other = snapshot.get(it.kind, &key).and_then(|it| {
+                it.status_str("/subdomain").or((it.spec["workersDev"] == true).then_some("workers.dev"))
+            });
+            let other = other.map(|it| format!(", which is also reachable at {it}"));
+            Some(format!("to {} {key}{}", it.kind, other.unwrap_or_default()))
+        })
     });
     State::Ok
         .because(target.as_deref().unwrap_or("runs no Worker"))

@@ -1,5 +1,4 @@
 // Draws the embedded report. Text from the cluster only ever becomes text nodes.
-"use strict";
 
 // The number of hosts drawn at a time. Thousands of diagrams would make typing in the filter slow.
 const PAGE = 100;

@@ -120,15 +120,10 @@ impl Snapshot {
                 .push(slice);
         }
 
-        let mut events = BTreeMap::<_, Vec<_>>::new();
-        let mut found =
-            noted(&mut unread, EVENT, list(&apis::<Event>(client, watched), server, "events").await)?;
-        found.retain(|it| it.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER));
-        found.sort_by_key(|it| (it.event_time.clone(), it.resource_version().map(|it| (it.len(), it))));
-        for event in found.into_iter().rev() {
-            let uid = event.regarding.as_ref().and_then(|it| it.uid.clone());
-            events.entry(uid.unwrap_or_default()).or_default().push(event);
-        }
+        let found =
+            crate::cluster::events::current(client, server, &apis(client, watched), &installation.lease)
+                .await;
+        let events = noted(&mut unread, EVENT, found)?;
         Ok(Self { installation, is_sandbox, objects, namespaces, deployments, endpoints, events, unread })
     }
 

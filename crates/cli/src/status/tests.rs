@@ -217,6 +217,7 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
         let snapshot = read(world, denying(world, |path| path.ends_with("accesspolicies"))).await;
         assert!(!traced(&snapshot, "whole.example.com").unwrap().contains("behind Access"));
         expressions_are_partly_public(world).await;
+        a_paused_zone_protects_nothing(world).await;
     });
 }
 
@@ -237,4 +238,16 @@ async fn expressions_are_partly_public(world: &mut World) {
     for host in ["admin.example.com", "hook.example.com"] {
         assert_eq!(trace::host(&Hosts::of(&snapshot), host, None).access, Access::Partial, "{host}");
     }
+}
+
+async fn a_paused_zone_protects_nothing(world: &mut World) {
+    use tower::ServiceExt;
+    let path = format!("/zones/{}", world.cloudflare.zones()[0]["id"].as_str().unwrap());
+    let pause =
+        http::Request::patch(path).header("authorization", format!("Bearer {}", harness::world::TOKEN));
+    let pause = pause.header("content-type", "application/json").body(r#"{"paused": true}"#.into());
+    world.ways().1.oneshot(pause.unwrap()).await.unwrap();
+    run(world).await;
+    let text = traced(&read(world, world.ways().0).await, "whole.example.com").unwrap();
+    assert!(text.contains("(protection unknown)\nFAIL  Zone") && text.contains("is paused"), "{text}");
 }

@@ -12,8 +12,18 @@ use crate::export::{Export, Exported};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for Zone. Cloudflare rejects a second zone with the same name in any account (error 1061).
-pub static HOOKS: Hooks =
-    Hooks { body, canonical, key, loose_key: key, unusable, recheck, is_pending, export, ..Hooks::NONE };
+pub static HOOKS: Hooks = Hooks {
+    body,
+    canonical,
+    key,
+    loose_key: key,
+    unusable,
+    waits_for,
+    recheck,
+    is_pending,
+    export,
+    ..Hooks::NONE
+};
 
 /// Cloudflare's default zone type.
 const TYPE_DEFAULT: &str = "full";
@@ -61,6 +71,11 @@ fn unusable(wire: &Value) -> Option<String> {
     matches!(status, "moved" | "deleted" | "deactivated").then(|| {
         format!("the zone is {status} in Cloudflare; point the domain to Cloudflare's name servers at the registrar")
     })
+}
+
+/// It is no status field, because the operator cannot run with a CRD that lacks one.
+fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
+    (wire["paused"] == true).then(|| crate::names::ZONE_IS_PAUSED.to_owned())
 }
 
 /// Requeue delay for a new zone, which finishes initializing within moments.

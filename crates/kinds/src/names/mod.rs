@@ -92,6 +92,9 @@ pub const ALLOW_DOT_SEGMENTS: &str = "kflare.dev/allow-dot-segments";
 pub const ACCESS: &str = "kflare.dev/access";
 /// Class annotation. If `true`, a route that no AccessApplication protects returns 503.
 pub const REQUIRE_ACCESS: &str = "kflare.dev/require-access";
+/// The part of a Zone's Ready message by which `kflare status` knows that Cloudflare proxies nothing.
+pub const ZONE_IS_PAUSED: &str =
+    "the zone is paused, so requests skip Access, rules and tunnels: resume it in Cloudflare";
 /// Ingress annotation with the path, in the cloudflared container, of the CA certificates for an https origin.
 pub const CA_POOL: &str = "kflare.dev/ca-pool";
 /// Ingress annotation with the comment on the DNS records of its hosts.

@@ -49,7 +49,10 @@ impl<'c> ReconcileContext<'c> {
         result
     }
 
-    fn publish(&self, Effects { changes, events, warnings, served_paths, is_overwritten, .. }: Effects) {
+    fn publish(
+        &self,
+        Effects { changes, events, may_repeat_events, warnings, served_paths, is_overwritten, .. }: Effects,
+    ) {
         let context = self.context;
         context.record(&changes, |kind, key| {
             let owner = context.shared.lock().ingress.as_ref()?.object(kind, key)?;
@@ -64,7 +67,7 @@ impl<'c> ReconcileContext<'c> {
             let (namespace, name, reason) =
                 (&object.metadata.namespace, &object.metadata.name, event.reason.name());
             tracing::info!(namespace, name, reason, note = event.note, "published {} event", owner.kind);
-            context.publish(&watched_resource(*owner), object, event);
+            context.publish(&watched_resource(*owner), object, event, may_repeat_events);
         }
         warnings.iter().for_each(|warning| self.warn(warning));
         if let Some(paths) = served_paths {

@@ -46,7 +46,7 @@ impl Observer {
     /// Keeps the Warnings of served Ingresses from expiring, because `kflare check` and `kflare status` have no other source.
     async fn repeat_warnings(&self) {
         self.lease.won().await;
-        for pause in [WARNING_REPEAT_FIRST].into_iter().chain(std::iter::repeat(WARNING_REPEAT)) {
+        for pause in WARNING_REPEAT_FIRST.into_iter().chain(std::iter::repeat(WARNING_REPEAT)) {
             tokio::time::sleep(pause).await;
             let state = self.shared.lock();
             for (kind, owner, event) in state.ingress.iter().flat_map(Index::standing_warnings) {

@@ -158,8 +158,9 @@ impl Context {
     }
 
     /// Publishes an Event about an object of a built-in kind, such as an Ingress. Does nothing in a dry run.
-    pub(crate) fn publish(&self, of: &ApiResource, object: &Resource, event: &Event) {
+    pub(crate) fn publish(&self, of: &ApiResource, object: &Resource, event: &Event, may_repeat: bool) {
         match &self.effects {
+            Effects::Sent(status) if may_repeat => status.events.publish_as(of, object, event),
             Effects::Sent(status) => status.events.publish_builtin(of, object, event),
             Effects::DryRun(_) => {}
         }

@@ -4,7 +4,7 @@
 //! nearly all, are dropped from the snapshot immediately, so a drift check of 10,000 records never holds them all.
 //! The others go through the rest of the reconcile in passes of about one batch. Their responses update the list.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use kinds::table::Grouping;
@@ -54,7 +54,18 @@ impl Reconcile<'_> {
         self.add_detached_rules(detached);
         self.rounds().await;
         while !rest.is_empty() && self.may_go_on(began) {
+            let unstarted =
+                self.snapshot.members.iter().filter(|(_, it)| plan::shape::is_about_to_create(it));
+            let (unstarted, reported) =
+                (BTreeSet::from_iter(unstarted.map(|(id, _)| id.clone())), self.left.len());
             self.report().await;
+            // Creates that did not fit into the batch must not lose their key or the quota to younger resources.
+            if self.left[reported..]
+                .iter()
+                .any(|(id, next)| matches!(next, Requeue::Now(_)) && unstarted.contains(id))
+            {
+                break;
+            }
             // A rotated token takes effect with the next pass.
             self.tokens.clear();
             gather::next_pass(&mut self.snapshot, (self.context.clock)());

@@ -29,7 +29,7 @@ use crate::{Act, FieldDiff, Hold, Member, Outcome, Read, ReadResponse, Snapshot}
 
 pub use self::object::listing::List;
 pub use self::object::losses::{Losses, Lost, losses};
-pub(crate) use self::object::read::is_about_to_create;
+pub use self::object::read::is_about_to_create;
 pub(crate) use self::object::renewal;
 pub use self::object::sub_resource::means_empty;
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};

@@ -67,7 +67,7 @@ async fn thousand() -> World {
 }
 
 /// What was asked of Cloudflare since the last reset.
-fn calls(world: &World, method: &str, route: &str) -> u64 {
+pub(super) fn calls(world: &World, method: &str, route: &str) -> u64 {
     world.cloudflare.log().counts().get(&(method.to_owned(), route.to_owned())).copied().unwrap_or(0)
 }
 

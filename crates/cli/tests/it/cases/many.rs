@@ -87,7 +87,7 @@ fn a_backlog_sees_the_writes_of_its_earlier_passes_until_the_list_is_old() {
             world.settle().await;
             assert_eq!((world.cloudflare.records(&zone).len(), unready(&world, "DNSRecord").len()), (100, 4));
             assert_eq!(world.cloudflare.log().writes(), 25);
-            let listed = super::calls(&world, "GET", "/zones/{zone_id}/dns_records");
+            let listed = super::ingresses::calls(&world, "GET", "/zones/{zone_id}/dns_records");
             assert!(lists.contains(&listed), "{listed}");
         })
         .unwrap();

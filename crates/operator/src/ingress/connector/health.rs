@@ -97,6 +97,6 @@ fn set_notice(work: &ReconcileContext<'_>, tunnel: &str, notice: Option<Notice>)
 fn warn(work: &ReconcileContext<'_>, about: &EventTarget, event: &Event) {
     tracing::warn!(reason = event.reason.name(), "{}", event.note);
     if let Some((of, object)) = about {
-        work.context.publish(of, object, event);
+        work.context.publish(of, object, event, false);
     }
 }

@@ -251,6 +251,8 @@ pub(crate) struct Reported {
     pub(crate) uid: String,
     /// The published Events that still apply.
     pub(crate) notices: Vec<crate::Event>,
+    /// Whether a published Warning has ceased to apply.
+    pub(crate) has_recovered: bool,
     /// Whether this process last served the Ingress or last released it. `None` if it has done neither.
     pub(crate) is_ours: Option<bool>,
     /// The recent writes of its address. More than one means that another writer undid them.

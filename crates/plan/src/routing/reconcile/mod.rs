@@ -104,6 +104,8 @@ pub struct Effects {
     pub changes: Vec<ChangeRecord>,
     /// The Events for the owner being reconciled, each with its object.
     pub events: Vec<(Resource, Event)>,
+    /// Whether they are news even if equal Events exist, as when a problem ends or returns.
+    pub may_repeat_events: bool,
     /// The warnings to log.
     pub warnings: Vec<String>,
     /// The number of paths being served, once a tunnel's rules are in sync.

@@ -194,10 +194,12 @@ impl Status {
         }
         let is_unchanged = cx.index.is_unchanged_since_start(key);
         let reported = cx.index.reported.entry(key.clone()).or_default();
+        let mut events: Vec<Event> = notices.iter().map(event).collect();
+        reported.has_recovered |= reported.notices.iter().any(|it| !it.normal && !events.contains(it));
+        cx.effects.may_repeat_events = reported.has_recovered;
         let is_done = self.settled.is_some()
             && reported.settled != self.settled
-            && !(is_unchanged && reported.settled.is_none());
-        let mut events: Vec<Event> = notices.iter().map(event).collect();
+            && (reported.has_recovered || !(is_unchanged && reported.settled.is_none()));
         let current = events.clone();
         events.retain(|event| !reported.notices.contains(event));
         events.extend(reported.queued.drain(..).map(|notice| event(&notice)));

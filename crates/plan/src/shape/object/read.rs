@@ -392,7 +392,8 @@ fn lookup_request(member: &Member, context: &Context<'_>) -> Option<Request> {
 }
 
 /// Whether the member is likely to create an object next.
-pub(crate) fn is_about_to_create(member: &Member) -> bool {
+#[must_use]
+pub fn is_about_to_create(member: &Member) -> bool {
     let object = &member.object;
     let is_idle = member.progress.is_settled() || policy::is_paused(object) || object.is_deleting();
     if is_idle || member.kind.lifecycle == Lifecycle::Observed || member.progress.create.has_begun() {
