@@ -13,7 +13,7 @@ use crate::output::format::Format;
 
 /// Arguments of `kflare check`.
 #[derive(Args, Debug)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
 pub struct CheckArguments {
     /// Check only the token in CLOUDFLARE_API_TOKEN
     ///

@@ -92,7 +92,10 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
         )
         .await;
         connect(world);
-        assert!(text.contains("Ingress default/web: CloudflareSyncFailed"), "{text}");
+        assert!(
+            text.contains("Ingress default/web: CloudflareSyncFailed") && text.contains("it needs DNS: Edit"),
+            "{text}"
+        );
         grant(world, &[Permission::TunnelEdit, Permission::DnsEdit]);
         fails_with(world, &[]).await;
         for _ in 0..2 {

@@ -113,6 +113,9 @@ impl TokenCheck {
         });
         if let Some(problem) = wrong_id.or(unread) {
             report.add(Verdict::Failed, &self.subject, problem);
+        } else {
+            let said = "the account cannot be read; Ingresses do without, but a CloudflareAccount needs Account Settings: Read";
+            report.add(Verdict::Skipped, &self.subject, said);
         }
         may_be_right
     }

@@ -139,7 +139,7 @@ impl Outcome {
         };
         text += &match (self.left.is_empty(), self.deleted.is_some() && !rows.is_empty()) {
             (true, false) => "No test object is left.\n".to_owned(),
-            (true, true) => "No test object is left of the kinds that could be read.\n".to_owned(),
+            (true, true) => "No test object is left of the kinds that could be read. If the run had another token, use that.\n".to_owned(),
             (false, _) => format!(
                 "These objects may be left. Run this command with --cleanup, or delete them in the dashboard:\n{}",
                 listed(&self.left)

@@ -79,7 +79,13 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     to.links.insert(0, Link { health: zone.health.or_worse(certificate), ..zone });
     let failures =
         [Reason::CloudflareSyncFailed, Reason::TunnelConfigurationConflict, Reason::TunnelAlreadyConfigured];
-    Resolution { sync: find(&reported.current, &failures, State::Broken), ..to }
+    to.sync = find(&reported.current, &failures, State::Broken);
+    if let Some(record) = to.links.get_mut(1)
+        && let Some(failure) = to.sync.take_if(|it| it.message.contains("records of zone"))
+    {
+        (record.health, to.is_proxied) = (failure, None);
+    }
+    to
 }
 
 /// Also returns false if visitors may get another provider's records.

@@ -50,6 +50,9 @@ pub(super) fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Link {
         let health = match available(&found) {
             0 => State::Broken
                 .because(format!("cloudflared has no available Pod: {}", connector::cause(found))),
+            _ if tunnel.and_then(|it| it.status_str("/status")) == Some("down") => State::Warning.because(
+                "its Pods run, but the tunnel was down at its last check; `kflare check` asks Cloudflare",
+            ),
             count => State::Ok.because(format!("{count} of {} Pods available", found["spec"]["replicas"])),
         };
         return Step::Connector.link(Key::new(key.namespace, text(&found["metadata"]["name"])), health);
@@ -75,6 +78,9 @@ pub(super) fn route(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId) -> Vec<Lin
     let (snapshot, host, url) = (hosts.snapshot, text(&rule.json["hostname"]), text(&rule.json["service"]));
     let entry = hosts.entries.get(host);
     let mut health = hosts.held.get(owner).cloned().unwrap_or(Health::OK);
+    let unapplied = "the operator has no available Pod, so changes are not applied; run `kflare check`";
+    health =
+        health.or_worse(super::tree::stopped_operator(snapshot).map(|_| State::Warning.because(unapplied)));
     // An owner that lost the path or the host has no link of its own.
     for other in entry.iter().flat_map(|it| &it.owners) {
         let notices = hosts.notices(&other.id, host).into_iter();

@@ -73,7 +73,10 @@ pub(super) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
     let is_routed = path.is_none() && probes.iter().any(|it| it.rule.is_some());
     let unknown = snapshot.unknown(&[INGRESS.kind, INGRESS_CLASS.kind, HTTP_ROUTE.kind, CONFIGURATION_KIND]);
     let mut held = rules.iter().filter_map(|it| hosts.held.get(it.owner.as_ref()?));
-    let may_serve_more = unknown.is_some() || to.sync.is_some() || held.any(|it| it.state > State::Ok);
+    let may_serve_more = super::tree::stopped_operator(snapshot).is_some()
+        || unknown.is_some()
+        || to.sync.is_some()
+        || held.any(|it| it.state > State::Ok);
     let mut paths = Vec::new();
     for probe in &probes {
         let (access, link) = access::link(hosts, name, &applications, probe, &to);

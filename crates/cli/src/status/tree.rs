@@ -33,7 +33,7 @@ pub(super) fn of(hosts: &Hosts<'_>) -> Vec<Node> {
     roots
 }
 
-fn stopped_operator(snapshot: &Snapshot) -> Option<Node> {
+pub(super) fn stopped_operator(snapshot: &Snapshot) -> Option<Node> {
     let deployment = snapshot.installation.deployment.as_ref().filter(|_| !snapshot.is_sandbox)?;
     let available = deployment.status.as_ref().and_then(|it| it.available_replicas).unwrap_or_default();
     let why = "it has no available Pod, so every status may be outdated; run `kflare check`";

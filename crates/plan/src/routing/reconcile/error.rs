@@ -11,6 +11,9 @@ use crate::limits::REJECTED_TOKEN_RECHECK;
 use crate::routing::Notice;
 use crate::{Hold, NextCheck, Outcome};
 
+const PERMISSIONS: &str =
+    "; it needs DNS: Edit and Zone: Read on the zones, and Cloudflare Tunnel: Edit on the account";
+
 /// The reason why a reconcile failed, and when to retry it.
 #[derive(Clone, Debug)]
 pub struct ReconcileError {
@@ -43,7 +46,8 @@ impl ReconcileError {
         let (text, class) = (error.text(), error.class());
         let failure = match class {
             ErrorClass::Unauthorized | ErrorClass::Forbidden => {
-                Self::until(format!("cannot {doing} with {whose}: {text}"), REJECTED_TOKEN_RECHECK)
+                let needs = if error.may_lack_permission() { PERMISSIONS } else { "" };
+                Self::until(format!("cannot {doing} with {whose}: {text}{needs}"), REJECTED_TOKEN_RECHECK)
             }
             ErrorClass::RateLimited | ErrorClass::Transient => Self {
                 again: NextCheck::Fault(error.retry_after),
