@@ -185,13 +185,22 @@ impl Rules {
     }
 
     /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,
-    /// so it returns 503 instead.
+    /// so it returns 503 instead. So does one that a protected route may have left public.
     fn keepable_rules(&self, index: &Index) -> Cow<'_, [Value]> {
         let mut rules = Cow::Borrowed(self.live_rules());
+        let is_first = !index.is_preview() && index.of(&self.source).is_some_and(|it| it.rules.at.is_none());
+        let unknown = if is_first { self.live_rules() } else { &[] };
+        let left = attribution::left_by_protected(
+            unknown,
+            &self.exposed,
+            &self.tunnel.id,
+            &index.config.cluster_domain,
+        );
         for (at, rule) in self.live_rules().iter().enumerate() {
-            if let (Some(connector), Some(file)) =
-                (&index.config.connector, rule["originRequest"]["caPool"].as_str())
-                && !(file.is_empty() || connector.may_have_file(file))
+            let file = rule["originRequest"]["caPool"].as_str().filter(|file| !file.is_empty());
+            let lacks_file =
+                file.zip(index.config.connector.as_ref()).is_some_and(|(file, it)| !it.may_have_file(file));
+            if (lacks_file || left.contains(&at))
                 && let Some(Value::Object(rule)) = rules.to_mut().get_mut(at)
             {
                 rule.remove("originRequest");

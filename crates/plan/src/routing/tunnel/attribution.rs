@@ -10,9 +10,10 @@ use jiff::Timestamp;
 use kinds::Key;
 use serde_json::Value;
 
-use super::retained::{LiveRule, namespace_of};
+use super::retained::{LiveRule, may_be_of, namespace_of};
 use super::rules::Rule;
 use crate::model::version;
+use crate::routing::access::forwards;
 use crate::routing::backend::{FAILED, UNAVAILABLE};
 use crate::routing::exposure::{Exposed, ExternalTargets, HoldReason, Owner, OwnerState};
 use crate::routing::index::last_sync::LastRulesSync;
@@ -96,6 +97,42 @@ pub(crate) fn of_served(last: &LastRulesSync, view: &RoutingView) -> KnownRules 
     let is_served = |rule: &&Rule| rule.owner().is_some_and(|key| !held.contains(key));
     let rules = last.synced.as_deref().unwrap_or_default().iter().filter(is_served);
     rules.map(|rule| ((rule.host.clone(), rule.path.clone(), rule.service.clone()), false)).collect()
+}
+
+/// Returns the positions of the public `live` rules that a route may have dropped in the edit that protected it.
+///
+/// A new process cannot tell whose such a rule was. If the route already has a rule with the token check, an earlier
+/// process has applied the edit, so the rule is another's.
+pub(crate) fn left_by_protected(
+    live: &[Value],
+    all: &[Exposed],
+    tunnel: &str,
+    cluster_domain: &str,
+) -> BTreeSet<usize> {
+    let rules = || live.iter().map(LiveRule::read);
+    let checked: BTreeSet<RuleId> = rules().filter(LiveRule::has_check).map(|rule| id(&rule)).collect();
+    let is_unapplied = |one: &&Exposed| {
+        let mut paths =
+            one.named().iter().map(|it| (it.host.clone(), it.expression.clone(), it.service.clone()));
+        let has_other_tunnel = one.is_elsewhere && one.was_served_elsewhere(Some(tunnel));
+        one.access.as_ref().is_some_and(|access| access.checks.contains_key(&None))
+            && !matches!(one.standing, OwnerState::Held(HoldReason::Paused | HoldReason::MissingFinalizer))
+            && !has_other_tunnel
+            && !paths.any(|path| checked.contains(&path))
+    };
+    let protected: Vec<&Exposed> = all.iter().filter(is_unapplied).collect();
+    let is_left = |rule: &LiveRule<'_>| {
+        let accounts_for_it = |one: &Exposed| {
+            one.named().iter().any(|path| rule.is_of(path))
+                || rule.is_last() && one.has_default_backend(rule.service)
+                || is_of(rule, one) == Some(true)
+        };
+        forwards(rule.service)
+            && !rule.has_check()
+            && protected.iter().any(|one| may_be_of(rule, one, cluster_domain))
+            && !all.iter().any(accounts_for_it)
+    };
+    rules().enumerate().filter(|(_, rule)| is_left(rule)).map(|(at, _)| at).collect()
 }
 
 /// Returns a placeholder for each unwatched namespace that `live` rules lead to. A rule for an ExternalName or a missing

@@ -95,7 +95,7 @@ fn target<'a>(service: &'a str, cluster_domain: &str) -> Target<'a> {
 
 /// Whether the rule may belong to this Ingress. If the origins of a held Ingress are unknown, a rule to any hostname
 /// outside the cluster may belong to it, provided that the Ingress may list the rule's host.
-fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: &str) -> bool {
+pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: &str) -> bool {
     if exposed.is_held() && !exposed.may_keep(rule.host) {
         return false;
     }
