@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use cf_api::sanitize::one_line;
 use kinds::Reason;
 use kinds::hooks::put;
-use kinds::table::{JsonType, Lifecycle};
+use kinds::table::{Call, JsonType, Lifecycle};
 use serde_json::{Value, json};
 
 use crate::model::difference::{remove, set_fields};
@@ -37,6 +37,8 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
     if hold.is_none() || upload::is_complete(member) || member.progress.update.operation.is_some() {
         mirror_object(member, status);
         (shape::of(member.kind).record)(member, status);
+    } else if needs_id_despite_rejection(member) {
+        mirror_object(member, status);
     }
     secret_input::record(member, status);
     merge_patch::record(member, hold, status);
@@ -44,6 +46,19 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
         record_applied_fields(member, status);
     }
     sub_resource::record_operation(member, status);
+}
+
+/// Whether the first update of an adopted object was rejected. Its label proves ownership only until the key is edited, so
+/// the status must have the ID by then.
+fn needs_id_despite_rejection(member: &Member) -> bool {
+    let kind = member.kind;
+    // With the ID, the secrets of an earlier object would count as this one's, and routes would trust its old policies.
+    let implies_more = kind.hosts.is_some()
+        || member.recorded_id().is_some() && (kind.issued.is_some() || !kind.inputs.is_empty());
+    kind.identity.renames
+        && member.progress.rejected == Some(Call::Update)
+        && member.recorded_id() != member.label()
+        && !implies_more
 }
 
 /// Calls the `record` hook if this reconcile has learned the state of the object that `status` names.
