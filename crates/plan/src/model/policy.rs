@@ -52,7 +52,12 @@ pub(crate) fn attempts(member: &Member) -> impl Iterator<Item = Attempt> {
 }
 
 fn attempt_to_forbid_writes(member: &Member) -> Option<Attempt> {
-    attempts(member).find(|attempt| attempt.protection != Protection::Retain)
+    attempts(member).find(|attempt| match attempt.protection {
+        Protection::Retain => false,
+        Protection::Observe => true,
+        // A paused resource writes nothing anyway, and must keep the rights of a manager.
+        Protection::Pause => !is_paused(&member.object),
+    })
 }
 
 /// The advice for a resource that asks for the object of a resource in another namespace.
