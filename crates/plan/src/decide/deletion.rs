@@ -9,12 +9,12 @@ use kinds::{Reason, names};
 use crate::decide::guards;
 use crate::model::context::{self, Teardown};
 use crate::model::message::listed;
-use crate::model::policy;
 use crate::model::step::{DeleteTask, Step};
+use crate::model::{lag, policy};
 use crate::ownership::patches::release;
 use crate::ownership::sharing::{self, DeletionOwner};
 use crate::ownership::{only_copy, protection, successor};
-use crate::{Hold, shape};
+use crate::{Hold, Observed, shape};
 
 /// Returns the next step for a member that is being deleted.
 pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
@@ -57,6 +57,18 @@ pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     }
     if sharing::share(id, member, snapshot.deletion_default)? == DeletionOwner::Others {
         return Ok(release(member));
+    }
+    if context.is_ok()
+        && !member.progress.delete.done
+        && shape::guarded_for_others(snapshot, member).is_some()
+    {
+        match member.live {
+            Observed::Unread => return Ok(Step::Reading),
+            Observed::Absent(began) => {
+                return lag::recently_written(snapshot, id, began).map(|()| release(member));
+            }
+            Observed::Seen(..) | Observed::Failed(_) => {}
+        }
     }
     guards::BEFORE_READING.iter().try_for_each(|guard| guard(task))?;
     only_copy::discard(member)?.map_or_else(|| (shape::of(member.kind).delete)(task, context), Ok)

@@ -28,6 +28,7 @@ use crate::shape::inventory::ObjectList;
 use crate::{Act, FieldDiff, Hold, Member, Outcome, Read, ReadResponse, Snapshot};
 
 pub use self::object::listing::List;
+pub(crate) use self::object::losses::guarded_for_others;
 pub use self::object::losses::{Losses, Lost, losses};
 pub use self::object::read::is_about_to_create;
 pub(crate) use self::object::renewal;

@@ -15,7 +15,7 @@ use crate::model::hold::next_poll_delay;
 use crate::model::message::{listed, shortened};
 use crate::model::policy::{self, is_guarded};
 use crate::model::read::unexpected_response;
-use crate::model::request::{reading_context, request};
+use crate::model::request::{is_id_of, reading_context, request};
 use crate::model::snapshot::{DeletionState, ReadFault};
 use crate::model::step::{DeleteTask, Step};
 use crate::shape::inventory::{self, ObjectList};
@@ -291,6 +291,24 @@ pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
         Some(find(&snapshot.deletions, member, &context, &external, is_guarded(member)))
     };
     is_wanted.then(search).flatten().unwrap_or_default()
+}
+
+/// Returns the ID of the member's object if its deletion waits for others that use or want it. They can outlive the
+/// object, so it must be read to see whether anything is left to guard.
+pub(crate) fn guarded_for_others<'m>(snapshot: &Snapshot, member: &'m Member) -> Option<&'m str> {
+    let is_used = || {
+        let losses = losses(snapshot, member);
+        !(losses.users.is_empty() && losses.referrers.is_empty())
+    };
+    member.recorded_id().filter(|external| {
+        (!member.wanted_by.is_empty() || !snapshot.deletions.responses.is_empty() && is_used())
+            && is_guarded(member)
+            && member.kind.hands_over()
+            && member.tenants.is_empty()
+            && member.external_id() == Some(external)
+            && is_id_of(member.kind, external)
+            && member.object.annotation(names::CREATING).is_none()
+    })
 }
 
 /// Fails if the delete would, or might, destroy or break something else. Returns a step if that must be read first.

@@ -186,7 +186,7 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
         return Need::Nothing;
     }
     if member.object.is_deleting() {
-        return deletion_need(member);
+        return deletion_need(snapshot, member);
     }
     if (shape::of(member.kind).ensure_may_manage)(snapshot, member, context).is_err() {
         return Need::Nothing;
@@ -338,7 +338,7 @@ fn watches_for_duplicate(member: &Member, context: &Context<'_>) -> bool {
     context::desired(member, context).is_ok_and(|desired| !intent.is_harmless(desired))
 }
 
-fn deletion_need(member: &Member) -> Need {
+fn deletion_need(snapshot: &Snapshot, member: &Member) -> Need {
     let nothing = !member.object.has_finalizer()
         || !member.dependents.is_empty()
         || !member.tenants.is_empty()
@@ -348,6 +348,7 @@ fn deletion_need(member: &Member) -> Need {
     }
     let is_shared_zone = access::depends_on_object(member) && !member.progress.delete.done;
     let to_verify = claim::id_to_verify(member).or(member.external_id().filter(|_| is_shared_zone));
+    let to_verify = to_verify.or_else(|| losses::guarded_for_others(snapshot, member));
     if let (Some(external), Observed::Unread) = (to_verify, &member.live)
         && is_id_of(member.kind, external)
     {
