@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::last_sync::{LastRulesSync, TunnelOwnership};
-use super::{CachedToken, GatewayApi, Index, Resources, Wakes, account_kind};
+use super::{CachedToken, GatewayApi, Index, Moment, Resources, Wakes, account_kind};
 use crate::MemberId;
 use crate::model::snapshot::{Claim, Lookup};
 use crate::model::unit::Projection;
@@ -40,6 +40,8 @@ pub(crate) struct ManagedTunnel {
     pub(crate) account: Option<String>,
     /// The tunnel's ID and name, or `None` until it is found or created.
     pub(crate) tunnel: Option<TunnelName>,
+    /// When this process created the default tunnel.
+    pub(crate) created: Option<Moment>,
     /// Why the tunnel does not exist, or why no API call can be made for it.
     pub(crate) failure: Option<Notice>,
     /// The Tunnel or CloudflareAccount has no condition yet. Until it has one, `failure` is not reported to Ingresses.

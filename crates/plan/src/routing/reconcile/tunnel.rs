@@ -11,7 +11,7 @@ use kinds::Key;
 use kinds::names::routing::PARAMETERS_KIND;
 
 use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end, send, takeover};
-use crate::limits::POLL_INTERVAL_MAX;
+use crate::limits::{POLL_INTERVAL_MAX, READS_MAY_LAG};
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::TunnelOwnership;
@@ -52,6 +52,9 @@ impl Unit for Tunnel {
             .as_str()
             .ok_or(ReconcileError::fault("Cloudflare returned no ID for the new tunnel"))?;
         self.created = Some(TunnelName { id: id.to_owned(), name });
+        if let Some(served) = cx.index.served.get_mut(&self.source) {
+            served.created = Some(cx.now);
+        }
         Ok(())
     }
 
@@ -78,6 +81,13 @@ impl Tunnel {
         let (live, deleted) = of_name(listed, name);
         // Cloudflare rejects duplicate names, so creating the tunnel again after a lost response is safe.
         let Some((tunnel, unusable)) = live.or_else(|| Some((self.created.clone()?, None))) else {
+            if let Some(served) = cx.index.of(source).filter(|served| !served.rules.is_deleted)
+                && let (Some(tunnel), Some(created)) = (&served.tunnel, served.created)
+                && cx.now < created + READS_MAY_LAG
+                && !seen.is_deleted(source, &tunnel.id)?
+            {
+                return Err(ReconcileError::fault("Cloudflare does not list the new tunnel yet").into());
+            }
             return send(seen.writer(source)?.tunnel(name)?);
         };
         let recorded = if unusable.is_none() { takeover::recorded(source, seen, cx)? } else { None };
