@@ -215,6 +215,18 @@ fn positioned_rules() -> impl Strategy<Value = Vec<Rule>> {
     })
 }
 
+#[test]
+fn a_moved_rule_stays_when_another_becomes_adjacent() {
+    let plain = Rule { role: Role::InSync, priority: 0, position: None };
+    let foreign = Rule { role: Role::Foreign, ..plain };
+    let before = |anchor, priority| Rule { priority, position: Some(("before", anchor)), ..plain };
+    let rules = [before(6, 0), plain, foreign, plain, before(6, 3), before(2, 0), foreign];
+    let mut zone = Zone::new(&rules);
+    zone.reconcile(true);
+    assert_eq!(zone.order(), [1, 5, 2, 3, 0, 4, 6]);
+    zone.check_content(&rules);
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(1_000))]
 

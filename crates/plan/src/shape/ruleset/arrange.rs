@@ -114,13 +114,15 @@ pub(super) fn first_write(calls: Vec<MemberCall<'_>>) -> Vec<MemberCall<'_>> {
 }
 
 fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> State {
-    let object = &member.object;
+    let Member { object, progress, .. } = member;
+    let was_written = progress.rule.moved || progress.create.done || !progress.update.fields.is_empty();
     match step {
         // Managed rules move around an observed one. Only if all are observed can one be out of order.
         _ if policy::is_observed(member) && !snapshot.members.values().all(policy::is_observed) => {
             State::Fixed
         }
         Step::Cloudflare(..) => State::Written,
+        Step::Done | Step::Kubernetes(..) if was_written && !object.spec[POSITION].is_null() => State::Placed,
         Step::Done | Step::Kubernetes(..) if object.status[APPLIED_PRIORITY] == spec_priority(member) => {
             State::Unchanged
         }

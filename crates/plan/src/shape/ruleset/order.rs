@@ -15,6 +15,8 @@ pub(crate) enum Position {
 /// The state of a resource's rule, which decides the cost of moving it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum State {
+    /// This reconcile has put the rule next to its anchor. Others can become adjacent later, and must not displace it.
+    Placed,
     /// The content is in sync, and the spec is the one that was last applied.
     Unchanged,
     /// The content is in sync, but the spec was edited. Of two rules that could move, this is the one the user expects.
@@ -110,14 +112,15 @@ fn between(
 }
 
 /// The value of leaving a set of rules where they are. Earlier counts take precedence over later ones.
-type Value = [usize; 4];
+type Value = [usize; 5];
 
 const fn value(state: State) -> Value {
     match state {
-        State::Unchanged => [1, 0, 1, 0],
-        State::Edited => [1, 0, 0, 0],
-        State::Rejected => [0, 1, 0, 0],
-        State::Written | State::Fixed => [0, 0, 0, 1],
+        State::Placed => [1, 0, 0, 0, 0],
+        State::Unchanged => [0, 1, 0, 1, 0],
+        State::Edited => [0, 1, 0, 0, 0],
+        State::Rejected => [0, 0, 1, 0, 0],
+        State::Written | State::Fixed => [0, 0, 0, 0, 1],
     }
 }
 
