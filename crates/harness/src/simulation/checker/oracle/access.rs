@@ -46,6 +46,7 @@ pub(super) const TOKEN: Model = Model {
         Field { spec: "duration", live: "/duration", values: r#"[null, "720h", "forever"]"# },
         Field { spec: "enabled", live: "/enabled", values: "[null, true, true, false]" },
     ],
+    true_by_default: &["enabled"],
     holds_data: true,
     drift: &["enabled=false", "duration=2000h", "name=renamed", "client_secret_version=9"],
     draw: |draw| json!({ "rotation": { "request": draw.random.below(3) } }),

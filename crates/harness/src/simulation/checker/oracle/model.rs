@@ -33,6 +33,8 @@ pub(in crate::simulation) struct Model {
     /// The reason when another resource manages the object.
     pub(super) conflict: &'static str,
     pub(super) fields: &'static [Field],
+    /// The fields that Cloudflare may omit while they are true.
+    pub(super) true_by_default: &'static [&'static str],
     /// The keys of the Secret that is named after the resource, each with the object's member that it holds.
     pub(in crate::simulation) issued: &'static [(&'static str, &'static str)],
     /// What follows `cf create PRODUCT KEY` for an object that a resource could adopt.
@@ -126,6 +128,7 @@ impl Model {
         holds_data: false,
         conflict: "NameConflict",
         fields: &[],
+        true_by_default: &[],
         issued: &[],
         created_with: "",
         drift: &[],
@@ -244,7 +247,8 @@ impl Model {
         }
         let mut set = self.fields.iter().filter(|field| !spec[field.spec].is_null());
         set.try_for_each(|field| {
-            same(field.spec, path(&live.json, field.live).unwrap_or(&Value::Null), &spec[field.spec])
+            let default = json!(self.true_by_default.contains(&field.spec).then_some(true));
+            same(field.spec, path(&live.json, field.live).unwrap_or(&default), &spec[field.spec])
         })
         .and_then(|()| (self.matches)(subject, &live.json))
         .err()

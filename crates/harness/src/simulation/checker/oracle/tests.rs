@@ -303,3 +303,13 @@ fn a_resource_that_retries_excuses_no_accepted_write() {
     });
     assert!(noise.contains("/domains/custom is sent") && noise.contains("/routing/rules is sent"), "{noise}");
 }
+
+#[test]
+fn a_token_that_is_disabled_against_its_spec_is_detected() {
+    let lines = r#"patch accessservicetoken/access-service-token {"spec": {"enabled": true}}
+        start
+        settle
+        crash
+        cf set access-service-token ci enabled=false"#;
+    assert!(found(lines, ready::lies).contains("its enabled is false"));
+}
