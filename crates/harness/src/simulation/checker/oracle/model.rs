@@ -188,7 +188,13 @@ impl Model {
     /// The objects in the resource's account or zone.
     pub(super) fn in_scope<'s>(&self, subject: &Subject<'s>) -> impl Iterator<Item = &'s CloudObject> {
         let scope = subject.scope(self.is_in_zone);
-        subject.live.iter().filter(move |live| live.product == self.product && live.scope == scope)
+        // A domain is switched off through its bucket, even if its Zone has lost its ID.
+        let is_anywhere =
+            scope.is_empty() && self.kind == "R2CustomDomain" && subject.object["spec"]["enabled"] == false;
+        subject
+            .live
+            .iter()
+            .filter(move |live| live.product == self.product && (is_anywhere || live.scope == scope))
     }
 
     /// Whether the label or status of a resource names this object.

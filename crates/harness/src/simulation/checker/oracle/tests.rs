@@ -313,3 +313,14 @@ fn a_token_that_is_disabled_against_its_spec_is_detected() {
         cf set access-service-token ci enabled=false"#;
     assert!(found(lines, ready::lies).contains("its enabled is false"));
 }
+
+#[test]
+fn a_disabled_domain_is_compared_without_the_id_of_its_zone() {
+    let lines = r#"patch r2customdomain/r2-domain {"spec": {"enabled": false}}
+        start
+        settle
+        crash
+        patch zone/it status {"cloudflareMetadata": null}
+        cf set r2-domain files.example.com enabled=true"#;
+    assert!(found(lines, ready::lies).contains("r2-domain is Ready, but its enabled"));
+}
