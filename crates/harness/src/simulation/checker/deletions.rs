@@ -40,7 +40,10 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
             .iter()
             .any(|line| (since..=change.at).contains(&line.at) && [401, 403].contains(&line.status));
         let earlier = at_stake(facts, facts.changes.iter().filter(|it| it.at < since), owner, since);
-        let preceding = facts.changes[..position].iter().filter(|it| !is_part_of(it, change, &requests));
+        let preceding = &facts.changes[..position];
+        let preceding = preceding
+            .iter()
+            .filter(|it| !is_part_of(it, change, &requests) || went_with_one_of(preceding, it));
         let lost = at_stake(facts, preceding, owner, change.at).into_iter().filter(|it| earlier.contains(it));
         let lost = lost.filter(|it| !was_refused || it.starts_with("DnsRecord"));
         broken.extend(
@@ -67,6 +70,15 @@ fn is_part_of(change: &Change, deletion: &Change, requests: &[Line]) -> bool {
     (change.at, &change.who) == (deletion.at, &deletion.who)
         && (change.kind == deletion.kind || SettingsModel::of_object(change.object).is_some())
         && !requests.iter().any(|line| line.at == change.at && is_own(line))
+}
+
+/// Whether a route or domain went with a Worker or bucket that one of these changes deleted. That deletion answers for it.
+fn went_with_one_of(changes: &[Change], object: &Change) -> bool {
+    changes.iter().any(|it| {
+        (it.at, it.kind) == (object.at, ChangeKind::Delete)
+            && matches!(it.object, ObjectKind::Product("worker" | "r2"))
+            && depends_on(object, it)
+    })
 }
 
 fn says_delete(resource: &Value) -> bool {

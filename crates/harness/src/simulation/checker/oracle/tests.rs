@@ -253,6 +253,8 @@ fn foreign_domains_and_mail_are_not_lost_unnoticed_with_their_bucket_or_zone() {
             r#"{own}settle
             crash
             cf create r2-domain a.example.com
+            cf create worker theirs
+            cf create worker-domain b.example.com
             cf create email-address owner@example.net
             cf set email-routing example.com {{"catch_all": {{"enabled": true, "actions": [{{"type": "forward", "value": ["owner@example.net"]}}]}}}}
             delete zone/it
@@ -266,6 +268,8 @@ fn foreign_domains_and_mail_are_not_lost_unnoticed_with_their_bucket_or_zone() {
     );
     assert!(planted(&script("r2 assets"), deletions::collateral).contains("r2-domain"));
     assert!(planted(&script("zone example.com"), deletions::collateral).contains("email-routing"));
+    let loses_domain = |deletion| planted(&script(deletion), deletions::collateral).contains("worker-domain");
+    assert!(loses_domain("zone example.com") && !loses_domain("worker theirs\ncf delete zone example.com"));
 }
 
 #[test]
