@@ -11,7 +11,7 @@ use super::ownership::was_released;
 use super::products::has_exact_reads;
 use super::rules::{asks_for_deletion, by_kflare, recent};
 use crate::simulation::history::{History, Versions, named_ids};
-use crate::simulation::object::{annotation, items};
+use crate::simulation::object::{annotation, items, key};
 use crate::world::World;
 
 /// The changes of managed transforms in the history. Their ID is that of the zone.
@@ -86,6 +86,17 @@ fn may_take(facts: &History, life: &Versions, zone: &str) -> bool {
         || life.was_tampered_with()
 }
 
+/// Follows the renames of a resource. Its successor has the zone before it is gone, and must reset it in its place.
+fn last_holder<'f>(facts: &'f History, life: &'f Versions, zone: &str) -> &'f Versions {
+    let successor = facts.of_kind(MANAGED_TRANSFORM).find(|other| {
+        let then = life.ended().and_then(|end| other.at(end));
+        then.is_some_and(|it| {
+            key(it).0 == key(life.last()).0 && named_ids(MANAGED_TRANSFORM, it).contains(&zone)
+        })
+    });
+    successor.map_or(life, |successor| last_holder(facts, successor, zone))
+}
+
 /// Resources that are gone, and left on what they had turned on.
 pub(super) fn orphans(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
@@ -95,7 +106,10 @@ pub(super) fn orphans(facts: &History) -> Vec<String> {
         let until = later.find(is_later).map_or(Timestamp::MAX, |next| next.at);
         let held_then =
             |life: &&Versions| life.at(change.at).is_some_and(|resource| holds(resource, &change.id));
-        let left = holders(facts, change).into_iter().filter(held_then);
+        let left = holders(facts, change)
+            .into_iter()
+            .filter(held_then)
+            .map(|life| last_holder(facts, life, &change.id));
         let left = left.filter(|life| {
             life.ended().is_some_and(|ended| ended < until) && !was_released(facts, life, &change.id)
         });

@@ -214,7 +214,11 @@ fn a_replaced_entry_point_is_detected() {
 
 #[test]
 fn what_a_deletion_leaves_behind_is_detected() {
+    let headers = json!({ "managedResponseHeaders": [{ "id": "add_security_headers", "enabled": true }] });
+    let successor = apply("ManagedTransform", "next", headers);
+    let renamed = format!("managedtransform/it\n{successor}advance 5m\ndelete managedtransform/next");
     for (resource, skipped, problem) in [
+        (renamed.as_str(), "managed-transforms", "default/next is gone, but did not reset"),
         ("cfwaf/a", "rule", "WAFCustomRule default/a is gone, but left its rule"),
         ("cfmanaged/it", "ruleset", "left the managed entry point empty"),
         ("managedtransform/it", "managed-transforms", "did not reset the transforms"),
