@@ -12,8 +12,8 @@ use super::known_limits::KnownLimits;
 use super::oracle::{Model, SettingsModel};
 use super::ownership::{may_touch, was_released};
 use super::rules;
-use crate::simulation::history::{Claim, History, Versions, after};
-use crate::simulation::object::{annotation, items, text};
+use crate::simulation::history::{Claim, History, Versions, after, before, named_ids};
+use crate::simulation::object::{annotation, items, key, text};
 use crate::world::{DefaultTunnelFlags, TUNNEL, World};
 
 /// Seconds for which a new object may escape kflare's look before a create, where reads are stale or requests slow.
@@ -224,5 +224,22 @@ fn may_stay(
         || if owners.is_empty() { &wanting } else { &owners }
             .iter()
             .any(|life| was_released(facts, life, &live.id))
+        || owners.iter().any(|owner| lost_its_host(facts, owner, live))
         || owners.iter().any(|owner| limits.looks_adopted(world, owner, live))
+}
+
+/// Whether a resource had to leave its object, because only other namespaces' Zones held one of its hosts when it went.
+/// A list that it has managed is deleted even then.
+fn lost_its_host(facts: &History, owner: &Versions, live: &CloudObject) -> bool {
+    let hosts = match live.product {
+        "access-application" => live.key.clone(),
+        "list" if owner.last()["status"]["syncedHash"].is_null() => live.json["items"].to_string(),
+        _ => return false,
+    };
+    let Some(end) = owner.ended() else { return false };
+    let zones = facts.of_kind("Zone").filter_map(|life| life.at(end).or(life.at(before(end, 1))));
+    let mut zones = zones
+        .filter(|it| hosts.contains(text(it, "/spec/name")) && !named_ids("Zone", it).is_empty())
+        .peekable();
+    zones.peek().is_some() && zones.all(|zone| key(zone).0 != key(owner.last()).0)
 }

@@ -328,3 +328,13 @@ fn a_disabled_domain_is_compared_without_the_id_of_its_zone() {
         cf set r2-domain files.example.com enabled=true"#;
     assert!(found(lines, ready::lies).contains("r2-domain is Ready, but its enabled"));
 }
+
+#[test]
+fn an_application_that_is_left_in_the_zone_of_its_own_namespace_is_an_orphan() {
+    let script = ready_world();
+    let facts = after(&format!("{script}start\ndelete accessapplication/*\nadvance 5m"), |deleted| {
+        History::of(&deleted.world)
+    });
+    let orphans = after(&script, |kept| products::orphans(&kept.world, &facts, &mut Default::default()));
+    assert!(orphans.concat().contains("Cloudflare: access-application "), "{orphans:?}");
+}
