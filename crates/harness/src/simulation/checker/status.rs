@@ -114,6 +114,12 @@ fn turns(life: &Versions) -> usize {
         "the exception has no effect",
     ];
     let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
-    let warns = |pair: &&[Version]| phrases.iter().any(|it| count(&pair[0], it) < count(&pair[1], it));
+    let has_new_misspelling = |pair: &[Version]| {
+        let mut notes = ready(&pair[1].object).2.split("; ");
+        notes.any(|note| note.ends_with(phrases[0]) && count(&pair[0], note) == 0)
+    };
+    let warns = |pair: &&[Version]| {
+        has_new_misspelling(pair) || phrases.iter().any(|it| count(&pair[0], it) < count(&pair[1], it))
+    };
     turned.count() + life.versions.windows(2).filter(warns).count()
 }
