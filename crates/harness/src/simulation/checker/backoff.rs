@@ -10,6 +10,7 @@ use sandbox::fault::Fault;
 use sandbox::kubernetes::Author;
 use sandbox::request_log::Line;
 
+use super::oracle::MODELS;
 use crate::simulation::history::{History, after, before};
 use crate::world::World;
 
@@ -23,7 +24,17 @@ const TRIGGER_LAG: i64 = 15;
 /// Describes each write that was repeated too often.
 pub(super) fn repeated_writes(world: &World, facts: &History) -> Vec<String> {
     let requests = world.cloudflare.log().lines();
-    too_frequent(&requests, &triggers(world, facts, &requests))
+    too_frequent(&requests, &triggers(world, facts, &requests), |line| senders(facts, line))
+}
+
+/// The most resources that ask for one object of the kind that a request creates. Each has its own backoff.
+fn senders(facts: &History, line: &Line) -> usize {
+    let models = MODELS.iter().filter(|model| line.path.ends_with(model.path));
+    let keys = models.flat_map(|model| {
+        facts.of_kind(model.kind).filter_map(|life| Some(model.key(&life.at(line.at)?["spec"])))
+    });
+    let keys: Vec<String> = keys.collect();
+    keys.iter().map(|key| keys.iter().filter(|other| *other == key).count()).max().unwrap_or(1)
 }
 
 /// The sorted times of everything that rightly makes the operator try again at once.
@@ -42,13 +53,15 @@ fn triggers(world: &World, facts: &History, requests: &[Line]) -> Vec<Timestamp>
     times
 }
 
-fn too_frequent(requests: &[Line], triggers: &[Timestamp]) -> Vec<String> {
-    let mut sends: BTreeMap<_, Vec<Timestamp>> = BTreeMap::new();
+fn too_frequent(requests: &[Line], triggers: &[Timestamp], senders: impl Fn(&Line) -> usize) -> Vec<String> {
+    let mut sends: BTreeMap<_, Vec<&Line>> = BTreeMap::new();
     for line in requests.iter().filter(|line| line.method != "GET" && is_answered(line)) {
-        sends.entry((&line.method, &line.path, &line.body, &line.who)).or_default().push(line.at);
+        sends.entry((&line.method, &line.path, &line.body, &line.who)).or_default().push(line);
     }
-    let described = sends.into_iter().filter_map(|((method, path, ..), times)| {
-        let (first, seconds, count) = first_excess(&times, triggers)?;
+    let described = sends.into_iter().filter_map(|((method, path, ..), lines)| {
+        let times: Vec<Timestamp> = lines.iter().map(|line| line.at).collect();
+        let senders = lines.into_iter().map(&senders).max()?;
+        let (first, seconds, count) = first_excess(&times, triggers, senders)?;
         Some(format!(
             "{method} {path} is sent {count} times in the {seconds} s from {first}, without backoff"
         ))
@@ -61,7 +74,11 @@ fn is_answered(line: &Line) -> bool {
 }
 
 /// The start, the length and the number of sends of the first period that has too many. Each trigger restarts the backoff.
-fn first_excess(times: &[Timestamp], triggers: &[Timestamp]) -> Option<(Timestamp, i64, usize)> {
+fn first_excess(
+    times: &[Timestamp],
+    triggers: &[Timestamp],
+    senders: usize,
+) -> Option<(Timestamp, i64, usize)> {
     let between = |sorted: &[Timestamp], from: Timestamp, to: Timestamp| {
         sorted.partition_point(|at| *at <= to) - sorted.partition_point(|at| *at < from)
     };
@@ -70,7 +87,7 @@ fn first_excess(times: &[Timestamp], triggers: &[Timestamp]) -> Option<(Timestam
             let end = after(first, seconds);
             let count = between(times, first, end);
             let restarts = between(triggers, before(first, TRIGGER_LAG), end);
-            (count > most * (1 + restarts)).then_some((first, seconds, count))
+            (count > most * (senders + restarts)).then_some((first, seconds, count))
         })
     })
 }
@@ -101,10 +118,17 @@ mod tests {
     #[test]
     fn a_loop_is_found_at_any_status_and_at_a_steady_pace() {
         for (status, pause) in [(404, 0), (200, 0), (403, 1), (500, 5)] {
-            let after_one_edit = too_frequent(&writes((0..24).map(|round| round * pause), status), &[at(0)]);
+            let after_one_edit =
+                too_frequent(&writes((0..24).map(|round| round * pause), status), &[at(0)], |_| 1);
             assert_eq!(after_one_edit.len(), 1, "{status} every {pause} s");
             assert!(after_one_edit[0].starts_with("PUT /zones/1/subscription is sent"), "{after_one_edit:?}");
         }
+    }
+
+    #[test]
+    fn two_resources_for_one_object_may_each_retry_but_not_loop() {
+        assert_eq!(too_frequent(&writes([0, 0, 1, 1, 3, 3], 400), &[], |_| 2).len(), 0);
+        assert_eq!(too_frequent(&writes(0..24, 400), &[], |_| 2).len(), 1);
     }
 
     #[test]
@@ -115,9 +139,9 @@ mod tests {
             line.body = half.to_string();
         }
         for requests in [doubling, bisected, writes([0; 12], 0)] {
-            assert_eq!(too_frequent(&requests, &[]), Vec::<String>::new());
+            assert_eq!(too_frequent(&requests, &[], |_| 1), Vec::<String>::new());
         }
         let edits: Vec<Timestamp> = (0..24).map(at).collect();
-        assert_eq!(too_frequent(&writes(0..24, 400), &edits), Vec::<String>::new());
+        assert_eq!(too_frequent(&writes(0..24, 400), &edits, |_| 1), Vec::<String>::new());
     }
 }
