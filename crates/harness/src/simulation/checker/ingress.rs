@@ -108,7 +108,7 @@ mod tests {
 
     use serde_json::json;
 
-    use super::super::promises;
+    use super::super::{promises, unserved};
     use super::*;
     use crate::scenario::{Mode, Runner, Script, simulate};
 
@@ -159,6 +159,24 @@ mod tests {
             .unwrap()
         };
         assert_eq!([found("other"), found("web")], [1, 0]);
+    }
+
+    #[test]
+    fn a_finalizer_that_stays_after_a_restart_is_found_while_the_tunnel_exists() {
+        let text = r#"world ingress=on
+            apply class.yaml web.yaml
+            crash
+            start
+            settle
+            crash
+            patch ingress/web {"spec": {"ingressClassName": "other"}}"#;
+        let script = Script::parse("test", Path::new("../../scenarios/ingress"), text).unwrap();
+        let found = simulate(async {
+            let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+            runner.run().await.unwrap();
+            unserved(&runner.world, &mut Default::default()).concat()
+        });
+        assert!(found.unwrap().contains("Ingress web is not let go"));
     }
 
     #[test]

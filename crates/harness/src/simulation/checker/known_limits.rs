@@ -8,7 +8,7 @@ use sandbox::cloudflare::{ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
 use crate::simulation::history::{History, Versions};
-use crate::simulation::object::is_going;
+use crate::simulation::object::{is_going, text};
 use crate::world::World;
 
 /// The limits that have excused a violation.
@@ -38,10 +38,16 @@ impl KnownLimits {
         )
     }
 
-    /// After a restart, the finalizer on an Ingress of another class that has no address may be another installation's.
+    /// After a restart, the finalizer on an Ingress of another class may be another installation's, unless it has
+    /// the address of a tunnel that still exists.
     pub(super) fn keeps_finalizer(&mut self, world: &World, ingress: &Value) -> bool {
+        let address = text(ingress, "/status/loadBalancer/ingress/0/hostname");
+        let is_deleted =
+            |tunnel: &Value| address.starts_with(text(tunnel, "/id")) && !tunnel["deleted_at"].is_null();
         self.excuses(
-            world.has_restarted() && !is_going(ingress),
+            world.has_restarted()
+                && (address.is_empty() && !is_going(ingress)
+                    || world.cloudflare.tunnels().iter().any(is_deleted)),
             "an Ingress of another class keeps its finalizer",
         )
     }

@@ -101,8 +101,8 @@ fn unreleased(world: &World, traffic: &Traffic, limits: &mut KnownLimits) -> Vec
     let mut waits = |one: &Value| match one.pointer("/status/loadBalancer/ingress/0") {
         // Likewise, a route may have had rules in any Tunnel.
         _ if one["kind"] != "Ingress" => !world.kubernetes.list("Tunnel").iter().all(is_ready),
-        Some(_) => is_kept_out,
-        None => limits.keeps_finalizer(world, one),
+        Some(_) if is_kept_out => true,
+        _ => limits.keeps_finalizer(world, one),
     };
     let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
     bound.map(|(one, _)| format!("{} {} is not let go", text(one, "/kind"), key_of(one).1)).collect()
