@@ -7,6 +7,8 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use jiff::Timestamp;
+
 /// A failure that can be injected into one request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fault {
@@ -188,6 +190,9 @@ impl Target {
 /// Methods that are counted: more than HTTP has, since a client may make up others.
 const METHODS_MAX: usize = 16;
 
+/// Faults in running watches whose time is kept. A simulation has a few.
+const WATCH_HITS_MAX: usize = 1_000;
+
 #[derive(Debug)]
 struct Armed {
     fault: Fault,
@@ -205,6 +210,7 @@ struct Inner {
     asked: BTreeMap<String, u32>,
     /// Requests to which each fault did something.
     hits: BTreeMap<Fault, u32>,
+    watch_hits: Vec<Timestamp>,
 }
 
 /// The faults that are armed on one world. Clones share one list.
@@ -243,6 +249,18 @@ impl Faults {
     /// Notes that this fault did something to a request.
     pub(crate) fn has_hit(&self, fault: Fault) {
         *self.lock().hits.entry(fault).or_default() += 1;
+    }
+
+    /// The times at which a fault hit a running watch. The request log does not show these.
+    #[must_use]
+    pub fn watch_hits(&self) -> Vec<Timestamp> {
+        self.lock().watch_hits.clone()
+    }
+
+    pub(crate) fn has_hit_watch(&self, fault: Fault, at: Timestamp) {
+        self.has_hit(fault);
+        let times = &mut self.lock().watch_hits;
+        times.extend((times.len() < WATCH_HITS_MAX).then_some(at));
     }
 
     /// The fault that is to hit this request, if any; it is used up by the answer. A watch asks with method `WATCH`.

@@ -270,7 +270,7 @@ impl Watch {
         let fault = self.server.faults().take("WATCH", &self.options.path);
         let end = fault.map_or(WatchEnd::Pass, faulty::while_watching);
         if let Some(fault) = fault.filter(|_| end != WatchEnd::Pass) {
-            self.server.faults().has_hit(fault);
+            self.server.faults().has_hit_watch(fault, self.server.inner.clock.now());
         }
         match end {
             WatchEnd::Pass => self.send(kind, object),

@@ -32,7 +32,8 @@ pub(super) fn opened(world: &World, facts: &History) -> Vec<String> {
         return Vec::new();
     }
     let requests = [world.kubernetes.log(), world.cloudflare.log()].into_iter().flat_map(|log| log.lines());
-    let faults: BTreeSet<_> = requests.filter(|line| line.fault.is_some()).map(|line| line.at).collect();
+    let mut faults: BTreeSet<_> = requests.filter(|line| line.fault.is_some()).map(|line| line.at).collect();
+    faults.extend(world.kubernetes.faults().watch_hits());
     let is_for_routes = |change: &&Change| {
         change.object == ObjectKind::TunnelConfiguration
             && change.who != OUT_OF_BAND
@@ -283,6 +284,18 @@ mod tests {
             !opened(&runner.world, &facts).is_empty()
         };
         simulate(run).unwrap()
+    }
+
+    #[test]
+    fn a_watch_that_hangs_hides_only_later_edits() {
+        let open =
+            json!({ "hostname": "web.example.com", "service": "http://web.default.svc.cluster.local:80" });
+        let protect = "annotate ingress/web kflare.dev/access=login";
+        let hang = "fault kubernetes watch-stale WATCH at ingresses\nannotate ingress/web note=any";
+        for (first, second, is_open) in [(protect, hang, true), (hang, protect, false)] {
+            let steps = ["apply ../ingress/class.yaml ../ingress/web.yaml\nstart", first, second, "crash"];
+            assert_eq!(objects_to(&steps.join("\nadvance 5s\n"), &open), is_open, "{first}");
+        }
     }
 
     #[test]
