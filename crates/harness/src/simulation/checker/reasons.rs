@@ -346,5 +346,8 @@ pub(super) fn lost_its_zone(world: &World, object: &Value) -> bool {
     let named = zone.map(|zone| named_ids("Zone", zone)).unwrap_or_default();
     let zones = world.cloudflare.zones();
     let is_lost = named.iter().any(|id| !zones.iter().any(|zone| zone["id"] == **id));
-    is_lost && reason == "TerminalError" && message.contains(names::DELETION_POLICY)
+    // An object that is read through the account is found, but in another zone than its Zone names.
+    is_lost
+        && ["TerminalError", "AdoptionMismatch"].contains(&reason)
+        && message.contains(names::DELETION_POLICY)
 }

@@ -338,3 +338,18 @@ fn an_application_that_is_left_in_the_zone_of_its_own_namespace_is_an_orphan() {
     let orphans = after(&script, |kept| products::orphans(&kept.world, &facts, &mut Default::default()));
     assert!(orphans.concat().contains("Cloudflare: access-application "), "{orphans:?}");
 }
+
+#[test]
+fn a_mismatch_excuses_a_stuck_deletion_only_if_the_zone_is_lost() {
+    let ready =
+        json!({ "type": "Ready", "reason": "AdoptionMismatch", "message": kinds::names::DELETION_POLICY });
+    let domain = json!({
+        "metadata": { "namespace": "default" },
+        "spec": { "zoneRef": { "name": "it" } },
+        "status": { "conditions": [ready] },
+    });
+    let zone = manifest("Zone", "it", json!({ "name": "example.com" }));
+    let is_excused =
+        |step| after(&format!("{zone}settle\n{step}"), |it| reasons::lost_its_zone(&it.world, &domain));
+    assert!(is_excused("cf delete zone example.com") && !is_excused(""));
+}
