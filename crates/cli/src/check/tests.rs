@@ -1,5 +1,7 @@
 //! Tests `kflare check` against the in-memory Kubernetes and Cloudflare APIs.
 
+use std::time::Duration;
+
 use clap::{Args, FromArgMatches};
 use expect_test::expect;
 use harness::world::{ACCOUNT_ID, Options, SECRET_NAME, SECRET_NAMESPACE, TOKEN, World};
@@ -14,6 +16,10 @@ use crate::plan::tests::{apply, in_world, run};
 /// Lets the operator settle, and asserts that these are all failures.
 async fn fails_with(world: &mut World, expected: &[&str]) -> String {
     run(world).await;
+    now_fails_with(world, expected).await
+}
+
+async fn now_fails_with(world: &World, expected: &[&str]) -> String {
     let writes = || (world.cloudflare.log().writes(), world.kubernetes.log().writes());
     let (before, (client, cloudflare, config)) = (writes(), world.ways());
     let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
@@ -73,42 +79,40 @@ fn each_mistake_in_an_account_is_named_once() {
 
 #[test]
 fn the_default_tunnel_and_its_ingresses_are_checked() {
-    in_world(Options { empty: true, ingress: Some(String::new()), ..Options::default() }, async |world| {
-        world.cloudflare.activate_zone(&world.cloudflare.add_zone(
-            ACCOUNT_ID,
-            "example.com",
-            Default::default(),
-        ));
-        apply(world, include_str!("../../../../scenarios/ingress/class.yaml"));
-        apply(world, include_str!("../../../../scenarios/ingress/web.yaml"));
-        grant(world, &[Permission::TunnelEdit]);
-        let text = fails_with(
-            world,
-            &[
-                "Default tunnel: cannot read DNSRecord in example.com",
-                "no cloudflared",
-                "Ingress default/web",
-            ],
-        )
-        .await;
-        connect(world);
-        assert!(
-            text.contains("Ingress default/web: CloudflareSyncFailed") && text.contains("it needs DNS: Edit"),
-            "{text}"
-        );
-        grant(world, &[Permission::TunnelEdit, Permission::DnsEdit]);
-        fails_with(world, &[]).await;
-        for _ in 0..2 {
-            world.kubernetes.delete("Service", Some("default"), "web").unwrap();
-            fails_with(world, &["Ingress default/web: BackendUnavailable"]).await;
+    in_world(
+        Options { empty: true, election: true, ingress: Some(String::new()), ..Options::default() },
+        async |world| {
+            world.cloudflare.activate_zone(&world.cloudflare.add_zone(
+                ACCOUNT_ID,
+                "example.com",
+                Default::default(),
+            ));
+            apply(world, include_str!("../../../../scenarios/ingress/class.yaml"));
             apply(world, include_str!("../../../../scenarios/ingress/web.yaml"));
+            grant(world, &[Permission::TunnelEdit]);
+            let text = fails_with(
+                world,
+                &[
+                    "Default tunnel: cannot read DNSRecord in example.com",
+                    "no cloudflared",
+                    "Ingress default/web",
+                ],
+            )
+            .await;
+            connect(world);
+            assert!(
+                text.contains("Ingress default/web: CloudflareSyncFailed")
+                    && text.contains("it needs DNS: Edit"),
+                "{text}"
+            );
+            grant(world, &[Permission::TunnelEdit, Permission::DnsEdit]);
             fails_with(world, &[]).await;
-        }
-        world.kubernetes.delete("CustomResourceDefinition", None, "queues.kflare.dev").unwrap();
-        assert!(fails_with(world, &[]).await.contains("queues.kflare.dev is missing"));
-        world.kubernetes.delete("CustomResourceDefinition", None, "dnsrecords.kflare.dev").unwrap();
-        fails_with(world, &["dnsrecords.kflare.dev is missing"]).await;
-    });
+            world.kubernetes.delete("CustomResourceDefinition", None, "queues.kflare.dev").unwrap();
+            assert!(fails_with(world, &[]).await.contains("queues.kflare.dev is missing"));
+            world.kubernetes.delete("CustomResourceDefinition", None, "dnsrecords.kflare.dev").unwrap();
+            fails_with(world, &["dnsrecords.kflare.dev is missing"]).await;
+        },
+    );
 }
 
 #[test]
@@ -211,9 +215,9 @@ fn the_printed_permissions_suffice_for_every_sample() {
         let others = samples.iter().filter(|it| it.location.file != "cloudflare_account.yaml");
         others.for_each(|it| apply(world, &it.object.to_string()));
         // Cloudflare fills lists in the background.
-        run(world).await;
-        tokio::time::sleep(std::time::Duration::from_mins(1)).await;
-        fails_with(world, &[]).await;
+        world.start();
+        world.advance(Duration::from_mins(5)).await;
+        now_fails_with(world, &[]).await;
     });
 }
 
@@ -286,11 +290,21 @@ fn a_warning_that_still_applies_outlives_its_event() {
         Arc::make_mut(&mut config.settings).events_expire = true;
         let _operator = operator::Operator::start(client, cloudflare, config);
         let after_an_hour = async || {
-            tokio::time::sleep(std::time::Duration::from_hours(1)).await;
+            tokio::time::sleep(Duration::from_hours(1)).await;
             world.kubernetes.list("Event").iter().filter(|it| it["reason"] == "ZoneNotFound").count()
         };
         assert_eq!([after_an_hour().await, after_an_hour().await], [4, 5]);
         world.cloudflare.add_zone(ACCOUNT_ID, "example.com", Default::default());
         assert_eq!(after_an_hour().await, 5);
+        connect(world);
+        // A problem that ends or returns needs a new Event, although an equal one exists.
+        for _ in 0..2 {
+            world.kubernetes.delete("Service", Some("default"), "web").unwrap();
+            tokio::time::sleep(Duration::from_mins(1)).await;
+            now_fails_with(world, &["Ingress default/web: BackendUnavailable"]).await;
+            apply(world, include_str!("../../../../scenarios/ingress/web.yaml"));
+            tokio::time::sleep(Duration::from_mins(1)).await;
+            now_fails_with(world, &[]).await;
+        }
     });
 }

@@ -81,6 +81,7 @@ mod tests {
             rename_grace: Duration::from_secs(30),
             token_check_interval: Duration::ZERO,
             token_expiry_warning: Duration::from_hours(1),
+            events_expire: true,
             secret_namespaces: ["a".to_owned()].into(),
             ..Settings::default()
         };

@@ -11,7 +11,7 @@ use crate::{Project, generate};
 
 /// The CRDs of all projects at hand, by name.
 fn crds(project: &Project) -> Vec<(String, Value)> {
-    let is_crd = |path: &str| path.starts_with("crates/") && path.ends_with(".json");
+    let is_crd = |path: &str| path.starts_with("crates/kinds/") && path.ends_with(".json");
     let files = generate(project).into_iter().filter(|file| is_crd(&file.path));
     files.map(|file| (file.path, serde_json::from_str(&file.text).expect("JSON"))).collect()
 }

@@ -60,7 +60,7 @@ async fn next(cache: Cache) -> Vec<Requeue> {
     let member = MemberId { kind: "DNSRecord", key: Key::new("default", "www") };
     let due = Due { class: cf_api::budget::Class::User, asked: Instant::now(), is_joined: false };
     let unit = UnitKey::Children { kind: "DNSRecord", parent: "zone".to_owned() };
-    let slice = Slice { unit, members: BTreeMap::from([(member, due)]), complete: false };
+    let slice = Slice { unit, members: [(member, due)].into(), complete: false };
     run(&context(cache), &slice).await.into_iter().map(|(_, again)| again).collect()
 }
 
