@@ -56,6 +56,8 @@ chart_takes_over_from_kubectl() {
     ! field_is '{.spec.names.shortNames[0]}' outdated crd/zones.kflare.dev || fail "the outdated CRD was not upgraded"
     bytes=$(k get secret -n kflare-system sh.helm.release.v1.kflare.v1 -o 'jsonpath={.data.release}' | base64 --decode | wc -c)
     [ $((bytes * KINDS_PLANNED / ${#kinds[@]})) -lt "$SECRET_BYTES_MAX" ] || fail "the release has $bytes bytes, too many to grow"
+    # The binding from deploy/rbac would hide a right that the chart lacks.
+    quietly delete clusterrolebinding/kflare
     roles_pass_the_check
     quietly delete clusterrolebinding/kflare-manager
     eventually "kflare check names the missing rights" check_says '^FAIL  *Roles.* may not '

@@ -147,6 +147,8 @@ fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -
         );
     }
     let tunnels = resources.keys().filter(|(kind, _)| *kind == names::routing::PARAMETERS_KIND);
+    // cloudflared needs a Secret, so it runs nowhere else.
+    let tunnels = tunnels.filter(|(_, key)| config.settings.allows_secrets_in(&key.namespace));
     let tunnels = &BTreeSet::from_iter(tunnels.map(|(_, key)| key.namespace.clone()));
     let routing = [
         (Controller::Ingress, NETWORKING, "ingressclasses", cluster, "list watch", ""),
