@@ -245,8 +245,8 @@ impl Cluster {
 fn known(kind: &str) -> Result<(&'static ResourceType, ApiResource), String> {
     let known = ResourceType::named(kind).ok_or_else(|| format!("scenarios know no kind {kind}"))?;
     let (group, version) = known.api_version.split_once('/').unwrap_or(("", known.api_version));
-    // So it is for all kinds that are spoken of here.
-    let plural = format!("{}{}", known.singular, if kind.ends_with('s') { "es" } else { "s" });
+    let regular = format!("{}{}", known.singular, if kind.ends_with('s') { "es" } else { "s" });
+    let plural = kinds::kind(&known.kind).map_or(regular, |it| it.plural.to_owned());
     Ok((
         known,
         ApiResource::from_gvk_with_plural(&GroupVersionKind::gvk(group, version, &known.kind), &plural),
