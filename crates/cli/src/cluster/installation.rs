@@ -1,6 +1,6 @@
 //! Finds the operator's Deployment and reads its settings, so that users need not repeat them as flags.
 //!
-//! The URL of the Cloudflare API is never taken from there: whoever can create a Deployment could collect tokens with it.
+//! The URL of the Cloudflare API is never taken from there: any user who can create a Deployment could collect tokens with it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
