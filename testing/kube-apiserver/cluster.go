@@ -130,6 +130,8 @@ func (c *cluster) apiServerFlags() []string {
 		"--service-account-signing-key-file=" + f.serviceAccountKey,
 		"--audit-policy-file=" + f.auditPolicy,
 		"--audit-log-path=" + f.Audit,
+		// In megabytes. By default the log is rotated at 100, and its readers would miss the rest.
+		"--audit-log-maxsize=100000",
 	}
 }
 
