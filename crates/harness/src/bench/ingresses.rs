@@ -193,7 +193,8 @@ async fn edit(place: &Environment, running: &mut Running) -> Result<Row, BenchEr
 async fn again(place: &Environment, restarted: &Sample) -> Result<(Row, Row), BenchError> {
     let before = place.counts()?;
     let lists = asked(place, "GET", LIST);
-    let mut running = Running::serving(place, Some(DRIFT)).await?;
+    // Without drift checks, as in `restarted`: a restart that outlasts the interval would count their reads.
+    let mut running = Running::serving(place, None).await?;
     let took = running.rest(place, running.since, Done::Ingresses(INGRESSES)).await?;
     let (counts, lists) = (place.counts()? - before, asked(place, "GET", LIST) - lists);
     let reads = counts.reads.saturating_sub(restarted.counts.reads);
@@ -209,6 +210,9 @@ async fn again(place: &Environment, restarted: &Sample) -> Result<(Row, Row), Be
         met: reads <= reads_max && counts.all_writes() == 0,
         in_time: true,
     };
+    running.stop().await?;
+    let mut running = Running::serving(place, Some(DRIFT)).await?;
+    running.rest(place, running.since, Done::Ingresses(INGRESSES)).await?;
     let pages = place.counts()?.pages;
     place.expire("Ingress", "i0")?;
     workload::force_relist(place, &mut running, "DNSRecord", "r0", restarted.records).await?;

@@ -80,12 +80,17 @@ pub(super) async fn against_ingresses() -> Result<Row, BenchError> {
 async fn first_start(objects: Vec<Value>, done: Done) -> Result<(u64, u64, Duration), BenchError> {
     let place = Environment::new(Server::Sandbox).await?;
     ingresses::add_zones(&place.cloudflare);
+    // A new account is validated twice if the watch reports the finalizer on its Secret before the response does.
+    let mut first = Running::start(&place, None).await?;
+    first.rest(&place, first.since, Done::Ready("CloudflareAccount")).await?;
+    first.stop().await?;
+    let before = place.counts()?;
     place.apply(objects).await?;
     let mut running = Running::serving(&place, None).await?;
     let took = running.rest(&place, running.since, done).await?;
     let peak = running.usage()?.unwrap_or_default().peak;
     running.stop().await?;
-    Ok((place.counts()?.calls(), peak, took))
+    Ok(((place.counts()? - before).calls(), peak, took))
 }
 
 /// Counts the calls for one new route, and for another controller's status update, in virtual time.
