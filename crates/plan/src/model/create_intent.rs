@@ -31,6 +31,9 @@ const ANSWERED: &str = "0000000000000000";
 /// second; five minutes is also the default tolerance of Kerberos.
 const CLOCKS_MAY_DIFFER: SignedDuration = SignedDuration::from_mins(5);
 
+/// The Unix times that an annotation may name: from 1970 to the year 9000, well inside the range of a timestamp.
+const PLAUSIBLE_SECONDS: std::ops::Range<i64> = 0..221_845_392_000;
+
 /// A parsed creating annotation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CreateIntent {
@@ -69,7 +72,8 @@ impl CreateIntent {
     pub fn of(resource: &Resource) -> Option<Self> {
         let value = resource.annotation(names::CREATING)?;
         Some(match value.rsplit_once(UNTIL).map(|(key, time)| (key, time.parse::<Timestamp>())) {
-            Some((made, Ok(until))) => {
+            // Anyone who can edit the resource can write a time that would overflow in `send_by`.
+            Some((made, Ok(until))) if PLAUSIBLE_SECONDS.contains(&until.as_second()) => {
                 let is_fingerprint = |fingerprint: &str| {
                     fingerprint.len() == FINGERPRINT_DIGITS
                         && fingerprint.bytes().all(|b| b.is_ascii_hexdigit())
@@ -193,6 +197,14 @@ mod tests {
         let mut resource = Resource::default();
         resource.metadata.annotations.insert(names::CREATING.to_owned(), mark.to_owned());
         resource
+    }
+
+    #[test]
+    fn a_time_at_the_edge_of_the_calendar_is_part_of_the_key() {
+        for value in ["x until -009999-01-02T01:59:59Z", "x until 9999-12-30T22:00:00Z"] {
+            let intent = CreateIntent::of(&resource(value)).unwrap();
+            assert_eq!((intent.key.as_str(), intent.send_by()), (value, None));
+        }
     }
 
     #[test]
