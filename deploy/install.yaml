@@ -5172,7 +5172,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 7e935d71774362002265b9daf80aee531f57bbffb767fff0bf37e990ad238413)
+    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 cec648474e8b38234c4e8f1c01bb7660423d1272b750ec405dfb0cefe688328e)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -5217,7 +5217,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: A BotManagement manages the bot settings of a zone that its spec
-          names. The zone's plan decides which of them exist. See [Zone settings](../zone-settings.md).
+          names. The zone's plan decides which of them exist.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -17247,7 +17247,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 60e566310168987beec56c78d96a0095a65d601dc8c8fc79649dc70744544cd1)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 9ab12708b484284d6395f1b38ebbba31a9f19d8a717f5720cde721d98b0a3ce3)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17336,7 +17336,7 @@ spec:
                 - name
                 type: object
               allowedReferences:
-                description: Lets DNSRecords, WorkerRoutes and WorkerCustomDomains
+                description: Lets DNSRecords, WorkerRoutes, custom domains and EmailRoutingRules
                   in other namespaces use this Zone through `zoneRef.namespace`. One
                   entry must allow both their namespace and their hostname. The entries
                   also admit the hostnames of AccessApplications. If unset, only the
@@ -17609,7 +17609,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6)
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 e7bee12e0a59186bf01a14643ea08c14ef4bdc1cf108359d003d06e364e170a2)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17657,8 +17657,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: A ZoneSettings manages the settings of a zone that its spec names,
-          including DNSSEC. A drift check makes one request for each of them. See
-          [Zone settings](../zone-settings.md).
+          including DNSSEC. A drift check makes one request for each of them.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'

@@ -1,10 +1,10 @@
-# Generated from kinds/bot_management.toml (sha256 7e935d71774362002265b9daf80aee531f57bbffb767fff0bf37e990ad238413) by kindgen, do not edit.
+# Generated from kinds/bot_management.toml (sha256 cec648474e8b38234c4e8f1c01bb7660423d1272b750ec405dfb0cefe688328e) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 7e935d71774362002265b9daf80aee531f57bbffb767fff0bf37e990ad238413) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 cec648474e8b38234c4e8f1c01bb7660423d1272b750ec405dfb0cefe688328e) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: botmanagements.kflare.dev
 spec:
@@ -42,7 +42,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A BotManagement manages the bot settings of a zone that its spec names. The zone's plan decides which of them exist. See [Zone settings](../zone-settings.md).
+        description: A BotManagement manages the bot settings of a zone that its spec names. The zone's plan decides which of them exist.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

@@ -1,10 +1,10 @@
-# Generated from kinds/zone.toml (sha256 60e566310168987beec56c78d96a0095a65d601dc8c8fc79649dc70744544cd1) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 9ab12708b484284d6395f1b38ebbba31a9f19d8a717f5720cde721d98b0a3ce3) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 60e566310168987beec56c78d96a0095a65d601dc8c8fc79649dc70744544cd1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 9ab12708b484284d6395f1b38ebbba31a9f19d8a717f5720cde721d98b0a3ce3) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zones.kflare.dev
 spec:
@@ -79,7 +79,7 @@ spec:
                 - name
                 type: object
               allowedReferences:
-                description: Lets DNSRecords, WorkerRoutes and WorkerCustomDomains in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. The entries also admit the hostnames of AccessApplications. If unset, only the Zone's own namespace can use it.
+                description: Lets DNSRecords, WorkerRoutes, custom domains and EmailRoutingRules in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. The entries also admit the hostnames of AccessApplications. If unset, only the Zone's own namespace can use it.
                 items:
                   properties:
                     hostnames:

@@ -1,10 +1,10 @@
-# Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6) by kindgen, do not edit.
+# Generated from kinds/zone_settings.toml (sha256 e7bee12e0a59186bf01a14643ea08c14ef4bdc1cf108359d003d06e364e170a2) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 e7bee12e0a59186bf01a14643ea08c14ef4bdc1cf108359d003d06e364e170a2) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zonesettings.kflare.dev
 spec:
@@ -45,7 +45,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A ZoneSettings manages the settings of a zone that its spec names, including DNSSEC. A drift check makes one request for each of them. See [Zone settings](../zone-settings.md).
+        description: A ZoneSettings manages the settings of a zone that its spec names, including DNSSEC. A drift check makes one request for each of them.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

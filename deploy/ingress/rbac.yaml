@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 2d250909f415da6b09edf5c0650fa0640b3ea8ec3009758b2ab91d7979588c7b) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 f762d8f23ce06a297f506890185e903e8245f0359d3ffcd51a4a6b3a73d03f3e) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/bot_management.toml (sha256 7e935d71774362002265b9daf80aee531f57bbffb767fff0bf37e990ad238413) by kindgen, do not edit.
+# Generated from kinds/bot_management.toml (sha256 cec648474e8b38234c4e8f1c01bb7660423d1272b750ec405dfb0cefe688328e) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: BotManagement
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 60e566310168987beec56c78d96a0095a65d601dc8c8fc79649dc70744544cd1) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 9ab12708b484284d6395f1b38ebbba31a9f19d8a717f5720cde721d98b0a3ce3) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

@@ -267,8 +267,8 @@ reasons! {
     RulesetNotDeployed => Look,
     /// Another ManagedTransform already manages this zone's managed transforms. Merge the two, and remove one.
     AlreadyConfigured => Wait,
-    /// The rule named in `spec.position` does not exist in the phase, so nothing is written. Correct the ref or ID, or
-    /// remove `spec.position`.
+    /// The rule named in `spec.position` does not exist in the phase, so this rule is not created or moved. Correct
+    /// the ref or ID, or remove `spec.position`.
     PositionNotFound => Look,
     /// The adoption policy is `adopt`, but no matching object exists in Cloudflare. Check the spec, or use
     /// `adopt-or-create` to create the object.

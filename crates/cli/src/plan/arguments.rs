@@ -67,8 +67,8 @@ pub struct PlanArguments {
 
     /// Exit with 1 if the plan destroys data or unmanaged objects
     ///
-    /// That is the case if it deletes a zone, database, KV namespace, bucket or queue, or anything that is listed under
-    /// "Lost with it".
+    /// That is the case if it deletes a zone, database, KV namespace, bucket, queue or Durable Object class, or anything
+    /// that is listed under "Lost with it", or if a bucket's lifecycle rules would delete more objects.
     #[arg(long, env = "KFLARE_FAIL_ON_DATA_LOSS", value_parser = BoolishValueParser::new(), conflicts_with = "no_cluster")]
     pub fail_on_data_loss: bool,
 

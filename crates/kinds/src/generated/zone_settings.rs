@@ -1,4 +1,4 @@
-// Generated from kinds/zone_settings.toml (sha256 6dcdad6a3294c63a70eb0085da40d776018421d061aea01150c72ad0ae5054f6) by kindgen, do not edit.
+// Generated from kinds/zone_settings.toml (sha256 e7bee12e0a59186bf01a14643ea08c14ef4bdc1cf108359d003d06e364e170a2) by kindgen, do not edit.
 //! The metadata of ZoneSettings.
 
 use crate::Reason;
