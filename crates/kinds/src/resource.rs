@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use arcstr::ArcStr;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -11,17 +12,19 @@ use serde_json::Value;
 use crate::{Reason, names};
 
 /// Namespace and name; cluster-scoped objects have an empty namespace.
+///
+/// Clones share their text, because the cache and the work queue hold about a dozen keys of every resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Key {
     /// Empty for cluster-scoped objects.
-    pub namespace: String,
+    pub namespace: ArcStr,
     /// `metadata.name`.
-    pub name: String,
+    pub name: ArcStr,
 }
 
 impl Key {
     /// Creates the key of a namespaced object.
-    pub fn new(namespace: impl Into<String>, name: impl Into<String>) -> Self {
+    pub fn new(namespace: impl Into<ArcStr>, name: impl Into<ArcStr>) -> Self {
         Self { namespace: namespace.into(), name: name.into() }
     }
 }
@@ -94,7 +97,7 @@ impl Resource {
     /// Namespace and name.
     #[must_use]
     pub fn key(&self) -> Key {
-        Key { namespace: self.metadata.namespace.clone(), name: self.metadata.name.clone() }
+        Key::new(&self.metadata.namespace, &self.metadata.name)
     }
 
     /// Whether deletion has been requested.

@@ -27,7 +27,7 @@ pub fn values(inputs: &[Input], resource: &Resource, data: &Inputs) -> Result<Ve
             let selector = format!("/{}", place.replace(['.', '['], "/").replace(']', ""));
             let text = |at: String| resource.spec.pointer(&at).and_then(Value::as_str).unwrap_or_default();
             let key = text(format!("{selector}/key"));
-            let data = data.get(&(input.source, secret.name.clone()));
+            let data = data.get(&(input.source, secret.name.to_string()));
             let value = data.and_then(|data| std::str::from_utf8(data.entries.get(key)?).ok());
             let Some((data, value)) = data.zip(value.filter(|value| !value.is_empty())) else {
                 let problem =

@@ -98,8 +98,8 @@ fn predict_write(act: &Act, patch: &Patch, snapshot: &Snapshot) -> Outcome {
         let annotations =
             serde_json::from_value(patch.body["metadata"]["annotations"].clone()).unwrap_or_default();
         let metadata = Meta {
-            namespace: patch.key.namespace.clone(),
-            name: patch.key.name.clone(),
+            namespace: patch.key.namespace.to_string(),
+            name: patch.key.name.to_string(),
             annotations,
             ..Meta::default()
         };

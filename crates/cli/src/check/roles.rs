@@ -105,7 +105,7 @@ struct Right {
 
 fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -> Vec<Right> {
     let Installation { config, lease, controllers, .. } = operator;
-    let (cluster, own) = (&BTreeSet::from([String::new()]), &BTreeSet::from([lease.namespace.clone()]));
+    let (cluster, own) = (&BTreeSet::from([String::new()]), &BTreeSet::from([lease.namespace.to_string()]));
     let [watched, secrets] =
         [&config.scope.namespaces, config.scope.for_secrets(&config.settings.secret_namespaces)]
             .map(|it| if it.is_empty() { cluster } else { it });
@@ -149,7 +149,7 @@ fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -
     let tunnels = resources.keys().filter(|(kind, _)| *kind == names::routing::PARAMETERS_KIND);
     // cloudflared needs a Secret, so it runs nowhere else.
     let tunnels = tunnels.filter(|(_, key)| config.settings.allows_secrets_in(&key.namespace));
-    let tunnels = &BTreeSet::from_iter(tunnels.map(|(_, key)| key.namespace.clone()));
+    let tunnels = &BTreeSet::from_iter(tunnels.map(|(_, key)| key.namespace.to_string()));
     let routing = [
         (Controller::Ingress, NETWORKING, "ingressclasses", cluster, "list watch", ""),
         (Controller::Ingress, NETWORKING, "ingresses", watched, "list watch", "patch"),

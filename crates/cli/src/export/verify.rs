@@ -58,7 +58,7 @@ impl Verifier {
         let targets =
             kind.references.iter().flat_map(|it| it.targets(&resource).map(move |target| (it.kind, target)));
         let targets: Vec<_> = targets
-            .filter_map(|(kind, (at, key))| Some((at, self.resources.get(&(kind, key.name))?)))
+            .filter_map(|(kind, (at, key))| Some((at, self.resources.get(&(kind, key.name.to_string()))?)))
             .collect();
         let parents: Parents<'_> = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
         let desired = Desired::of(kind, &resource.spec, &parents).map_err(invalid)?;

@@ -1,6 +1,7 @@
 //! Indexes the objects and tunnel rules by hostname, so that tracing one host does not scan all others.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::hooks::domain_name::canonical;
 use kinds::names::routing::{
@@ -199,6 +200,7 @@ impl<'s> Hosts<'s> {
         view.exposed.sort_by(|a, b| a.exposed.owner.cmp(&b.exposed.owner));
         let mut tunnels = BTreeSet::new();
         for Routed { source, exposed } in &mut view.exposed {
+            let exposed = Arc::make_mut(exposed);
             let (key, id) = (&exposed.owner.key, exposed.owner.key.member());
             self.add_notices(exposed.notices.iter().map(|it| (key.clone(), it.clone())));
             let of_class =

@@ -31,9 +31,10 @@ pub(super) fn tunnel(snapshot: &Snapshot, source: &TunnelSource) -> Link {
 
 pub(super) fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Link {
     let (location, tunnel) = match source {
-        TunnelSource::Default => {
-            (Location::Flags { namespace: snapshot.installation.lease.namespace.clone(), owner: None }, None)
-        }
+        TunnelSource::Default => (
+            Location::Flags { namespace: snapshot.installation.lease.namespace.to_string(), owner: None },
+            None,
+        ),
         TunnelSource::Tunnel(key) => (
             Location::Tunnel { tunnel: key.clone(), uid: String::new(), id: String::new() },
             snapshot.get(PARAMETERS_KIND, key),
@@ -43,8 +44,8 @@ pub(super) fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Link {
     let field = if snapshot.is_sandbox { "replicas" } else { "availableReplicas" };
     let available = |it: &&Value| it["status"][field].as_u64().unwrap_or_default();
     let deployments = snapshot.deployments.iter().filter(|it| {
-        it["metadata"]["namespace"] == key.namespace
-            && (it["metadata"]["name"] == key.name || location.is_default_connector(it))
+        it["metadata"]["namespace"] == *key.namespace
+            && (it["metadata"]["name"] == *key.name || location.is_default_connector(it))
     });
     if let Some(found) = deployments.max_by_key(available) {
         let health = match available(&found) {
@@ -102,7 +103,7 @@ pub(super) fn route(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId) -> Vec<Lin
     };
     let mut links = vec![Step::Route.link(owner, health), last];
     for route in entry.iter().filter(|_| owner.kind == GATEWAY.kind).flat_map(|it| &it.published) {
-        let parents = items(&route.status["parents"]).filter(|it| it["parentRef"]["name"] == owner.key.name);
+        let parents = items(&route.status["parents"]).filter(|it| it["parentRef"]["name"] == *owner.key.name);
         let failures = parents.flat_map(|it| items(&it["conditions"])).filter(|it| {
             it["status"] == "False" && ["Accepted", "ResolvedRefs"].contains(&text(&it["type"]))
         });

@@ -106,7 +106,8 @@ impl Snapshot {
             noted(&mut unread, NAMESPACE, list(&[Api::all(client.clone())], server, "namespaces").await)?;
 
         let tunnels = objects.keys().filter(|(kind, _)| *kind == PARAMETERS_KIND).map(|(_, key)| key);
-        let with_connector = tunnels.chain([&installation.lease]).map(|it| it.namespace.clone()).collect();
+        let with_connector =
+            tunnels.chain([&installation.lease]).map(|it| it.namespace.to_string()).collect();
         let found = list(&apis::<Deployment>(client, &with_connector), server, "deployments").await;
         let deployments = noted(&mut unread, DEPLOYMENT, found)?.iter().map(|it| json!(it)).collect();
 

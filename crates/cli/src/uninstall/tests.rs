@@ -45,7 +45,7 @@ async fn served(more: &str) -> World {
 }
 
 fn owner(name: &str) -> OwnerKey {
-    OwnerKey { namespace: "default".to_owned(), name: name.to_owned(), kind: "Ingress" }
+    OwnerKey { namespace: "default".into(), name: name.into(), kind: "Ingress" }
 }
 
 pub(super) fn uninstall(world: &World) -> Uninstall {

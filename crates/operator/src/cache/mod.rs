@@ -127,8 +127,9 @@ impl Cache {
 
     /// Stores a version of an object. Returns `None` if the cache already has this version or a newer one.
     pub fn apply(&mut self, kind: &'static Kind, resource: &Resource, source: Source) -> Option<Change> {
-        let key = resource.key();
-        let store = self.stores.get_mut(kind.name)?;
+        let (store, key) = (self.stores.get_mut(kind.name)?, resource.key());
+        // Reuse the stored key, so that the work queue shares its text.
+        let key = store.rows.get_key_value(&key).map_or(key, |(known, _)| known.clone());
         if let Some(row) = store.rows.get_mut(&key)
             && *row.uid == *resource.metadata.uid
             && !is_newer(&resource.metadata, &row.version, row.learned, source, store.list_began)

@@ -117,9 +117,9 @@ impl<'c> ReconcileContext<'c> {
             Operation::Tunnel => (PARAMETERS_KIND, self.account.clone()),
             Operation::ListZones => (zone_kind(), self.account.clone()),
             Operation::GetTunnelConfiguration | Operation::UpdateTunnelConfiguration => {
-                (CONFIGURATION_KIND, self.member.key.name.clone())
+                (CONFIGURATION_KIND, self.member.key.name.to_string())
             }
-            _ => (RECORD_KIND, self.member.key.name.clone()),
+            _ => (RECORD_KIND, self.member.key.name.to_string()),
         }
     }
 

@@ -142,7 +142,7 @@ impl ReconcileContext<'_> {
             }
             ClusterQuery::HasCertificate(key) => {
                 let allowed = self.context.shared.lock().cache.secret_namespaces().clone();
-                if !allowed.is_empty() && !allowed.contains(&key.namespace) {
+                if !allowed.is_empty() && !allowed.contains(key.namespace.as_str()) {
                     return Ok(Value::Null);
                 }
                 let api: Api<Secret> = Api::namespaced(client, &key.namespace);

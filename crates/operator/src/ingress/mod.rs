@@ -60,7 +60,7 @@ async fn rounds(
             NextStep::Read(query) => reconcile.observed.fold(work.read(query).await),
             NextStep::Send(act) => {
                 let outcome = detach::send(work, of, &act, &mut reconcile, detached).await;
-                work.plan(|cx| reconcile.absorb(&act, outcome, cx))?;
+                work.plan(|cx| reconcile.absorb(*act, outcome, cx))?;
             }
             NextStep::Done(result) => return work.plan(|cx| reconcile.report(result, cx)),
         }

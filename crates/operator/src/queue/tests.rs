@@ -27,7 +27,11 @@ fn secs(seconds: u64) -> Duration {
 }
 
 fn names(slice: Option<Slice>) -> Vec<String> {
-    slice.into_iter().flat_map(|slice| slice.members.into_keys()).map(|member| member.key.name).collect()
+    slice
+        .into_iter()
+        .flat_map(|slice| slice.members.into_keys())
+        .map(|member| member.key.name.to_string())
+        .collect()
 }
 
 /// Takes a unit, which must be ready, and ends its run.
@@ -256,7 +260,7 @@ fn an_object_is_checked_at_most_one_and_a_tenth_intervals_after_its_last_check()
         while let Some(slice) = queue.take() {
             queue.begins(&slice.unit, now);
             for member in slice.members.keys() {
-                if let Some(last) = checked.insert(member.key.name.clone(), now) {
+                if let Some(last) = checked.insert(member.key.name.to_string(), now) {
                     assert!(now - last <= interval.mul_f64(1.1), "{member}: {:?}", now - last);
                     intervals.insert(now - last);
                 }

@@ -43,8 +43,8 @@ fn log(change: &ChangeRecord) {
         cause = change.cause.name(),
         outcome = if change.is_confirmed { "applied" } else { "unknown" },
         kind = change.resource.kind,
-        namespace = change.resource.key.namespace,
-        name = change.resource.key.name,
+        namespace = change.resource.key.namespace.as_str(),
+        name = change.resource.key.name.as_str(),
         "Cloudflare change"
     );
 }

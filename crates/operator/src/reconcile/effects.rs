@@ -172,8 +172,8 @@ impl Context {
         let (kind, Key { namespace, name }) = (member.kind.name, member.object.key());
         tracing::info!(
             kind,
-            namespace,
-            name,
+            namespace = namespace.as_str(),
+            name = name.as_str(),
             reason = event.reason.name(),
             note = event.note,
             "published Event"

@@ -90,8 +90,8 @@ impl StatusWriter {
         if let Some(event) = event {
             tracing::info!(
                 kind = member.kind,
-                namespace = member.key.namespace,
-                name = member.key.name,
+                namespace = member.key.namespace.as_str(),
+                name = member.key.name.as_str(),
                 generation = base.metadata.generation,
                 reason = event.reason.name(),
                 note = event.note,

@@ -44,7 +44,7 @@ fn run(shared: &Shared, again: Requeue) -> Vec<String> {
     let mut state = shared.lock();
     let mut names = Vec::new();
     while let Some(slice) = state.queue.take() {
-        names.extend(slice.members.keys().map(|member| member.key.name.clone()));
+        names.extend(slice.members.keys().map(|member| member.key.name.to_string()));
         let ended = slice.members.into_keys().map(|member| (member, again)).collect();
         state.queue.finish(&slice.unit, ended, Instant::now());
     }

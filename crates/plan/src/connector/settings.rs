@@ -123,12 +123,12 @@ impl Layout {
                 plain: true,
             }),
             Location::Tunnel { tunnel, uid, id } => {
-                let name = location.deployment().name;
+                let name = location.deployment().name.to_string();
                 if name.len() > NAME_MAX {
                     return Err(Hold::NameTooLong { name });
                 }
                 Ok(Self {
-                    namespace: tunnel.namespace.clone(),
+                    namespace: tunnel.namespace.to_string(),
                     deployment: name.clone(),
                     secret: name,
                     container: key::CONTAINER,

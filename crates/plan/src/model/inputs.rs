@@ -13,7 +13,8 @@ pub(crate) fn resolve(member: &Member) -> Result<Inputs, Hold> {
     let mut inputs = Inputs::new();
     for input in member.kind.inputs {
         for (place, key) in input.targets(&member.object) {
-            let (named, id) = (format!("{} {key}", input.source.name()), (input.source, key.name));
+            let (named, id) =
+                (format!("{} {key}", input.source.name()), (input.source, key.name.to_string()));
             let data = match member.inputs.get(&id) {
                 Some(Lookup::Found(data)) => data,
                 Some(Lookup::Missing) => {

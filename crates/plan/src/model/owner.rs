@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use arcstr::ArcStr;
 use kinds::Key;
 
 use super::unit::MemberId;
@@ -10,9 +11,9 @@ use super::unit::MemberId;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OwnerKey {
     /// The object's namespace.
-    pub namespace: String,
+    pub namespace: ArcStr,
     /// The object's name.
-    pub name: String,
+    pub name: ArcStr,
     /// The object's kind.
     pub kind: &'static str,
 }

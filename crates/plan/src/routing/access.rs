@@ -168,7 +168,8 @@ impl Exposed {
             self.notices
                 .extend(reasons.iter().map(|why| warning(format!("requests return 503, because {why}"))));
         }
-        let (checks, namespace) = ([(None, current)].into(), requirement.ok().map(|key| key.namespace));
+        let (checks, namespace) =
+            ([(None, current)].into(), requirement.ok().map(|key| key.namespace.to_string()));
         Self { access: Some(Box::new(Access { checks, namespace, is_awaited, ..Access::default() })), ..self }
     }
 }

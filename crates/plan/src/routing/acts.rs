@@ -74,7 +74,8 @@ impl Writer {
     /// # Errors
     /// Fails if an ID is not a valid URL path segment.
     pub fn configuration(&self, OwnedTunnel(tunnel): &OwnedTunnel, config: Value) -> Result<Act, PathError> {
-        let body = json!({ "config": config });
+        // `json!` would copy every rule.
+        let body = Value::from_iter([("config", config)]);
         let call = Call::new(Method::Put, CONFIGURATION, &[&self.account, tunnel])?.body(body.clone());
         let write = Write::Update(tunnel.to_owned(), body);
         Ok(self.call(call, vec![(write, Proof::ManagedTunnel(tunnel.to_owned()))]))

@@ -4,6 +4,7 @@
 //! namespace that is already being served.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -131,7 +132,7 @@ pub(super) fn served_by_rules<'e>(
 }
 
 /// The hosts that a tunnel serves once its rules are in sync with these Ingresses.
-pub(super) fn served_by(all: &[Exposed]) -> Served {
+pub(super) fn served_by(all: &[Arc<Exposed>]) -> Served {
     let all = all.iter().filter(|one| one.standing != OwnerState::Going || one.is_elsewhere);
     all.flat_map(|one| one.named_hosts().map(|host| (host.to_owned(), one.claimant(host).key.clone())))
         .collect()
@@ -144,7 +145,7 @@ pub fn covering(host: &str) -> impl Iterator<Item = String> {
 }
 
 /// The warnings about hosts of other namespaces, each with its Ingress.
-pub(super) fn notices(all: &[Exposed]) -> impl Iterator<Item = (OwnerKey, Notice)> {
+pub(super) fn notices(all: &[Arc<Exposed>]) -> impl Iterator<Item = (OwnerKey, Notice)> {
     all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| {
         let denied = one.notices.iter().filter(|notice| notice.reason() == kinds::Reason::HostNotAllowed);
         denied.map(|notice| (one.owner.key.clone(), notice.clone()))

@@ -4,6 +4,7 @@
 //! It summarizes the state that the dry-run reconciles left in the index, and does not affect them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use super::dns::desired::{DesiredHost, TunnelName, desired_hosts};
 use super::dns::zone::zone_of;
@@ -87,7 +88,7 @@ pub struct TunnelRoutes {
     /// The IDs of deleted tunnels that had the same name, or that kflare's DNS records still point to.
     pub deleted: BTreeSet<String>,
     /// The Ingresses routed through the tunnel, each with the result for its paths.
-    pub exposed: Vec<Exposed>,
+    pub exposed: Vec<Arc<Exposed>>,
     /// The desired rules, in order.
     pub rules: Vec<Rule>,
     /// The current rules in Cloudflare.
@@ -313,7 +314,7 @@ fn opened_in(
 
 /// The ID of the tunnel that each host's record points to once it is written.
 fn leads(tunnels: &[TunnelRoutes]) -> BTreeMap<String, String> {
-    let all = tunnels.iter().flat_map(|one| one.exposed.iter().map(|exposed| (exposed, &one.tunnel)));
+    let all = tunnels.iter().flat_map(|one| one.exposed.iter().map(|exposed| (&**exposed, &one.tunnel)));
     let desired_hosts = desired_hosts(&all.collect::<Vec<_>>(), &BTreeSet::new());
     let led = |(host, desired_host)| match desired_host {
         DesiredHost::Serve { tunnel, .. } => Some((host, tunnel.id)),
@@ -339,7 +340,7 @@ impl TunnelRoutes {
         };
         let to_come = || TunnelName {
             id: placeholder_id(&Projection::Tunnel.member(place.clone())),
-            name: place.name.clone(),
+            name: place.name.to_string(),
         };
         let tunnel = served.tunnel.clone().unwrap_or_else(to_come);
         let rules_reconcile = Projection::TunnelRules.member(Key::new("", tunnel.id.clone()));
@@ -394,7 +395,8 @@ impl TunnelRoutes {
     /// The hosts for which the tunnel's Ingresses need DNS records.
     #[must_use]
     pub fn hosts(&self) -> Vec<String> {
-        let all: Vec<(&Exposed, &TunnelName)> = self.exposed.iter().map(|one| (one, &self.tunnel)).collect();
+        let all: Vec<(&Exposed, &TunnelName)> =
+            self.exposed.iter().map(|one| (&**one, &self.tunnel)).collect();
         desired_hosts(&all, &BTreeSet::new()).hosts.into_keys().collect()
     }
 }

@@ -101,7 +101,7 @@ impl IngressPlan {
         self.routes.tunnels.iter().filter(move |tunnel| {
             let is_shown = |one: &Exposed| is_open || self.is_shown(&one.owner.key);
             let is_asked_for =
-                tunnel.exposed.iter().any(is_shown) || reached.contains(tunnel.tunnel.id.as_str());
+                tunnel.exposed.iter().any(|one| is_shown(one)) || reached.contains(tunnel.tunnel.id.as_str());
             let is_made = self.all
                 && is_placeholder_id(&tunnel.tunnel.id)
                 && matches!(tunnel.live, LiveState::Known(_));
@@ -193,7 +193,7 @@ impl IngressPlan {
         let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
         let shown = exposed.filter(|one| self.is_shown(&one.owner.key));
         let mut urls: Vec<String> = self.urls.clone();
-        for url in shown.flat_map(urls_of) {
+        for url in shown.flat_map(|one| urls_of(one)) {
             if !urls.contains(&url) {
                 urls.push(url);
             }

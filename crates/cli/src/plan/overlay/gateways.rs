@@ -77,7 +77,7 @@ impl Layer<'_> {
             tunnel.metadata.generation = 1;
             if self.cluster.is_none() {
                 self.assume(&member, &mut tunnel);
-                self.overlay.world.namespaces.entry(member.key.namespace.clone()).or_default();
+                self.overlay.world.namespaces.entry(member.key.namespace.to_string()).or_default();
             }
             let location = laid.named.get(&owner_key(GATEWAY, tunnel.key()));
             self.overlay.named.extend(location.map(|it| (member.clone(), it.clone())));

@@ -322,7 +322,7 @@ impl<'c> Layer<'c> {
             self.assume(&member, &mut resource);
         }
         if self.cluster.is_none() && !member.key.namespace.is_empty() {
-            self.overlay.world.namespaces.entry(member.key.namespace.clone()).or_default();
+            self.overlay.world.namespaces.entry(member.key.namespace.to_string()).or_default();
         }
         self.overlay.named.insert(member.clone(), manifest.location.clone());
         self.objects.insert(member, (kind, resource));

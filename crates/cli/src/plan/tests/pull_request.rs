@@ -39,8 +39,11 @@ fn a_record_that_cannot_share_its_name_is_blocked_as_in_the_operator() {
             named("second", "new", "type: AAAA, content: '2001:db8::1'"),
         ];
         let findings = ask(world, Ask::apply(&manifests.concat())).await.unwrap();
-        let blocked =
-            findings.objects.iter().filter(|it| it.blocker.is_some()).map(|it| it.member.key.name.clone());
+        let blocked = findings
+            .objects
+            .iter()
+            .filter(|it| it.blocker.is_some())
+            .map(|it| it.member.key.name.to_string());
         let blocked: Vec<String> = blocked.collect();
         assert_eq!((blocked.join(" ").as_str(), findings.counts().create), ("second shop sub", 2));
         assert!(text(&findings).contains(

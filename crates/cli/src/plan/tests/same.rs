@@ -316,8 +316,9 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
         }
     };
     let rejected = planned.objects.iter().filter(is_rejected).map(|object| object.member.clone());
-    let rejected =
-        rejected.map(|MemberId { kind, key }| [kind.to_owned(), key.namespace, key.name]).collect();
+    let rejected = rejected
+        .map(|MemberId { kind, key }| [kind.to_owned(), key.namespace.to_string(), key.name.to_string()])
+        .collect();
     compare_writes(world, &planned, &sent).await.map_err(|text| Mismatch {
         text,
         rejected,

@@ -43,7 +43,7 @@ impl<'w> ConnectorObjects<'w> {
     /// The objects of a Tunnel's connector.
     pub(crate) fn of_tunnel(work: &'w ReconcileContext<'w>, tunnel: &Key) -> Self {
         let name = format!("{}{}", tunnel.name, key::SUFFIX);
-        let namespace = tunnel.namespace.clone();
+        let namespace = tunnel.namespace.to_string();
         Self { work, whose: WatchScope::Tunnels, namespace, secret: name.clone(), name: Some(name) }
     }
 

@@ -73,7 +73,7 @@ impl DriftWatch {
             let Some((kind, object)) = found(&state.cache, &account) else { continue };
             let note = note(cost, self.interval);
             tracing::warn!(
-                account = account.name,
+                account = account.name.as_str(),
                 note,
                 "the rate limit is too low for the drift check interval"
             );

@@ -28,7 +28,7 @@ pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) {
     for member in snapshot.members.values_mut() {
         for id in needed(member) {
             let data = found.get(&id).cloned().unwrap_or_default();
-            member.inputs.insert((id.0, id.1.name), data);
+            member.inputs.insert((id.0, id.1.name.to_string()), data);
         }
     }
 }

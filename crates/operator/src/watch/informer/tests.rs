@@ -68,7 +68,7 @@ impl Cluster {
             state.cache.get("Zone", &Key::new("default", "none")),
             plan::model::snapshot::Lookup::Unknown(_)
         );
-        is_listed.then(|| state.cache.all("Zone").map(|member| member.key.name).collect())
+        is_listed.then(|| state.cache.all("Zone").map(|member| member.key.name.to_string()).collect())
     }
 }
 

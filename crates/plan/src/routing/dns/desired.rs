@@ -70,7 +70,10 @@ pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<Stri
             continue;
         };
         for host in hosts {
-            desired_hosts.named_by.entry(host.clone()).or_default().push(exposed.owner.key.clone());
+            // Nearly every host has one owner, and a vector starts with room for four.
+            let named_by =
+                desired_hosts.named_by.entry(host.clone()).or_insert_with(|| Vec::with_capacity(1));
+            named_by.push(exposed.owner.key.clone());
             let desired_host = desired_host(exposed, host, tunnel);
             if keeps_its_hosts(exposed, tunnel) {
                 winners.entry(host).or_insert((&exposed.owner.key, tunnel));

@@ -144,7 +144,7 @@ impl Index {
                 let listed = view.grants.get(&claimant.key).into_iter().flat_map(|list| list.split(','));
                 allowed.extend(listed.map(|name| name.trim().to_owned()));
                 // The application of a Gateway protects the hosts of its routes.
-                allowed.extend([claimant, &one.owner].map(|owner| owner.key.namespace.clone()));
+                allowed.extend([claimant, &one.owner].map(|owner| owner.key.namespace.to_string()));
                 allowed.extend(one.access.as_ref().and_then(|access| access.namespace.clone()));
             }
         }

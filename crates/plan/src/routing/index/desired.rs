@@ -169,7 +169,7 @@ impl Index {
             Some(source) => self.within(account).find(|(one, _)| *one == source)?.1.ours(),
         };
         let all: Vec<(&Exposed, &TunnelName)> =
-            view.exposed.iter().filter_map(|one| Some((&one.exposed, tunnel(one)?))).collect();
+            view.exposed.iter().filter_map(|one| Some((&*one.exposed, tunnel(one)?))).collect();
         let is_seen = ours().all(|(_, served)| served.rules.at.is_some());
         let mut kept: BTreeSet<String> =
             ours().flat_map(|(_, served)| served.rules.kept_hosts.iter().cloned()).collect();

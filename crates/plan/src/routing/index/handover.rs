@@ -22,7 +22,7 @@ impl Index {
     fn handover(&self, view: &RoutingView, account: &str, declared: &DesiredHosts) -> Handover {
         let all = view.exposed.iter().filter_map(|one| {
             let tunnel = self.of(one.source.as_ref()?).and_then(ManagedTunnel::ours);
-            Some((&one.exposed, tunnel))
+            Some((&*one.exposed, tunnel))
         });
         let all: Vec<_> = all.collect();
         Handover::new(
@@ -176,7 +176,7 @@ impl Index {
 fn unguarded(served: &ManagedTunnel, declared: &DesiredHosts) -> Vec<String> {
     let rules = served.rules.synced.as_deref().unwrap_or_default();
     let catchers = rules.iter().filter(|rule| rule.host.is_none()).filter_map(Rule::owner);
-    let catchers: BTreeSet<&String> = catchers.map(|owner| &owner.namespace).collect();
+    let catchers: BTreeSet<&str> = catchers.map(|owner| owner.namespace.as_str()).collect();
     if catchers.is_empty() {
         return Vec::new();
     }

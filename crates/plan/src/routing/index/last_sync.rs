@@ -273,5 +273,5 @@ pub(crate) struct AddressWrites {
     pub(crate) count: u32,
     pub(crate) last: Moment,
     /// The warning about the other writer, once there is one.
-    pub(crate) notice: Option<Notice>,
+    pub(crate) notice: Option<Box<Notice>>,
 }

@@ -30,11 +30,15 @@ use kinds::{Key, Resource};
 pub struct Routed {
     /// `None` if the tunnel cannot be determined. The Ingress's rules are then kept in every tunnel.
     pub source: Option<TunnelSource>,
-    /// Its hosts, paths and origins.
-    pub exposed: Exposed,
+    /// Its hosts, paths and origins. Reconciles share them, because a copy for each would take most of the memory.
+    pub exposed: Arc<Exposed>,
 }
 
 impl Routed {
+    fn new(source: Option<TunnelSource>, exposed: Exposed) -> Self {
+        Self { source, exposed: Arc::new(exposed) }
+    }
+
     /// Whether the Ingress has kflare's finalizer, and so may have rules or records in Cloudflare.
     pub(crate) fn is_prepared(&self) -> bool {
         self.exposed.standing != OwnerState::Held(HoldReason::MissingFinalizer)
@@ -80,16 +84,25 @@ impl Index {
         if self.config.host_ownership == HostOwnership::Namespace {
             let served: Vec<_> =
                 self.served.values().filter_map(|one| one.rules.served_hosts.as_ref()).collect();
-            let mut all: Vec<_> = view.exposed.iter_mut().map(|one| &mut one.exposed).collect();
+            let mut all: Vec<_> =
+                view.exposed.iter_mut().map(|one| Arc::make_mut(&mut one.exposed)).collect();
             host_ownership::restrict(&mut all, &view.grants, &served);
         }
         Some(view)
     }
 
-    /// Like [`Self::view`], but reconciles that run at the same time share one copy if they can.
+    /// Like [`Self::view`], but shares the unchanged Ingresses with the view of a reconcile that is still running.
     pub(crate) fn shared_view(&mut self) -> Option<Arc<RoutingView>> {
-        let view = self.view()?;
-        let view = self.last_view.upgrade().filter(|last| **last == view).unwrap_or_else(|| Arc::new(view));
+        let mut view = self.view()?;
+        if let Some(last) = self.last_view.upgrade() {
+            let known = BTreeMap::from_iter(last.exposed.iter().map(|one| (&one.exposed.owner.key, one)));
+            for one in &mut view.exposed {
+                if let Some(same) = known.get(&one.exposed.owner.key).filter(|it| it.exposed == one.exposed) {
+                    one.exposed = Arc::clone(&same.exposed);
+                }
+            }
+        }
+        let view = Arc::new(view);
         self.last_view = Arc::downgrade(&view);
         Some(view)
     }
@@ -134,9 +147,9 @@ impl Index {
             one.exposed.named_hosts().for_each(|host| _ = view.withdrawn.remove(host));
         }
         for held in view.exposed.iter_mut().filter(|one| one.exposed.is_held()) {
-            held.exposed.known_rules.clone_from(&self.replaced_rules);
+            Arc::make_mut(&mut held.exposed).known_rules.clone_from(&self.replaced_rules);
         }
-        view.exposed.iter_mut().for_each(|one| self.config.domains.restrict(&mut one.exposed));
+        view.exposed.iter_mut().for_each(|one| self.config.domains.restrict(Arc::make_mut(&mut one.exposed)));
         Some(view)
     }
 
@@ -254,7 +267,7 @@ impl RoutingView {
                 } else if is_prepared {
                     // The Tunnel may be created after its class, or its name may be misspelt. Keep the hosts in both
                     // cases.
-                    self.exposed.push(Routed { source: before, exposed: exposed.without_tunnel() });
+                    self.exposed.push(Routed::new(before, exposed.without_tunnel()));
                 }
             }
             Destination::Away => {
@@ -266,7 +279,7 @@ impl RoutingView {
 
     /// Keeps an owner's rules in every tunnel.
     fn hold(&mut self, exposed: Exposed) {
-        self.exposed.push(Routed { source: None, exposed });
+        self.exposed.push(Routed::new(None, exposed));
     }
 
     /// Assigns an Ingress to its class's tunnel. It stays on its previous tunnel if the new one is not usable yet or is
@@ -290,16 +303,16 @@ impl RoutingView {
         let old = index.previous_tunnel(&exposed, None).filter(|_| !is_usable).cloned();
         let routed = match (&exposed.standing, old) {
             // Its class may have referenced another tunnel when its rules and records were written.
-            (OwnerState::Held(HoldReason::BadAnnotation), _) => Routed { source: None, exposed },
+            (OwnerState::Held(HoldReason::BadAnnotation), _) => Routed::new(None, exposed),
             (OwnerState::Served, Some(old)) => {
                 let why = served.and_then(ManagedTunnel::blocking_notice);
                 self.apart.extend(why.map(|why| (exposed.owner.key.clone(), why)));
-                Routed { source: Some(old), exposed: exposed.without_tunnel() }
+                Routed::new(Some(old), exposed.without_tunnel())
             }
             (OwnerState::Served, None) if exposed.access.as_ref().is_some_and(|access| access.is_awaited) => {
-                Routed { source: Some(source), exposed: exposed.without_tunnel() }
+                Routed::new(Some(source), exposed.without_tunnel())
             }
-            (_, old) => Routed { source: old.or(Some(source)), exposed },
+            (_, old) => Routed::new(old.or(Some(source)), exposed),
         };
         self.exposed.push(routed);
     }
@@ -325,7 +338,7 @@ impl RoutingView {
     /// The Ingresses assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, Ingresses of
     /// other tunnels are included too, so that their rules are not mistaken for the held one's. So are protected
     /// ones, whose requests can still arrive here.
-    pub fn through(&self, source: &TunnelSource) -> Vec<Exposed> {
+    pub fn through(&self, source: &TunnelSource) -> Vec<Arc<Exposed>> {
         let (its, others): (Vec<&Routed>, Vec<&Routed>) =
             self.exposed.iter().partition(|one| one.source.as_ref().is_none_or(|one| one == source));
         let is_any_held = its.iter().any(|one| one.exposed.is_held() && one.is_prepared());
@@ -345,12 +358,16 @@ impl RoutingView {
             let is_free = |host: &Option<String>| {
                 !served.iter().any(|path| covers(host.as_deref(), path.host.as_deref().unwrap_or_default()))
             };
-            let own = (!served.is_empty())
-                .then(|| exposed.named().iter().map(|path| path.host.clone()).filter(is_free).collect());
-            Exposed { allowed_hosts: own.or_else(|| exposed.allowed_hosts.clone()), ..exposed.clone() }
+            let mut narrowed = Arc::clone(exposed);
+            if !served.is_empty() {
+                let own = exposed.named().iter().map(|path| path.host.clone()).filter(is_free).collect();
+                Arc::make_mut(&mut narrowed).allowed_hosts = Some(own);
+            }
+            narrowed
         };
-        let its = its.iter().map(narrowed).chain(self.deleted.iter().chain(&self.unrouted).cloned());
-        its.chain(others.map(|one| one.exposed.clone().elsewhere())).collect()
+        let others = others.map(|one| Exposed::clone(&one.exposed).elsewhere());
+        let others = self.deleted.iter().chain(&self.unrouted).cloned().chain(others);
+        its.iter().map(narrowed).chain(others.map(Arc::new)).collect()
     }
 }
 

@@ -195,12 +195,9 @@ impl Conditions {
                 "another controller keeps replacing the status; if that is another kflare installation, give each its own {}",
                 from.class_flags
             );
-            self.status.notices.push(
-                writes
-                    .notice
-                    .insert(Notice::OfSource(Severity::Advisory, Reason::FieldConflict, text))
-                    .clone(),
-            );
+            let notice = Notice::OfSource(Severity::Advisory, Reason::FieldConflict, text);
+            writes.notice = Some(Box::new(notice.clone()));
+            self.status.notices.push(notice);
             if let next @ NextCheck::After(..) = back_off(writes, object, seen, cx.now)? {
                 return Ok(next);
             }

@@ -193,10 +193,12 @@ impl Reconcile {
     }
 
     /// Applies the outcome of the write that `decide` returned.
-    pub fn absorb(&mut self, act: &Act, outcome: Outcome, cx: &mut UnitContext<'_>) {
+    pub fn absorb(&mut self, act: Act, outcome: Outcome, cx: &mut UnitContext<'_>) {
         if matches!(act.request, Request::Cloudflare { .. }) && may_land(&outcome) {
             cx.index.unanswered.insert(self.observed.member.clone(), cx.now);
         }
+        // The request can hold thousands of rules.
+        drop(act);
         self.next = self.unit.as_mut().and_then(|unit| unit.absorb(outcome, &self.observed, cx).err());
     }
 
@@ -241,7 +243,7 @@ impl Reconcile {
             sent.map(|sent| sent + WINDOW).filter(|until| self.began < *until && next != NextCheck::Forget);
         let mut has_ended = until.is_none() && index.unanswered.remove(member).is_some();
         if member.kind == Projection::HostRecords.name()
-            && let Some(seen) = index.records.get_mut(&member.key.name)
+            && let Some(seen) = index.records.get_mut(member.key.name.as_str())
             && (until.is_none() || first + WINDOW <= self.began)
         {
             has_ended |= std::mem::take(&mut seen.may_inherit_a_write);

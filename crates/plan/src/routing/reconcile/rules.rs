@@ -37,7 +37,7 @@ pub(super) struct Rules {
     tunnel: TunnelName,
     view: Arc<RoutingView>,
     /// The Ingresses that the rules are assembled from.
-    exposed: Vec<Exposed>,
+    exposed: Vec<Arc<Exposed>>,
     /// The live configuration and its version.
     live: (Lookup<Value>, i64),
     /// The live routes with their owners.
@@ -85,14 +85,13 @@ impl Unit for Rules {
         if self.write.is_none() {
             self.plan(seen, cx)?;
         }
-        let Some(write) = &self.write else { return Ok(self.next) };
+        let Some(write) = &mut self.write else { return Ok(self.next) };
         if !matches!(self.fallback, Fallback::Remaining(..)) {
             cx.confirm(write.removal.as_ref(), self.view.at, seen)?;
         }
-        let config = write.config.clone();
-        self.write.iter_mut().for_each(|write| write.removal = None);
+        write.removal = None;
         cx.wait_for_predecessor(seen)?;
-        send(seen.writer(&self.source)?.configuration(&owned, config)?)
+        send(seen.writer(&self.source)?.configuration(&owned, write.config.take())?)
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
@@ -106,8 +105,10 @@ impl Unit for Rules {
             return Ok(());
         };
         self.audit(&assembled, &outcome, cx);
-        if let Outcome::Done(Reply::Cloudflare(answer)) = &outcome {
+        if let Outcome::Done(Reply::Cloudflare(answer)) = outcome {
             self.live.1 = answer["version"].as_i64().unwrap_or(self.live.1);
+            // The response contains every rule, so free it early.
+            drop(answer);
             cx.index.report_opened(&self.source, self.live_rules(), &assembled.rules, cx.wakes);
             return self.in_sync(assembled, seen, cx);
         }
@@ -244,7 +245,7 @@ impl Rules {
         }
         if self.last(index).is_some_and(|last| last.served_hosts.is_none()) {
             let view = index.view_without_host_ownership().unwrap_or_default();
-            let all = view.exposed.iter().map(|one| &one.exposed);
+            let all = view.exposed.iter().map(|one| &*one.exposed);
             let served =
                 host_ownership::served_by_rules(self.live_rules(), all, &index.config.cluster_domain);
             if let Some(last) = self.last(index) {
@@ -315,7 +316,7 @@ impl Rules {
             &self.staying,
             &cx.index.config.cluster_domain,
         );
-        let is_new = |one: &Exposed| one.standing == OwnerState::Held(HoldReason::MissingFinalizer);
+        let is_new = |one: &Arc<Exposed>| one.standing == OwnerState::Held(HoldReason::MissingFinalizer);
         let is_unused = self.live_rules().is_empty() && self.view.released.is_empty();
         if is_unused && !self.exposed.is_empty() && self.exposed.iter().all(is_new) && !cx.index.is_preview()
         {
@@ -329,19 +330,19 @@ impl Rules {
 
     /// Tells the held Ingresses which rules are not theirs, and adds placeholders for those that are not watched.
     fn attribute(&mut self, cx: &mut UnitContext<'_>) {
-        let may_keep = cx.index.keeps_unwatched() || self.exposed.iter().any(Exposed::is_held);
+        let may_keep = cx.index.keeps_unwatched() || self.exposed.iter().any(|one| one.is_held());
         let Some(ManagedTunnel { rules: last, .. }) = cx.index.of(&self.source).filter(|_| may_keep) else {
             return;
         };
         let served = Arc::new(attribution::of_served(last, &self.view));
         for held in self.exposed.iter_mut().filter(|one| one.is_held()) {
-            held.known_rules.get_or_insert_with(|| Arc::clone(&served));
+            Arc::make_mut(held).known_rules.get_or_insert_with(|| Arc::clone(&served));
         }
         let unwatched = attribution::unwatched(self.live_rules(), &served, &self.view, cx.index);
         let new = unwatched.iter().filter(|one| {
             !last.held.contains(&one.owner.key) && !cx.index.topology.scope.namespaces.is_empty()
         });
-        cx.effects.warnings.extend(new.map(attribution::warning));
+        cx.effects.warnings.extend(new.map(|one| attribution::warning(one)));
         self.exposed.extend(unwatched);
     }
 

@@ -64,7 +64,7 @@ impl Unit for Status {
             }
         }
         if let Some(notice) = reported.address.as_ref().and_then(|writes| writes.notice.clone()) {
-            self.notices.push(notice);
+            self.notices.push(*notice);
         }
         self.publish(key, &object, cx);
         Ok(next)
@@ -242,7 +242,8 @@ pub(super) fn back_off(
         let manager = latest.and_then(|entry| entry["manager"].as_str()).unwrap_or("unknown").to_owned();
         let from = source_of(seen)?;
         let address = (from.address)(object).unwrap_or_default().to_owned();
-        writes.notice = Some(Notice::AddressContested { manager, address, flags: from.class_flags });
+        writes.notice =
+            Some(Box::new(Notice::AddressContested { manager, address, flags: from.class_flags }));
     }
     let delay =
         CONTESTED_RETRY_FIRST.saturating_mul(2u32.saturating_pow(writes.count - 2)).min(POLL_INTERVAL_MAX);

@@ -51,7 +51,7 @@ impl Unit for Tunnel {
         let id = created["id"]
             .as_str()
             .ok_or(ReconcileError::fault("Cloudflare returned no ID for the new tunnel"))?;
-        self.created = Some(TunnelName { id: id.to_owned(), name });
+        self.created = Some(TunnelName { id: id.to_owned(), name: name.to_string() });
         if let Some(served) = cx.index.served.get_mut(&self.source) {
             served.created = Some(cx.now);
         }
@@ -77,7 +77,7 @@ impl Tunnel {
 
     fn default_tunnel(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let (source, name) = (&self.source, &seen.member.key.name);
-        let listed = seen.list(source, Endpoint::Tunnels(name.clone()), "look up the tunnel")?;
+        let listed = seen.list(source, Endpoint::Tunnels(name.to_string()), "look up the tunnel")?;
         let (live, deleted) = of_name(listed, name);
         // Cloudflare rejects duplicate names, so creating the tunnel again after a lost response is safe.
         let Some((tunnel, unusable)) = live.or_else(|| Some((self.created.clone()?, None))) else {

@@ -2,6 +2,7 @@
 //! kept from before the protection, a rule that is not written, or the rule of a public route.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::names::ACCESS;
 use serde_json::{Value, json};
@@ -46,10 +47,10 @@ impl Candidate {
 }
 
 impl<'a> Protection<'a> {
-    pub(super) fn of(all: &'a [Exposed]) -> Option<Self> {
+    pub(super) fn of(all: &'a [Arc<Exposed>]) -> Option<Self> {
         all.iter().find(|one| one.access.is_some())?;
         let mut owners: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        all.iter().for_each(|one| owners.entry(&one.owner.key).or_default().push(one));
+        all.iter().for_each(|one| owners.entry(&one.owner.key).or_default().push(&**one));
         let staying = all.iter().filter(|one| one.standing != OwnerState::Going);
         let notices = staying.flat_map(|one| &one.access).flat_map(|access| access.notices.clone()).collect();
         Some(Self { owners, notices })
@@ -248,7 +249,7 @@ impl<'a> Protection<'a> {
 pub(super) fn close_last(
     last: &mut LastRule,
     winner: &OwnerKey,
-    all: &[Exposed],
+    all: &[Arc<Exposed>],
 ) -> Option<(OwnerKey, Notice)> {
     let protected = all
         .iter()
@@ -306,7 +307,7 @@ pub(super) fn without_additions(mut list: Assembled, live: &[Value]) -> Assemble
 }
 
 /// Closes the public rules that would serve a protected path of their namespace, because a shortened list lacks its rule.
-pub(super) fn close_in_place(list: &mut Assembled, all: &[Exposed]) {
+pub(super) fn close_in_place(list: &mut Assembled, all: &[Arc<Exposed>]) {
     for owner in
         all.iter().filter(|one| !one.is_paused() && (one.standing != OwnerState::Going || one.is_elsewhere))
     {

@@ -105,7 +105,7 @@ pub(crate) fn of_served(last: &LastRulesSync, view: &RoutingView) -> KnownRules 
 /// process has applied the edit, so the rule is another's.
 pub(crate) fn left_by_protected(
     live: &[Value],
-    all: &[Exposed],
+    all: &[Arc<Exposed>],
     tunnel: &str,
     cluster_domain: &str,
 ) -> BTreeSet<usize> {
@@ -120,7 +120,7 @@ pub(crate) fn left_by_protected(
             && !has_other_tunnel
             && !paths.any(|path| checked.contains(&path))
     };
-    let protected: Vec<&Exposed> = all.iter().filter(is_unapplied).collect();
+    let protected: Vec<&Exposed> = all.iter().map(Arc::as_ref).filter(is_unapplied).collect();
     let is_left = |rule: &LiveRule<'_>| {
         let accounts_for_it = |one: &Exposed| {
             one.named().iter().any(|path| rule.is_of(path))
@@ -130,7 +130,7 @@ pub(crate) fn left_by_protected(
         forwards(rule.service)
             && !rule.has_check()
             && protected.iter().any(|one| may_be_of(rule, one, cluster_domain))
-            && !all.iter().any(accounts_for_it)
+            && !all.iter().map(Arc::as_ref).any(accounts_for_it)
     };
     rules().enumerate().filter(|(_, rule)| is_left(rule)).map(|(at, _)| at).collect()
 }
@@ -142,7 +142,7 @@ pub(crate) fn unwatched(
     served: &KnownRules,
     view: &RoutingView,
     index: &Index,
-) -> Vec<Exposed> {
+) -> Vec<Arc<Exposed>> {
     let is_declared = |rule: &LiveRule<'_>| {
         view.exposed.iter().map(|one| &one.exposed).any(|one| {
             one.named().iter().any(|exposure| rule.is_of(exposure))
@@ -189,7 +189,7 @@ pub(crate) fn unwatched(
             ..Exposed::unknown(owner, OwnerState::Held(HoldReason::Unwatched))
         }
     };
-    by_namespace.into_iter().map(placeholder).collect()
+    by_namespace.into_iter().map(placeholder).map(Arc::new).collect()
 }
 
 /// The warning to log when a placeholder first appears.

@@ -4,6 +4,7 @@
 //! so that each change can be found by hostname and attributed to an Ingress.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use serde_json::{Value, json};
@@ -34,13 +35,10 @@ pub(crate) struct TunnelState<'a> {
     /// Whether this process took ownership of the tunnel, so that its first write replaces another writer's rules.
     pub(crate) is_newly_owned: bool,
     /// The Ingresses that use the tunnel, including those being deleted.
-    pub(crate) exposed: &'a [Exposed],
+    pub(crate) exposed: &'a [Arc<Exposed>],
     /// Returns whether an Ingress is deleted or being deleted.
     pub(crate) is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
 }
-
-/// The normalized rules of one host in match order, each with the Ingress that it belongs to, if known.
-type HostRules<'r> = Vec<(Value, Option<&'r OwnerKey>)>;
 
 /// Returns the changes made by the request that replaced the tunnel's rules with `wanted`.
 #[must_use]
@@ -60,13 +58,15 @@ pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &O
     // A tunnel without rules answers every request with 404, so adding that catch-all rule changes nothing.
     let unconfigured = [json!({ "service": NOT_FOUND })];
     let live = if state.live.is_empty() { &unconfigured[..] } else { state.live };
-    let before = by_host(live.iter().map(|rule| (normalized(rule), None)));
-    let after = by_host(with_owners(wanted));
-    let synced = state.synced.map(|rules| by_host(with_owners(rules)));
-    let hosts: BTreeSet<&String> = before.keys().chain(after.keys()).collect();
+    // Rules become JSON one host at a time, because a tunnel can have thousands.
+    let before = by_host(live, |rule| rule["hostname"].as_str());
+    let after = by_host(wanted, |rule| rule.host.as_deref());
+    let synced = state.synced.map(|rules| by_host(rules, |rule| rule.host.as_deref()));
+    let hosts: BTreeSet<&str> = before.keys().chain(after.keys()).copied().collect();
     let mut records = Vec::new();
     for host in hosts {
-        let (from, to) = (rules_of(&before, host), rules_of(&after, host));
+        let from = &Vec::from_iter(rules_of(&before, host).map(|rule| (normalized(rule), None)));
+        let to = &with_owners(rules_of(&after, host));
         if is_same(from, to) {
             continue;
         }
@@ -75,8 +75,8 @@ pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &O
             (_, true) => Action::Delete,
             _ => Action::Update,
         };
-        let (owner, cause) =
-            state.cause(host, from, to, synced.as_ref().map(|synced| rules_of(synced, host)));
+        let synced = synced.as_ref().map(|synced| with_owners(rules_of(synced, host)));
+        let (owner, cause) = state.cause(host, from, to, synced.as_deref());
         records.push(record(owner, action, (HOST_RULES, host), to_json(from), to_json(to), cause));
     }
     if records.is_empty() {
@@ -85,7 +85,7 @@ pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &O
             .synced
             .is_some_and(|synced| synced.iter().map(Rule::to_json).eq(wanted.iter().map(Rule::to_json)));
         let from = state.live.iter().map(normalized).collect();
-        let to = with_owners(wanted).map(|(rule, _)| rule).collect();
+        let to = to_json(&with_owners(wanted.iter()));
         let cause = if is_drift { Cause::Drift } else { Cause::Spec };
         records.push(record(None, Action::Update, (CONFIGURATION_KIND, &state.tunnel.name), from, to, cause));
     }
@@ -109,6 +109,7 @@ pub(crate) fn creation(name: &str, existed: bool, outcome: &Outcome) -> Vec<Chan
     confirmation(outcome).map(record).into_iter().collect()
 }
 
+/// The normalized rules of one host in match order, each with the Ingress that it belongs to, if known.
 type Rules<'s, 'r> = &'s [(Value, Option<&'r OwnerKey>)];
 
 impl<'a> TunnelState<'a> {
@@ -120,7 +121,7 @@ impl<'a> TunnelState<'a> {
         to: Rules<'_, 'a>,
         synced: Option<Rules<'_, 'a>>,
     ) -> (Option<&'a OwnerKey>, Cause) {
-        let lists_host = |one: &&Exposed| one.hosts.as_ref().is_some_and(|hosts| hosts.contains(host));
+        let lists_host = |one: &&Arc<Exposed>| one.hosts.as_ref().is_some_and(|hosts| hosts.contains(host));
         let owner = owner_of_extra(to, from)
             .or_else(|| owner_of_extra(synced?, to))
             .or_else(|| owner_of_extra(to, &[]))
@@ -143,23 +144,20 @@ fn owner_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r 
         .find_map(|(_, owner)| *owner)
 }
 
-fn with_owners(rules: &[Rule]) -> impl Iterator<Item = (Value, Option<&OwnerKey>)> {
-    rules.iter().map(|rule| (normalized(&rule.to_json()), rule.owner()))
+fn with_owners<'r>(rules: impl Iterator<Item = &'r Rule>) -> Vec<(Value, Option<&'r OwnerKey>)> {
+    rules.map(|rule| (normalized(&rule.to_json()), rule.owner())).collect()
 }
 
-fn by_host<'r>(
-    rules: impl Iterator<Item = (Value, Option<&'r OwnerKey>)>,
-) -> BTreeMap<String, HostRules<'r>> {
-    let mut hosts: BTreeMap<String, HostRules<'r>> = BTreeMap::new();
-    for (rule, owner) in rules {
-        let host = rule["hostname"].as_str().unwrap_or(ANY_HOST).to_owned();
-        hosts.entry(host).or_default().push((rule, owner));
+fn by_host<R>(rules: &[R], host: fn(&R) -> Option<&str>) -> BTreeMap<&str, Vec<&R>> {
+    let mut hosts: BTreeMap<&str, Vec<&R>> = BTreeMap::new();
+    for rule in rules {
+        hosts.entry(host(rule).filter(|host| !host.is_empty()).unwrap_or(ANY_HOST)).or_default().push(rule);
     }
     hosts
 }
 
-fn rules_of<'s, 'r>(hosts: &'s BTreeMap<String, HostRules<'r>>, host: &str) -> Rules<'s, 'r> {
-    hosts.get(host).map_or(&[], Vec::as_slice)
+fn rules_of<'r, R>(hosts: &BTreeMap<&str, Vec<&'r R>>, host: &str) -> impl Iterator<Item = &'r R> {
+    hosts.get(host).into_iter().flatten().copied()
 }
 
 fn is_same(one: Rules<'_, '_>, other: Rules<'_, '_>) -> bool {

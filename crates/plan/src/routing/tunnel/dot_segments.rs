@@ -4,6 +4,7 @@
 //! therefore match the prefix `/public` and be served as `/admin`.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -36,7 +37,7 @@ pub(crate) fn are_allowed(exposed: &Exposed) -> bool {
 pub(crate) fn guarded<'a>(
     rules: &'a [Candidate],
     has_last: bool,
-    (all, rejected): (&[Exposed], &BTreeSet<OwnerKey>),
+    (all, rejected): (&[Arc<Exposed>], &BTreeSet<OwnerKey>),
     live: &[Value],
 ) -> BTreeSet<(Option<&'a str>, &'static str)> {
     let live: BTreeSet<_> =

@@ -4,6 +4,7 @@
 //! with one exception: the last rule serves the hosts that its own namespace names.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -52,7 +53,7 @@ impl<'a> Coverage<'a> {
 pub(crate) fn guards<'a>(
     rules: &'a [Candidate],
     last: Option<&OwnerKey>,
-    (all, rejected): (&'a [Exposed], &BTreeSet<OwnerKey>),
+    (all, rejected): (&'a [Arc<Exposed>], &BTreeSet<OwnerKey>),
     live: &[Value],
 ) -> BTreeMap<&'a str, Guard> {
     let wanted = Coverage::of(rules.iter().map(|rule| rule.host.as_deref()));

@@ -250,7 +250,11 @@ impl Handover {
             let paths = self.by_service.entry(service.to_owned()).or_default();
             paths.entry(arrival.path.clone()).or_default().push(arrival.clone());
         }
-        self.by_url.entry(arrival.url()).or_default().push((arrival, service.to_owned()));
+        // Nearly every URL has one route, and a vector starts with room for four.
+        self.by_url
+            .entry(arrival.url())
+            .or_insert_with(|| Vec::with_capacity(1))
+            .push((arrival, service.to_owned()));
     }
 
     /// Returns the routes of the tunnel with this ID that must be kept for now.

@@ -4,6 +4,8 @@
 //! invalid. Rules are also kept during a handover, and for an Ingress whose new rules Cloudflare rejected. The last
 //! valid rules are read from the live configuration, so they survive a restart.
 
+use std::sync::Arc;
+
 use kinds::cloudflared::Configuration;
 use serde_json::{Value, json};
 
@@ -193,13 +195,13 @@ impl From<&DefaultBackend> for LastRule {
 /// Returns the live rules to keep for held Ingresses and for handovers.
 pub(crate) fn kept(
     live: &[Value],
-    all: &[Exposed],
+    all: &[Arc<Exposed>],
     staying: &RetainedRules,
     cluster_domain: &str,
 ) -> Retained {
     let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
-    let held: Vec<&Exposed> = all.iter().filter(|one| one.is_held()).collect();
-    let (mut kept, is_denied) = (Retained::default(), denied(all.iter(), cluster_domain));
+    let held: Vec<&Exposed> = all.iter().map(Arc::as_ref).filter(|one| one.is_held()).collect();
+    let (mut kept, is_denied) = (Retained::default(), denied(all.iter().map(Arc::as_ref), cluster_domain));
     for rule in rules.iter().filter(|rule| !is_denied(rule)) {
         let holders = held.iter().copied().filter(|one| may_be_of(rule, one, cluster_domain));
         let may_stay =
@@ -260,7 +262,7 @@ pub(crate) fn kept(
 pub(crate) fn kept_for_rejected(
     live: &[Value],
     routes: &Routes,
-    (refused, others): (&[Exposed], &[Exposed]),
+    (refused, others): (&[Arc<Exposed>], &[Arc<Exposed>]),
     cluster_domain: &str,
 ) -> Retained {
     let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
@@ -288,8 +290,8 @@ pub(crate) fn kept_for_rejected(
         });
         let its = owners.min_by_key(|one| !names_it(one))?;
         // If this Ingress declares the host and path too, keep the rule. The conflict is resolved later by age.
-        let is_free = names_it(its) || !others.iter().any(names_it);
-        let stays = is_free && !rule.is_last() && !is_guard(rule, &rules, [its]) && is_taken(rule);
+        let is_free = names_it(its) || !others.iter().any(|one| names_it(one));
+        let stays = is_free && !rule.is_last() && !is_guard(rule, &rules, [&**its]) && is_taken(rule);
         stays.then(|| candidate(rule, its.named(), &its.owner))
     };
     let last = rules.last().filter(|rule| rule.is_last() && is_taken(rule)).and_then(|rule| {
@@ -300,7 +302,7 @@ pub(crate) fn kept_for_rejected(
         let is_anothers = owner.catch_all.is_none() && others.iter().any(|one| one.catch_all.is_some());
         (!is_anothers).then(|| (owner.owner.clone(), rule.into()))
     });
-    let is_denied = denied(refused.iter(), cluster_domain);
+    let is_denied = denied(refused.iter().map(Arc::as_ref), cluster_domain);
     let mut rules = rules.iter().filter(|rule| !is_denied(rule)).filter_map(kept).collect();
     refused.iter().for_each(|one| close(&mut rules, one, live));
     Retained { rules, last }
@@ -308,7 +310,7 @@ pub(crate) fn kept_for_rejected(
 
 /// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an Ingress of this tunnel
 /// declares are omitted.
-fn handed_over(rule: &LiveRule<'_>, all: &[Exposed], staying: &RetainedRules) -> Vec<Candidate> {
+fn handed_over(rule: &LiveRule<'_>, all: &[Arc<Exposed>], staying: &RetainedRules) -> Vec<Candidate> {
     let Some(stay) = rule.url().and_then(|url| staying.get(&url)) else { return Vec::new() };
     let with_path = |path: &Option<String>| {
         let mut narrower = rule.json.clone();
@@ -317,7 +319,7 @@ fn handed_over(rule: &LiveRule<'_>, all: &[Exposed], staying: &RetainedRules) ->
     };
     let narrowed: Vec<Value> = stay.narrowed.iter().map(with_path).collect();
     let rules = narrowed.iter().map(LiveRule::read).chain(narrowed.is_empty().then_some(*rule));
-    let named = || all.iter().filter(|one| !one.is_elsewhere).flat_map(Exposed::named);
+    let named = || all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| one.named());
     let is_free = |rule: &LiveRule<'_>| !named().any(|exposure| rule.is_by(exposure));
     rules.filter(is_free).map(|rule| candidate(&rule, &[], &stay.until.owner)).collect()
 }

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::sync::Arc;
 
 use serde_json::{Map, Value, json};
 
@@ -99,12 +100,17 @@ impl Assembled {
 
 /// Assembles the desired rules from `all` Ingresses, the `live` rules, and the rules `staying` for a handover.
 #[must_use]
-pub fn assemble(all: &[Exposed], live: &[Value], staying: &RetainedRules, cluster_domain: &str) -> Assembled {
+pub fn assemble(
+    all: &[Arc<Exposed>],
+    live: &[Value],
+    staying: &RetainedRules,
+    cluster_domain: &str,
+) -> Assembled {
     assemble_with(all, &BTreeSet::new(), live, kept(live, all, staying, cluster_domain))
 }
 
 fn assemble_with(
-    all: &[Exposed],
+    all: &[Arc<Exposed>],
     rejected: &BTreeSet<OwnerKey>,
     live: &[Value],
     Retained { rules: kept_rules, last: kept_last }: Retained,
@@ -175,7 +181,7 @@ fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
 /// succeed. Each Ingress that is held back gets the notice `why`.
 #[must_use]
 pub fn assemble_without_suspects(
-    all: &[Exposed],
+    all: &[Arc<Exposed>],
     (live, routes): (&[Value], &Routes),
     staying: &RetainedRules,
     cluster_domain: &str,
@@ -190,7 +196,7 @@ pub fn assemble_without_suspects(
                 changes_count && (rule.service != service || rule.origin != origin.to_json().as_ref())
             })
         };
-        let is_suspect = |one: &Exposed| {
+        let is_suspect = |one: &Arc<Exposed>| {
             let mut paths = one.served().iter();
             paths.any(|path| {
                 let adds_guard = !matches_all(path.expression.as_deref())
@@ -208,7 +214,7 @@ pub fn assemble_without_suspects(
             return None;
         }
         let theirs = kept_for_rejected(live, routes, (&suspects, &all), cluster_domain);
-        all.extend(suspects.iter().map(Exposed::without_rules));
+        all.extend(suspects.iter().map(|one| Arc::new(one.without_rules())));
         // Do not narrow a suspect's rule: it keeps the original too, so the list would grow.
         let unsplit = |stay: &RetainReason| match suspects.iter().any(|one| one.owner == stay.until.owner) {
             true => RetainReason { narrowed: Vec::new(), ..stay.clone() },
@@ -220,7 +226,7 @@ pub fn assemble_without_suspects(
         kept.last = kept.last.or(theirs.last);
         let rejected = suspects.iter().map(|one| one.owner.key.clone()).collect();
         let mut assembled = assemble_with(&all, &rejected, live, kept);
-        assembled.notices.extend(suspects.into_iter().map(|one| (one.owner.key, why.clone())));
+        assembled.notices.extend(suspects.into_iter().map(|one| (one.owner.key.clone(), why.clone())));
         Some(assembled)
     };
     let least = without(true);
@@ -238,7 +244,7 @@ pub fn assemble_without_suspects(
 /// Returns the list without the paths that have no host, unless the tunnel already has such a rule. Cloudflare may
 /// refuse them, which must not hold back any other change.
 fn assemble_without_hostless(
-    all: &[Exposed],
+    all: &[Arc<Exposed>],
     live: &[Value],
     staying: &RetainedRules,
     cluster_domain: &str,
@@ -249,7 +255,7 @@ fn assemble_without_hostless(
         .next()
         .filter(|_| live.iter().map(LiveRule::read).all(|rule| rule.host.is_some() || rule.is_last()))?;
     let mut others = all.to_vec();
-    others.iter_mut().for_each(|one| one.exposures.retain(|path| path.host.is_some()));
+    others.iter_mut().for_each(|one| Arc::make_mut(one).exposures.retain(|path| path.host.is_some()));
     let mut assembled = assemble(&others, live, staying, cluster_domain);
     let why = Notice::NotWritten(format!(
         "the paths without a host are not served, so give them a hostname: {why}"
@@ -286,7 +292,7 @@ fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -
 
 /// Selects the catch-all rule. The oldest Ingress that asks for it wins, and the others get a notice.
 fn last_rule(
-    all: &[Exposed],
+    all: &[Arc<Exposed>],
     kept: Option<(Owner, LastRule)>,
     notices: &mut Vec<(OwnerKey, Notice)>,
 ) -> (LastRule, Option<OwnerKey>) {
@@ -378,40 +384,33 @@ impl Rule {
 /// Computes the write that gives the tunnel the `wanted` rules. All other fields of the configuration are preserved.
 #[must_use]
 pub fn change(live: &Lookup<Value>, wanted: &[Rule]) -> Change {
-    let rules: Vec<Value> = wanted.iter().map(Rule::to_json).collect();
-    let (mut config, standing) = match live {
+    let (config, standing) = match live {
         Lookup::Unknown(why) => return Change::Unknown(why.clone()),
         Lookup::Unread => return Change::Unknown("the configuration has not been read yet".to_owned()),
         // An unused tunnel needs no configuration.
         Lookup::Missing if wanted.len() <= 1 && wanted.iter().all(|rule| rule.service == NOT_FOUND) => {
             return Change::Nothing;
         }
-        Lookup::Missing => (Map::new(), Vec::new()),
-        Lookup::Found(config) => {
-            (config.as_object().cloned().unwrap_or_default(), live_rules(config).to_vec())
-        }
+        Lookup::Missing => (None, &[][..]),
+        Lookup::Found(config) => (config.as_object(), live_rules(config)),
     };
-    let (have, want) = (all_compared(&standing), all_compared(&rules));
-    if have == want {
+    let rules: Vec<Value> = wanted.iter().map(Rule::to_json).collect();
+    if standing.iter().map(compared).eq(rules.iter().map(compared)) {
         return Change::Nothing;
     }
     // Use a set keyed by content, because lists can have thousands of rules and are compared on every change.
-    let said = |rule: &BTreeMap<&str, &Value>| format!("{rule:?}");
-    let stays: BTreeSet<String> = want.iter().map(said).collect();
-    let removed = standing.iter().zip(&have).filter(|(_, rule)| !stays.contains(&said(rule)));
-    let removed = removed.map(|(rule, _)| rule.clone()).collect();
-    config.insert("ingress".to_owned(), Value::Array(rules));
-    Change::Put { config: Value::Object(config), removed }
+    let text = |rule: &Value| serde_json::to_string(&compared(rule)).unwrap_or_default();
+    let stays: BTreeSet<String> = rules.iter().map(text).collect();
+    let removed = standing.iter().filter(|rule| !stays.contains(&text(rule))).cloned().collect();
+    let others = config.into_iter().flatten().filter(|(name, _)| *name != "ingress");
+    let others = others.map(|(name, value)| (name.as_str(), value.clone()));
+    Change::Put { config: others.chain([("ingress", Value::Array(rules))]).collect(), removed }
 }
 
 /// The rules of a configuration.
 #[must_use]
 pub fn live_rules(config: &Value) -> &[Value] {
     config.get("ingress").and_then(Value::as_array).map_or(&[], Vec::as_slice)
-}
-
-fn all_compared(rules: &[Value]) -> Vec<BTreeMap<&str, &Value>> {
-    rules.iter().map(compared).collect()
 }
 
 /// Normalizes a rule for comparison by dropping null and empty fields.
@@ -429,8 +428,8 @@ pub(crate) fn compared(rule: &Value) -> BTreeMap<&str, &Value> {
 /// Returns the `removed` rules whose host no known Ingress lists. Their removal is only inferred, so an incomplete list
 /// of Ingresses could have caused it.
 #[must_use]
-pub fn derived<'r>(removed: &'r [Value], all: &[Exposed]) -> Vec<&'r Value> {
-    let listed: BTreeSet<&str> = all.iter().flat_map(Exposed::named_hosts).collect();
+pub fn derived<'r>(removed: &'r [Value], all: &[Arc<Exposed>]) -> Vec<&'r Value> {
+    let listed: BTreeSet<&str> = all.iter().flat_map(|one| one.named_hosts()).collect();
     let is_listed = |rule: &LiveRule<'_>| rule.host.map_or(!all.is_empty(), |host| listed.contains(host));
     removed.iter().filter(|rule| !is_listed(&LiveRule::read(rule))).collect()
 }

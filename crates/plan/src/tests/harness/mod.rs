@@ -372,8 +372,8 @@ impl World {
         for key in [protection::referenced(&member), protection::recorded(&member)].into_iter().flatten() {
             let secret = self.secret.clone().map_or(Lookup::Missing, |finalizers| {
                 let mut secret = Resource::default();
-                secret.metadata.name.clone_from(&key.name);
-                secret.metadata.namespace.clone_from(&key.namespace);
+                secret.metadata.name = key.name.to_string();
+                secret.metadata.namespace = key.namespace.to_string();
                 secret.metadata.finalizers = finalizers;
                 Lookup::Found(secret)
             });
@@ -435,8 +435,8 @@ impl World {
                 let finalizers = patch.body["metadata"]["finalizers"].clone();
                 self.secret = Some(serde_json::from_value(finalizers).unwrap_or_default());
                 let mut secret = Resource::default();
-                secret.metadata.name.clone_from(&patch.key.name);
-                secret.metadata.namespace.clone_from(&patch.key.namespace);
+                secret.metadata.name = patch.key.name.to_string();
+                secret.metadata.namespace = patch.key.namespace.to_string();
                 secret.metadata.finalizers = self.secret.clone().unwrap_or_default();
                 Outcome::Done(Reply::Kubernetes(Box::new(secret)))
             }

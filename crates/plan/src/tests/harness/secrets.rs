@@ -32,10 +32,10 @@ impl World {
     }
 
     pub(super) fn kept(&self, key: &Key) -> Lookup<ExistingSecret> {
-        self.kept.get(&key.name).map_or(Lookup::Missing, |kept| {
+        self.kept.get(key.name.as_str()).map_or(Lookup::Missing, |kept| {
             let mut secret = Resource::default();
-            secret.metadata.name.clone_from(&key.name);
-            secret.metadata.namespace.clone_from(&key.namespace);
+            secret.metadata.name = key.name.to_string();
+            secret.metadata.namespace = key.namespace.to_string();
             secret.metadata.uid = format!("uid-of-secret-{}", key.name);
             let owners = vec![kept.owner.clone()];
             Lookup::Found(ExistingSecret {
@@ -53,11 +53,11 @@ impl World {
         let owner = patch.body["metadata"]["ownerReferences"][0]["uid"].as_str();
         match &patch.value {
             Some(value) => {
-                let kept = self.kept.entry(patch.key.name.clone()).or_default();
+                let kept = self.kept.entry(patch.key.name.to_string()).or_default();
                 kept.owner = owner.unwrap_or(&kept.owner).to_owned();
                 kept.value = String::from_utf8(value.expose().to_vec()).expect("a token");
             }
-            None => drop(self.kept.remove(&patch.key.name)),
+            None => drop(self.kept.remove(patch.key.name.as_str())),
         }
         let secret = self.kept(&patch.key).found().map(|kept| kept.secret.clone());
         Outcome::Done(Reply::Kubernetes(Box::new(secret.unwrap_or_default())))

@@ -177,7 +177,8 @@ fn an_ingress_that_is_left_without_hosts_gets_neither_the_last_rule_nor_an_addre
 - {name: apps/skipped, rules: [{host: b.example.com}]}",
     )
     .exposed();
-    all.iter_mut().for_each(|one| one.without_hosts(|host| host == "denied.example.com"));
+    all.iter_mut()
+        .for_each(|one| std::sync::Arc::make_mut(one).without_hosts(|host| host == "denied.example.com"));
     let assembled = assemble(&all, &[], &RetainedRules::new(), "cluster.local");
     expect![[r#"
         a.example.com  -> http://web-b.apps.svc.cluster.local:80 (apps/half)

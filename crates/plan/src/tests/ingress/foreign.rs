@@ -50,7 +50,7 @@ fn annotations_that_tune_or_are_already_satisfied_get_no_warning() {
     traefik.ingress.kubernetes.io/router.entrypoints: websecure, traefik.ingress.kubernetes.io/router.tls: 'true'}}
 - {name: apps/https, annotations: {nginx/backend-protocol: HTTPS, backend-protocol: https}}",
     );
-    let notices: Vec<Notice> = world.exposed().into_iter().flat_map(|one| one.notices).collect();
+    let notices: Vec<Notice> = world.exposed().iter().flat_map(|one| one.notices.clone()).collect();
     assert_eq!(notices, []);
 }
 

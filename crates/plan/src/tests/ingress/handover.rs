@@ -1,6 +1,7 @@
 //! Tests which old tunnel rules and DNS records are kept while an Ingress host is renamed or moved to another tunnel.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use expect_test::{Expect, expect};
 
@@ -11,11 +12,11 @@ use crate::routing::{Exposed, assemble};
 
 const BEFORE: &str = "{name: apps/web, rules: [{host: a.example.com, paths: [Prefix /api web-a:80]}]}";
 
-fn exposed(ingresses: &str) -> Vec<Exposed> {
+fn exposed(ingresses: &str) -> Vec<Arc<Exposed>> {
     World::read(&format!("ingresses: [{ingresses}]")).exposed()
 }
 
-fn routes_of(exposed: &[Exposed]) -> Routes {
+fn routes_of(exposed: &[Arc<Exposed>]) -> Routes {
     routes(&assemble(exposed, &[], &RetainedRules::new(), "cluster.local").rules)
 }
 
@@ -25,8 +26,8 @@ fn check(ingresses: &str, through: &str, expected: &Expect) {
     let (after, tunnel) =
         (exposed(ingresses), TunnelName { id: through.to_owned(), name: through.to_owned() });
     let desired_hosts =
-        desired_hosts(&after.iter().map(|one| (one, &tunnel)).collect::<Vec<_>>(), &BTreeSet::new());
-    let all: Vec<_> = after.iter().map(|one| (one, Some(&tunnel))).collect();
+        desired_hosts(&after.iter().map(|one| (&**one, &tunnel)).collect::<Vec<_>>(), &BTreeSet::new());
+    let all: Vec<_> = after.iter().map(|one| (&**one, Some(&tunnel))).collect();
     let handover = |has_arrived| Handover::new(&all, &desired_hosts, BTreeSet::new(), |_, _| has_arrived);
     let (old, mut new) = (routes_of(&exposed(BEFORE)), routes_of(&after));
     if through == "old" {

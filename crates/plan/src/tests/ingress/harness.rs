@@ -4,6 +4,7 @@
 //! Service. The Services `web-a`, `web-b` and `web-c` exist in the namespace `apps` by default.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use expect_test::Expect;
 use kinds::cloudflared::{Configuration, PathExpression};
@@ -71,7 +72,7 @@ impl World {
         services
     }
 
-    pub(super) fn exposed(&self) -> Vec<Exposed> {
+    pub(super) fn exposed(&self) -> Vec<Arc<Exposed>> {
         let services = self.services();
         let around = ExposureContext {
             services: &services,
@@ -92,8 +93,8 @@ pub(super) fn service(object: &Value) -> Result<ServiceSpec, String> {
     parse::spec(&resource(object))
 }
 
-pub(super) fn expose(object: &Value, around: &ExposureContext<'_>) -> Exposed {
-    ingress::expose(&resource(object), around)
+pub(super) fn expose(object: &Value, around: &ExposureContext<'_>) -> Arc<Exposed> {
+    Arc::new(ingress::expose(&resource(object), around))
 }
 
 /// Selects an Ingress, given the name and spec of each class.
@@ -195,7 +196,7 @@ fn backend(to: &str) -> Value {
 }
 
 /// Renders all rules and notices, one per line.
-pub(super) fn told(exposed: &[Exposed], assembled: &Assembled) -> String {
+pub(super) fn told(exposed: &[Arc<Exposed>], assembled: &Assembled) -> String {
     let mut lines: Vec<String> = assembled.rules.iter().map(ToString::to_string).collect();
     let own = exposed.iter().flat_map(|one| one.notices.iter().map(|notice| (&one.owner.key, notice)));
     let others = assembled.notices.iter().map(|(key, notice)| (key, notice));

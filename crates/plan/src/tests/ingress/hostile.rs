@@ -1,5 +1,7 @@
 //! Tests that malformed objects, which no API server would return, leave existing rules unchanged and cause no panic.
 
+use std::sync::Arc;
+
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
@@ -9,7 +11,7 @@ use crate::routing::exposure::{HoldReason, OwnerState, PathOutcome};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::{Exposed, ExposureContext, assemble};
 
-fn exposed(object: &Value) -> Exposed {
+fn exposed(object: &Value) -> Arc<Exposed> {
     let services = Services::new();
     expose(
         object,

@@ -4,6 +4,7 @@
 //! depend on input order, that a failed lookup removes nothing, and that every deletion has a proof of ownership.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use kinds::Key;
 use kinds::cloudflared::Configuration;
@@ -117,7 +118,7 @@ fn made() -> impl Strategy<Value = Vec<Made>> {
     })
 }
 
-fn exposed(all: &[Made], unknown: &[(&str, &str)]) -> Vec<Exposed> {
+fn exposed(all: &[Made], unknown: &[(&str, &str)]) -> Vec<Arc<Exposed>> {
     let mut services = Services::new();
     for namespace in ["apps", "team"] {
         for name in SERVICES {
@@ -245,11 +246,11 @@ fn record() -> impl Strategy<Value = LiveRecord> {
         })
 }
 
-pub(super) fn plan(all: &[Exposed], live: &[LiveRecord]) -> Vec<crate::routing::dns::HostPlan> {
+pub(super) fn plan(all: &[Arc<Exposed>], live: &[LiveRecord]) -> Vec<crate::routing::dns::HostPlan> {
     let (edge, second) = (tunnel("edge"), tunnel("second"));
     let through: Vec<_> = all
         .iter()
-        .map(|one| (one, if one.owner.key.namespace == "team" { &second } else { &edge }))
+        .map(|one| (&**one, if one.owner.key.namespace == "team" { &second } else { &edge }))
         .collect();
     let zones = [Zone { id: "z".to_owned(), name: "example.com".to_owned() }];
     let scope = ZoneScope {
@@ -323,7 +324,7 @@ proptest! {
         live.retain(|record| record.kind != "CNAME" || cnames.insert(record.name.clone()));
         let mut all = exposed(&all, &[]);
         for one in &mut all {
-            one.options.iter_mut().for_each(|desired_hosts| desired_hosts.adopts = adopts);
+            Arc::make_mut(one).options.iter_mut().for_each(|desired_hosts| desired_hosts.adopts = adopts);
         }
         let first = plan(&all, &live);
         assert_proven(&live, &first);

@@ -3,6 +3,7 @@
 //! kflare must write nothing in those states, except for the intended differences that `WHY` lists.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use expect_test::expect_file;
 use kinds::Key;
@@ -67,7 +68,7 @@ const WHY: &[(&str, &str)] = &[
 ];
 
 impl Situation {
-    fn exposed(&self) -> Vec<Exposed> {
+    fn exposed(&self) -> Vec<Arc<Exposed>> {
         let classes = || {
             self.classes.iter().map(|(name, controller)| (name.as_str(), json!({"controller": controller})))
         };
@@ -125,7 +126,7 @@ impl Situation {
             }
         }
         let tunnel = TunnelName { id: self.tunnel.clone(), name: "edge".to_owned() };
-        let through: Vec<_> = exposed.iter().map(|one| (one, &tunnel)).collect();
+        let through: Vec<_> = exposed.iter().map(|one| (&**one, &tunnel)).collect();
         let desired_hosts = desired_hosts(&through, &assembled.kept_hosts);
         let zones: Vec<Zone> =
             self.zones.iter().map(|name| Zone { id: name.clone(), name: name.clone() }).collect();

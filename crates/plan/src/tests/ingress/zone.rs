@@ -153,7 +153,9 @@ pub(super) fn check_dns(ingresses: &str, setting: &str, expected: &Expect) {
     let (edge, second) = (tunnel("edge"), tunnel("second"));
     let through: Vec<_> = exposed
         .iter()
-        .map(|one| (one, if setting.second.contains(&one.owner.key.to_string()) { &second } else { &edge }))
+        .map(|one| {
+            (&**one, if setting.second.contains(&one.owner.key.to_string()) { &second } else { &edge })
+        })
         .collect();
     let kept = assemble(&exposed, &world.live, &RetainedRules::new(), "cluster.local").kept_hosts;
     let desired_hosts = desired_hosts(&through, &kept);

@@ -2,6 +2,7 @@
 //! earlier version of kflare wrote for the same manifests. `kflare plan` shows the explanations.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::names::ingress::PATH_MATCH;
 use serde_json::Value;
@@ -80,7 +81,11 @@ pub enum RoutingChange {
 
 /// Returns the changes from the `live` to the `wanted` rules of a tunnel, each with the Ingress that it concerns.
 #[must_use]
-pub fn routing_changes(all: &[Exposed], live: &[Value], wanted: &[Rule]) -> Vec<(OwnerKey, RoutingChange)> {
+pub fn routing_changes(
+    all: &[Arc<Exposed>],
+    live: &[Value],
+    wanted: &[Rule],
+) -> Vec<(OwnerKey, RoutingChange)> {
     let live: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let services: BTreeMap<_, _> = live.iter().map(|rule| ((rule.host, rule.path), rule.service)).collect();
     let places: BTreeSet<_> =
@@ -120,7 +125,7 @@ fn of_path(exposure: &Exposure, former: &str) -> Option<RoutingChange> {
 }
 
 fn of_last_rule(
-    all: &[Exposed],
+    all: &[Arc<Exposed>],
     live: &[LiveRule<'_>],
     wanted: &[Rule],
 ) -> Option<(OwnerKey, RoutingChange)> {
