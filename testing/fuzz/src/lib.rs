@@ -3,14 +3,19 @@
 //! Inputs come from libFuzzer (see `main.rs`) and from the committed corpus, which every test run replays.
 
 mod cloudflare;
+mod cloudflared;
 mod dns;
 mod envelope;
 mod exchange;
+mod hooks;
+mod ingress;
 mod kubernetes;
 mod manifest;
 mod scenario;
 mod selector;
+mod values;
 mod wording;
+mod zone_file;
 
 use std::path::PathBuf;
 
@@ -27,6 +32,11 @@ pub struct Target {
 pub const TARGETS: &[Target] = &[
     Target { name: "envelope", run: envelope::run },
     Target { name: "dns", run: dns::run },
+    Target { name: "hooks", run: hooks::run },
+    Target { name: "zone_file", run: zone_file::run },
+    Target { name: "cloudflared", run: cloudflared::run },
+    Target { name: "ingress", run: ingress::run },
+    Target { name: "values", run: values::run },
     Target { name: "scenario", run: scenario::run },
     Target { name: "manifest", run: manifest::run },
     Target { name: "selector", run: selector::run },

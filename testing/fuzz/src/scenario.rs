@@ -17,7 +17,7 @@ pub(crate) fn run(input: &[u8]) {
             let said = error.to_string();
             assert!(
                 !said.chars().any(|c| c != '\n' && is_terminal_control(c)),
-                "{said:?} is_terminal_control a terminal"
+                "{said:?} controls a terminal"
             );
             let rest = said.strip_prefix("fuzz.txt:").and_then(|rest| rest.split_once(": "));
             let line = rest.and_then(|(line, _)| line.parse::<usize>().ok());

@@ -10,10 +10,10 @@ pub(crate) fn is_fit(text: &str, characters_max: usize) {
     }
 }
 
-/// Why the text is not fit: it is_terminal_control a terminal, or is longer than so many characters.
+/// Returns a problem if the text controls a terminal or is too long.
 fn problem(text: &str, characters_max: usize) -> Option<String> {
     if text.chars().any(is_terminal_control) {
-        return Some(format!("{text:?} is_terminal_control a terminal"));
+        return Some(format!("{text:?} controls a terminal"));
     }
     let length = text.chars().count();
     (length > characters_max).then(|| format!("{length} characters, where {characters_max} may be: {text:?}"))

@@ -80,6 +80,16 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Parses the text of a zone file into the records that can be exported, in the form in which Cloudflare returns them.
+/// The text has no directory, so `$INCLUDE` reads nothing.
+///
+/// # Errors
+/// Returns the message that a user would see for an invalid zone file.
+pub fn records_of(text: &str, zone: Option<&str>) -> Result<Vec<serde_json::Value>, String> {
+    let inventory = zone_file::read("", text, zone).map_err(|error| format!("{error:#}"))?;
+    Ok(inventory.objects.into_iter().filter(|it| it.is_exportable()).map(|it| it.wire).collect())
+}
+
 fn read_account(arguments: &ExportArguments, progress: &ProgressHandle) -> anyhow::Result<Inventory> {
     let account = arguments.account_id()?;
     let Some(token) = std::env::var_os(TOKEN).filter(|token| !token.is_empty()) else {

@@ -9,5 +9,5 @@ pub mod log_format;
 pub mod manifests;
 pub mod ownership;
 pub mod scope;
-pub(crate) mod selector;
+pub mod selector;
 pub(crate) mod text;

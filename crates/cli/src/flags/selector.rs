@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 ///
 /// # Errors
 /// Fails if a requirement is malformed.
-pub(crate) fn parse(text: &str) -> Result<Value, String> {
+pub fn parse(text: &str) -> Result<Value, String> {
     if text.trim().is_empty() {
         return Ok(Value::Null);
     }

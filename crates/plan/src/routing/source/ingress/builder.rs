@@ -22,7 +22,7 @@ use crate::routing::source::annotations::{self, matches_anywhere};
 use crate::routing::{host, parse};
 
 /// Resolves an Ingress. One that cannot be parsed is returned as held.
-pub(crate) fn expose(ingress: &Resource, around: &ExposureContext<'_>) -> Exposed {
+pub fn expose(ingress: &Resource, around: &ExposureContext<'_>) -> Exposed {
     let exposed = match parse::spec(ingress) {
         Ok(spec) => ExposureBuilder::new(ingress, &spec, around).done(&ingress.metadata),
         Err(why) => Exposed {

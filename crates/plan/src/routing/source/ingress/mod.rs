@@ -12,7 +12,7 @@ use kinds::Resource;
 use kinds::names::ingress::{FINALIZER, LEGACY_CLASS};
 use kinds::table::Scope;
 
-pub(crate) use self::builder::expose;
+pub use self::builder::expose;
 pub(crate) use self::class::select;
 use super::{Role, RouteSource, StatusForm, Watched, annotations, misspelled};
 
