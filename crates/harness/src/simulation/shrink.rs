@@ -1,9 +1,12 @@
-//! Minimises a failing scenario by removing steps for as long as it still fails.
+//! Minimises a failing scenario by removing steps for as long as it still fails in the same way.
 
 use super::generate::GeneratedWorld;
 
 /// Runs that a failure may cost; what is left then is small enough to read.
 const ATTEMPTS_MAX: usize = 300;
+
+/// A word with more digits is an ID or a time. The addresses in scenarios have fewer.
+const DIGITS_MAX: usize = 10;
 
 /// Drops steps greedily, halves first, and gives what is left with its problems.
 pub(super) fn shrink(
@@ -11,6 +14,7 @@ pub(super) fn shrink(
     fails: impl Fn(&GeneratedWorld) -> Option<Vec<String>>,
 ) -> (GeneratedWorld, Vec<String>) {
     let mut problems = fails(&drawn).unwrap_or_default();
+    let symptom = problems.first().map(|problem| words(problem)).unwrap_or_default();
     let mut attempts = 0;
     let mut size = drawn.lines.len().div_ceil(2);
     while size > 0 {
@@ -21,7 +25,7 @@ pub(super) fn shrink(
             let mut smaller = drawn.clone();
             smaller.lines.drain(at..end);
             attempts += 1;
-            match fails(&smaller) {
+            match fails(&smaller).filter(|found| found.iter().any(|problem| words(problem) == symptom)) {
                 Some(found) => (drawn, problems) = (smaller, found),
                 None => at = end,
             }
@@ -35,6 +39,12 @@ pub(super) fn shrink(
     (drawn, problems)
 }
 
+/// The words of a problem without its IDs and times, which change when steps are removed.
+fn words(problem: &str) -> Vec<String> {
+    let plain = problem.split(' ').filter(|word| word.matches(char::is_numeric).count() <= DIGITS_MAX);
+    plain.map(str::to_owned).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -46,7 +56,7 @@ mod tests {
         drawn.lines = (0..40).map(|n| n.to_string()).collect();
         let fails = |drawn: &GeneratedWorld| {
             let has = |line: &str| drawn.lines.iter().any(|other| other == line);
-            (has("7") && has("31")).then(|| vec!["both".to_owned()])
+            has("7").then(|| vec![if has("31") { "both" } else { "another problem" }.to_owned()])
         };
         let (small, problems) = shrink(drawn, fails);
         assert_eq!((small.lines, problems), (vec!["7".to_owned(), "31".to_owned()], vec!["both".to_owned()]));
