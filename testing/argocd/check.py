@@ -17,6 +17,8 @@ PATCH = Path(__file__).resolve().parents[2] / "deploy/argocd/argocd-cm.yaml"
 # Every state is reached within seconds. The deadline only ends a run that would otherwise hang.
 DEADLINE_SECONDS = 120
 POLL_SECONDS = 0.2
+# These kinds need a paid plan, so the sandbox starts without samples of them.
+WITHOUT_SAMPLE = {"CustomErrorRule", "LogFieldsRule"}
 
 
 def wait_for(what: str, is_done: Callable[[], bool]) -> None:
@@ -86,11 +88,14 @@ def check(cluster: Cluster) -> None:
 
     def are_healthy() -> bool:
         items = samples()
-        has_all_kinds = len({item["kind"] for item in items}) == len(cluster.scripts)
+        has_all_kinds = len({item["kind"] for item in items} | WITHOUT_SAMPLE) == len(cluster.scripts)
         return has_all_kinds and all(cluster.health(item).startswith("Healthy") for item in items)
 
     wait_for("a healthy sample of every kind", are_healthy)
-    print(f"ok  the samples of all {len(cluster.scripts)} kinds are Healthy")
+    print(f"ok  the samples of {len(cluster.scripts) - len(WITHOUT_SAMPLE)} kinds are Healthy")
+    rule = next(item for item in samples() if item["kind"] == "CacheRule")
+    for kind in sorted(WITHOUT_SAMPLE):
+        cluster.expect({**rule, "kind": kind}, "Healthy")
     zone = next(item["metadata"] for item in samples() if item["kind"] == "Zone")
     cluster.command += ["--namespace", zone["namespace"]]
 
