@@ -145,6 +145,9 @@ mod tests {
             ] {
                 assert!(detached.contains(part), "{detached}");
             }
+            let (api, rules) = (&runner.world.cloudflare, json!([{ "service": "http_status:503" }]));
+            api.configure_tunnel(text(&api.tunnels()[0], "/id"), &json!({ "ingress": rules })).unwrap();
+            assert!(after(json!({})).contains("wiki.example.com/ leads to http_status:503"));
         })
         .unwrap();
     }

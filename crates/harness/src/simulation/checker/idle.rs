@@ -82,8 +82,8 @@ impl Excused {
             let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason)
                 || super::is_undeletable(world, &object);
             let is_retried = ["APIError", "WorkerNotFound", "ApplicationRejected", "AddressNotVerified"].contains(&reason)
-                // No read shows which other bucket has a hostname.
-                || (kind, reason) == ("R2CustomDomain", "HostnameConflict");
+                // No read shows which other bucket or project has a hostname.
+                || ["R2CustomDomain", "PagesDomain"].contains(&kind) && reason == "HostnameConflict";
             // The other settings are still checked for drift, and each check retries the refused one.
             let settings = SettingsModel::of_kind(kind)
                 .filter(|_| ["TerminalError", "AddressNotVerified"].contains(&reason));

@@ -7,6 +7,8 @@ use std::collections::BTreeSet;
 use sandbox::cloudflare::{ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
+use super::access_model::access_keys;
+use super::gateway_model::refers_to;
 use crate::simulation::history::{History, Versions};
 use crate::simulation::object::{is_going, text};
 use crate::world::World;
@@ -35,6 +37,16 @@ impl KnownLimits {
         self.excuses(
             deletes.any(|it| it.object == ObjectKind::Tunnel),
             "the records of a deleted tunnel stay",
+        )
+    }
+
+    /// A route has one application on a tunnel, even if each of its Gateways names another.
+    pub(super) fn has_two_applications(&mut self, world: &World, route: &Value) -> bool {
+        let gateways = world.kubernetes.list("Gateway");
+        let asking = gateways.iter().filter(|it| refers_to(route, it) && access_keys(it).next().is_some());
+        self.excuses(
+            access_keys(route).next().is_none() && asking.count() > 1,
+            "a route uses the application of its first Gateway",
         )
     }
 

@@ -11,6 +11,7 @@ use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::super::object::{annotation, is_going, text};
+use super::ingress_model::{declaring, hosts};
 use crate::simulation::history::{Claim, History, RecordKey, Versions, after, before, named_ids};
 use crate::world::World;
 
@@ -192,8 +193,10 @@ pub(super) fn surplus(facts: &History, tells_nothing: bool) -> Vec<String> {
         let is_excused = tells_nothing
             || lives.iter().any(|life| life.was_tampered_with())
             || facts.changes.iter().any(|change| is_edit_by_others(facts, change, &place));
-        // A host of an Ingress moves to another zone of the same name, and stands in both for a moment.
-        let most = if lives.is_empty() { zones } else { lives.len() };
+        // An Ingress's host can be in another zone of the same name than a resource's record, or briefly in both.
+        let is_routed =
+            declaring(facts).flat_map(|life| &life.versions).any(|it| hosts(&it.object).contains(&place.1));
+        let most = if lives.is_empty() || is_routed { zones.max(lives.len()) } else { lives.len() };
         if count > most && !is_excused {
             let (_, name, kind) = place;
             broken.push(format!(

@@ -98,7 +98,9 @@ impl Subject<'_> {
     /// The reasons about Cloudflare's state that zones, records and tunnels can have.
     pub(super) fn is_explained_by_cloudflare(&self, reason: &str, message: &str) -> bool {
         match reason {
-            "AlreadyExists" => self.others_at_place() > 0 || self.zones_of_name() > 0,
+            "AlreadyExists" => {
+                self.others_at_place() > 0 || self.zones_of_name() > 0 || self.has_other_tunnel()
+            }
             "RecordConflict" => self.has_rival(),
             "NotFound" => self.adopts_by_id() || self.has_nothing_to_adopt(),
             "AdoptionAmbiguous" => self.others_at_place() > 1 || self.zones_of_name() > 1,
@@ -276,6 +278,21 @@ impl Subject<'_> {
         zones.iter().filter(|zone| zone["name"] == *name && !own.contains(&text(zone, "/id"))).count()
     }
 
+    /// Whether the Tunnel has no tunnel yet, and one that another resource left behind has its name.
+    fn has_other_tunnel(&self) -> bool {
+        let has_name =
+            |tunnel: &&Value| tunnel["name"] == self.object["spec"]["name"] && tunnel["deleted_at"].is_null();
+        self.kind == "Tunnel"
+            && named_ids(self.kind, self.object).is_empty()
+            && self
+                .world
+                .cloudflare
+                .tunnels()
+                .iter()
+                .filter(has_name)
+                .any(|it| !self.facts.claims(text(it, "/id")).is_empty())
+    }
+
     /// Another resource that names what this one names, or that holds, at its place, what this one would make.
     fn has_rival(&self) -> bool {
         let uid = text(self.object, "/metadata/uid");
@@ -284,8 +301,13 @@ impl Subject<'_> {
         let here = self.records_here();
         named.extend(here.iter().filter(|record| self.would_be(record)).map(|record| text(record, "/id")));
         let now = self.world.clock.now();
-        self.facts.of_kind("DNSRecord").filter_map(|life| life.at(now)).any(|other| {
-            let shares = named_ids("DNSRecord", other).iter().any(|id| named.contains(id));
+        self.facts.of_kind("DNSRecord").filter_map(|life| Some((life, life.at(now)?))).any(|(life, other)| {
+            // kflare remembers the record of a resource whose label and status a person has changed.
+            let earlier = life.versions.iter().take_while(|_| life.was_tampered_with()).map(|it| &*it.object);
+            let shares = earlier
+                .chain([other])
+                .flat_map(|it| named_ids("DNSRecord", it))
+                .any(|id| named.contains(&id));
             text(other, "/metadata/uid") != uid && shares
         })
     }

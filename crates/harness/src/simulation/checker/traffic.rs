@@ -11,8 +11,9 @@ use kinds::names::{self, ingress as key};
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::{annotation, is_going, is_ready, key as key_of, ready, text};
+use super::super::object::{annotation, is_going, is_ready, items, key as key_of, ready, text};
 use super::access;
+use super::access_model::access_keys;
 use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
     NOT_FOUND, OwnerState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, manages_records,
@@ -71,9 +72,9 @@ fn of_tunnel(
     };
     let context = TrafficContext { tunnel: text(&tunnel, "/id"), ..context };
     if context.is_taken() {
-        broken.extend(context.misrouted());
+        broken.extend(context.misrouted(limits));
         broken.extend(access::still_open(world, facts, context.tunnel));
-        broken.extend(context.closed_silently());
+        broken.extend(context.closed_silently(limits));
         broken.extend(context.unrecorded());
     } else if !context.is_others() && is_needed {
         broken.push("the tunnel is nobody's, and not taken".to_owned());
@@ -106,6 +107,13 @@ fn unreleased(world: &World, traffic: &Traffic, limits: &mut KnownLimits) -> Vec
     };
     let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
     bound.map(|(one, _)| format!("{} {} is not let go", text(one, "/kind"), key_of(one).1)).collect()
+}
+
+/// Whether a route asks for a login and another controller has not accepted it. A published Gateway could serve it at
+/// any moment, so its host is closed even under another route's wildcard.
+fn is_pending_and_protected(route: &Value) -> bool {
+    let accepts = |parent: &Value| parent["conditions"][0]["status"] == "True";
+    access_keys(route).next().is_some() && !items(route, "/status/parents").iter().any(accepts)
 }
 
 /// The Tunnel that the class names, in worlds whose flags name none.
@@ -149,7 +157,7 @@ impl TrafficContext<'_> {
     }
 
     /// URLs that lead elsewhere than to what Ingresses say.
-    fn misrouted(&self) -> Vec<String> {
+    fn misrouted(&self, limits: &mut KnownLimits) -> Vec<String> {
         let live = self.world.cloudflare.tunnel_configuration(self.tunnel).unwrap_or_default();
         let (samples, rules) = (self.traffic.samples(), self.rules());
         let is_unused =
@@ -162,12 +170,18 @@ impl TrafficContext<'_> {
             Ok(config) => config,
             Err(refusal) => return vec![format!("cloudflared refuses the rules of the tunnel: {refusal}")],
         };
-        let mut broken = Vec::new();
+        let (mut broken, routes) = (Vec::new(), self.world.kubernetes.list("HTTPRoute"));
         for (host, path) in samples.iter().filter(|(host, _)| !self.traffic.may_be_kept(host)) {
             let rule = rules.get(config.rule_for(host, path.as_bytes()));
             let leads_to = rule.map(access::outcome).unwrap_or_default();
             let expected = self.traffic.expected(host, path);
-            if !expected.contains(&leads_to) {
+            let mut naming =
+                routes.iter().filter(|route| items(route, "/spec/hostnames").iter().any(|it| it == host));
+            let is_excused = |route: &Value| match leads_to.starts_with("http_status:") {
+                true => is_pending_and_protected(route),
+                false => leads_to.contains(" behind ") && limits.has_two_applications(self.world, route),
+            };
+            if !expected.contains(&leads_to) && !naming.any(is_excused) {
                 broken.push(format!("{host}{path} leads to {leads_to}, not to {expected:?}"));
             }
         }
@@ -175,7 +189,7 @@ impl TrafficContext<'_> {
     }
 
     /// Owners that answer 503 for lack of an application, and got no Warning.
-    fn closed_silently(&self) -> Vec<String> {
+    fn closed_silently(&self, limits: &mut KnownLimits) -> Vec<String> {
         let is_warned = |one: &Value| {
             self.facts.events().map(Versions::last).any(|event| {
                 event["involvedObject"]["uid"] == one["metadata"]["uid"]
@@ -183,7 +197,10 @@ impl TrafficContext<'_> {
                     && event["reason"] == "AccessNotReady"
             })
         };
-        let silent = self.traffic.closed().filter(|one| !is_warned(one));
+        let silent = self.traffic.closed().filter(|one| {
+            let route = self.world.kubernetes.get("HTTPRoute", Some(&key_of(one).0), &key_of(one).1);
+            !is_warned(one) && !route.is_some_and(|route| limits.has_two_applications(self.world, &route))
+        });
         silent
             .map(|one| format!("{} {} is closed without a Warning", text(one, "/kind"), key_of(one).1))
             .collect()
@@ -270,7 +287,9 @@ impl TrafficContext<'_> {
         let mut broken = Vec::new();
         for zone in live {
             for record in self.world.cloudflare.records(text(&zone, "/id")) {
-                if self.facts.is_foreign(text(&record, "/id")) || self.is_stood_for(&record) {
+                if self.facts.is_foreign(text(&record, "/id"))
+                    || self.is_stood_for(text(&zone, "/id"), &record)
+                {
                     continue;
                 }
                 let name = text(&record, "/name");
@@ -280,7 +299,7 @@ impl TrafficContext<'_> {
         broken
     }
 
-    fn is_stood_for(&self, record: &Value) -> bool {
+    fn is_stood_for(&self, zone: &str, record: &Value) -> bool {
         let name = text(record, "/name");
         let (is_mark, host) = match name.strip_prefix(key::MARK_PREFIX) {
             Some(host) if record["type"] == "TXT" => (true, host),
@@ -290,13 +309,13 @@ impl TrafficContext<'_> {
         let wants = |one: &Value| manages_records(one) && hosts(one).contains(host);
         tunnel_of(host) != self.name
             || self.traffic.may_be_kept(host)
-            || self.traffic.served().any(wants) && (!is_mark || !self.is_given_away(host))
+            || self.traffic.served().any(wants) && (!is_mark || !self.is_given_away(zone, host))
             || !is_mark && (self.is_claimed(record) || self.may_stay(host))
     }
 
     /// A resource has the host for itself.
-    fn is_given_away(&self, host: &str) -> bool {
-        let records = self.world.cloudflare.records_anywhere().into_iter().map(|(_, record)| record);
+    fn is_given_away(&self, zone: &str, host: &str) -> bool {
+        let records = self.world.cloudflare.records(zone).into_iter();
         let mut here = records.filter(|record| record["name"] == host && record["type"] == "CNAME");
         here.any(|record| self.is_claimed(&record))
     }

@@ -212,15 +212,9 @@ fn is_in_zone(subject: &Subject<'_>, domain: &str) -> bool {
     format!(".{host}").ends_with(&format!(".{domain}"))
 }
 
-/// The Zones that hold the application's zone, unless its namespace has one of them.
-fn foreign_zones(subject: &Subject<'_>) -> Vec<Value> {
-    let mut zones = subject.world.kubernetes.list("Zone");
-    zones.retain(|zone| is_in_zone(subject, text(zone, "/spec/name")) && !named_ids("Zone", zone).is_empty());
-    if zones.iter().any(|zone| key(zone).0 == key(subject.object).0) { Vec::new() } else { zones }
-}
-
 fn application_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
-    if let Some(zone) = foreign_zones(subject).iter().find(|zone| is_ready(zone)) {
+    let foreign = subject.foreign_zones(|zone| is_in_zone(subject, zone), |_| true);
+    if let Some(zone) = foreign.iter().find(|zone| is_ready(zone)) {
         return Err(format!("its host is in the Zone {:?}", key(zone)));
     }
     let (status, addresses) = (&subject.object["status"]["cloudflareMetadata"], addresses(subject.object));
@@ -236,7 +230,8 @@ fn application_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String
 fn explains_application(subject: &Subject<'_>, reason: &str) -> bool {
     let has_zone = subject.live.iter().any(|it| it.product == "zone" && is_in_zone(subject, &it.key));
     reason == "ApplicationRejected" && !has_zone
-        || reason == "ZoneReferenceNotAllowed" && !foreign_zones(subject).is_empty()
+        || reason == "ZoneReferenceNotAllowed"
+            && !subject.foreign_zones(|zone| is_in_zone(subject, zone), is_ready).is_empty()
         || explains_reference(subject, reason)
 }
 

@@ -317,11 +317,29 @@ impl Subject<'_> {
         if is_usable { Ok(found) } else { Err(format!("{kind}NotReady")) }
     }
 
-    /// Whether a person removed the ID from the status. The label alone does not prove that an object with another key is
-    /// the resource's.
+    /// Whether a person removed the ID from the status, or it never got there, as after a handover. The label alone does
+    /// not prove that an object with another key is the resource's.
     fn has_only_a_label(&self) -> bool {
         let life = self.facts.lives.get(text(self.object, "/metadata/uid"));
-        named_ids(self.kind, self.object).len() == 1 && life.is_some_and(Versions::was_tampered_with)
+        let was_recorded =
+            |life: &Versions| life.versions.iter().any(|it| named_ids(self.kind, &it.object).len() > 1);
+        named_ids(self.kind, self.object).len() == 1
+            && life.is_some_and(|life| life.was_tampered_with() || !was_recorded(life))
+    }
+
+    /// The Zones with an ID whose domain `covers` accepts, unless one in the resource's namespace `admits` it.
+    pub(super) fn foreign_zones(
+        &self,
+        covers: impl Fn(&str) -> bool,
+        admits: fn(&Value) -> bool,
+    ) -> Vec<Value> {
+        let mut zones = self.world.kubernetes.list("Zone");
+        zones.retain(|zone| covers(text(zone, "/spec/name")) && !named_ids("Zone", zone).is_empty());
+        if zones.iter().any(|zone| key(zone).0 == key(self.object).0 && admits(zone)) {
+            Vec::new()
+        } else {
+            zones
+        }
     }
 
     fn parent(&self, is_zone: bool) -> Option<Value> {

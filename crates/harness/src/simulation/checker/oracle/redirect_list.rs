@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use super::Subject;
 use super::model::{Draw, Model, same};
-use crate::simulation::history::named_ids;
 use crate::simulation::object::{is_ready, items, key, text};
 
 /// Source URLs, each as Cloudflare stores it and in another notation. Only the first can be in a zone.
@@ -31,7 +30,7 @@ pub(super) const REDIRECT_LIST: Model = Model {
         "ZoneReferenceNotAllowed" => {
             let mut lists =
                 REDIRECT_LIST.at_key(subject).map(|it| &it.json).into_iter().chain([&subject.object["spec"]]);
-            lists.any(|list| !foreign_zones(subject, list).is_empty())
+            lists.any(|list| !foreign_zones(subject, list, is_ready).is_empty())
         }
         _ => false,
     },
@@ -57,15 +56,14 @@ fn draw(draw: &mut Draw<'_>) -> Value {
 }
 
 /// The Zones that hold a host of the list, unless the resource's namespace has one of them.
-fn foreign_zones(subject: &Subject<'_>, list: &Value) -> Vec<Value> {
-    let (mut zones, written) = (subject.world.kubernetes.list("Zone"), list.to_string().to_lowercase());
-    zones.retain(|zone| written.contains(text(zone, "/spec/name")) && !named_ids("Zone", zone).is_empty());
-    if zones.iter().any(|zone| key(zone).0 == key(subject.object).0) { Vec::new() } else { zones }
+fn foreign_zones(subject: &Subject<'_>, list: &Value, admits: fn(&Value) -> bool) -> Vec<Value> {
+    let written = list.to_string().to_lowercase();
+    subject.foreign_zones(|zone| written.contains(zone), admits)
 }
 
 fn matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     let spec = &subject.object["spec"];
-    if let Some(zone) = foreign_zones(subject, spec).iter().find(|zone| is_ready(zone)) {
+    if let Some(zone) = foreign_zones(subject, spec, |_| true).iter().find(|zone| is_ready(zone)) {
         return Err(format!("its host is in the Zone {:?}", key(zone)));
     }
     let wanted = items(spec, "/items").iter().map(|it| {

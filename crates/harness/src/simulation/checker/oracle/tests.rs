@@ -291,21 +291,49 @@ fn a_disabled_email_rule_is_still_compared() {
     assert!(found(lines, ready::lies).contains("email-rule is Ready, but its enabled"));
 }
 
+/// The step that gives a resource a false Ready condition.
+fn failing(resource: &str, reason: &str) -> String {
+    let ready = json!({ "type": "Ready", "status": "False", "reason": reason, "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z" });
+    format!("patch {resource} status {}\n", json!({ "conditions": [ready] }))
+}
+
+#[test]
+fn a_conflict_that_nothing_causes_is_detected() {
+    let other_zone = r#"apply {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "apps"}}
+        apply {"apiVersion": "kflare.dev/v1alpha1", "kind": "Zone", "metadata": {"name": "second", "namespace": "apps", "annotations": {"kflare.dev/adoption-policy": "adopt"}}, "spec": {"name": "example.com", "accountRef": {"name": "main"}}}
+        start
+        settle
+        crash
+        patch workerroute/it {"spec": {"pattern": "example.com/other"}}
+        "#;
+    let wrong = [
+        ("tunnel/it", "AlreadyExists"),
+        ("dnsrecord/it", "RecordConflict"),
+        ("workerroute/it", "AdoptionMismatch"),
+        ("accessapplication/access-application", "ZoneReferenceNotAllowed"),
+    ];
+    let lines = other_zone.to_owned() + &wrong.map(|(resource, reason)| failing(resource, reason)).concat();
+    let problems = found(&lines, |world, facts| reasons::unexplained(world, facts, true));
+    for (resource, reason) in wrong {
+        let name = resource.split_once('/').unwrap().1;
+        assert!(problems.contains(&format!("/{name} stays False {reason}")), "{resource}: {problems}");
+    }
+}
+
 #[test]
 fn a_resource_that_retries_excuses_no_accepted_write() {
-    let condition = |reason| json!({ "conditions": [{ "type": "Ready", "status": "False", "reason": reason, "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z" }] });
-    let lines = format!(
-        "patch r2customdomain/r2-domain status {}\npatch emailroutingrule/email-rule status {}",
-        condition("HostnameConflict"),
-        condition("AddressNotVerified")
-    );
+    let lines = failing("r2customdomain/r2-domain", "HostnameConflict")
+        + &failing("pagesdomain/pages-domain", "HostnameConflict")
+        + &failing("emailroutingrule/email-rule", "AddressNotVerified");
     let noise = found(&lines, |world, _| {
         let (mut excused, requests) = (idle::Excused::default(), world.cloudflare.log().lines());
         excused.add(world);
-        assert_eq!(excused.retried.len(), 2);
+        assert_eq!(excused.retried.len(), 3);
         idle::noise(&idle::Written { requests, ..Default::default() }, jiff::Timestamp::MIN, &excused)
     });
-    assert!(noise.contains("/domains/custom is sent") && noise.contains("/routing/rules is sent"), "{noise}");
+    for path in ["/domains/custom", "/site/domains", "/routing/rules"] {
+        assert!(noise.contains(&format!("{path} is sent")), "{noise}");
+    }
 }
 
 #[test]
