@@ -11,6 +11,8 @@ use super::sequence::{Sequence, Step};
 
 /// Longest text that is made to be one too long; longer ones would say nothing new.
 const TEXT_MAX: u64 = 20_000;
+/// Longest list that is made to be one too long. The real server times out on reporting thousands of invalid items.
+const ITEMS_MAX: u64 = 1_000;
 
 /// All sequences, one for each field that has a schema.
 pub(crate) fn sequences(root: &Path) -> anyhow::Result<Vec<Sequence>> {
@@ -139,7 +141,7 @@ fn values(schema: &Value) -> Vec<Value> {
         values.extend(["2026-01-02T03:04:05Z", "2026-01-02", "2026-13-02T03:04:05Z"].map(|text| json!(text)));
     }
     for bound in ["minItems", "maxItems"] {
-        if let Some(limit) = schema[bound].as_u64() {
+        if let Some(limit) = schema[bound].as_u64().filter(|limit| *limit <= ITEMS_MAX) {
             let item = |at: u64| {
                 if schema["items"]["type"] == "object" { json!({}) } else { json!(format!("i{at}")) }
             };

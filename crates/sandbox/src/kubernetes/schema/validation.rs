@@ -368,10 +368,10 @@ fn check_object(
     let Value::Object(fields) = value else { return };
     let size = u64::try_from(fields.len()).unwrap_or(u64::MAX);
     if let Some(limit) = node.limits.min_properties.filter(|limit| size < *limit) {
-        return outcome.unbounded(path, &size.into(), &format!("have at least {limit} properties"));
+        outcome.unbounded(path, &size.into(), &format!("have at least {limit} properties"));
     }
     if let Some(limit) = node.limits.max_properties.filter(|limit| size > *limit) {
-        return outcome.complain(path, |field| Cause::too_many(field, fields.len(), limit));
+        outcome.complain(path, |field| Cause::too_many(field, fields.len(), limit));
     }
     for (name, member) in fields {
         let schema = match (node.properties.get(name), &node.additional) {

@@ -154,9 +154,10 @@ fn lists_and_maps_that_do_not_fit_are_explained() {
             &["spec.labels: Too many: 3: must have at most 2 items"],
         ),
         (
-            "a wrong entry of a map",
-            object(json!({"labels": {"a": 1}})),
+            "a wrong entry of a map that is too large",
+            object(json!({"labels": {"a": 1, "b": "", "c": ""}})),
             &[
+                "spec.labels: Too many: 3: must have at most 2 items",
                 "spec.labels.a: Invalid value: \"integer\": spec.labels.a in body must be of type string: \"integer\"",
             ],
         ),
