@@ -72,12 +72,17 @@ fn is_part_of(change: &Change, deletion: &Change, requests: &[Line]) -> bool {
         && !requests.iter().any(|line| line.at == change.at && is_own(line))
 }
 
-/// Whether a route or domain went with a Worker or bucket that one of these changes deleted. That deletion answers for it.
+/// Whether a route or domain went with a Worker, bucket or zone that one of these changes deleted. That deletion answers for it.
 fn went_with_one_of(changes: &[Change], object: &Change) -> bool {
     changes.iter().any(|it| {
         (it.at, it.kind) == (object.at, ChangeKind::Delete)
-            && matches!(it.object, ObjectKind::Product("worker" | "r2"))
-            && depends_on(object, it)
+            && match it.object {
+                ObjectKind::Product("worker" | "r2") => depends_on(object, it),
+                ObjectKind::Zone => {
+                    object.object == ObjectKind::Product("r2-domain") && object.zone_id == it.id
+                }
+                _ => false,
+            }
     })
 }
 
