@@ -49,7 +49,8 @@ impl<'a> Coverage<'a> {
 
 /// Returns the hosts that need a guard after `rules`, given the Ingress that owns the last rule.
 ///
-/// A held or `rejected` Ingress gets no new rules, so its host is not taken away from a live rule that serves it now.
+/// A held or `rejected` Ingress gets no new rules, so its host is not taken away from a live rule that serves it now,
+/// and a guard that closes it is not lifted.
 pub(crate) fn guards<'a>(
     rules: &'a [Candidate],
     last: Option<&OwnerKey>,
@@ -58,9 +59,12 @@ pub(crate) fn guards<'a>(
 ) -> BTreeMap<&'a str, Guard> {
     let wanted = Coverage::of(rules.iter().map(|rule| rule.host.as_deref()));
     let live = live.iter().map(LiveRule::read).filter(|rule| !rule.is_last() || rule.service != NOT_FOUND);
+    let closed: BTreeSet<&str> =
+        live.clone().filter(|rule| rule.service == NOT_FOUND).filter_map(|rule| rule.host).collect();
     let live = Coverage::of(live.map(|rule| rule.host));
-    let mut named: Vec<(&str, &OwnerKey)> =
-        rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, &rule.owner.key))).collect();
+    // Each host, with an owner whose namespace's last rule may serve it.
+    let mut named: Vec<(&str, Option<&OwnerKey>)> =
+        rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, Some(&rule.owner.key)))).collect();
     for one in all.iter().filter(|one| one.standing != OwnerState::Going) {
         let is_applied = !one.is_held() && !rejected.contains(&one.owner.key);
         // A listener takes a host from this owner's broader rules, but not from those of another.
@@ -72,11 +76,13 @@ pub(crate) fn guards<'a>(
             .named_hosts()
             .chain(one.isolated_hosts.iter().map(String::as_str).filter(is_caught_by_it))
             .filter(|host| is_applied || live.hosts.contains(host) || !live.catches(host));
-        named.extend(hosts.map(|host| (host, &one.owner.key)));
+        named.extend(
+            hosts.map(|host| (host, (is_applied || !closed.contains(host)).then_some(&one.owner.key))),
+        );
     }
     let shares_namespace = |key: &OwnerKey| last.is_some_and(|last| last.namespace == key.namespace);
     let served_by_last: BTreeSet<&str> =
-        named.iter().filter(|(_, key)| shares_namespace(key)).map(|(host, _)| *host).collect();
+        named.iter().filter(|(_, key)| key.is_some_and(shares_namespace)).map(|(host, _)| *host).collect();
     let whole = whole_hosts(rules);
     let guard = |host: &'a str| match served_by_last.contains(host) {
         true => wanted.catches(host).then_some((host, Guard::Last)),
