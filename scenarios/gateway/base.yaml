@@ -10,7 +10,7 @@ spec: {clusterIP: 10.0.0.10, ports: [{name: http, port: 80}, {name: tls, port: 8
 apiVersion: v1
 kind: Service
 metadata: {name: cart, namespace: shop}
-spec: {clusterIP: 10.0.0.11, ports: [{port: 80}]}
+spec: {clusterIP: 10.0.0.41, ports: [{port: 80}]}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass
