@@ -70,7 +70,10 @@ impl Records {
         let has_news = !news.is_empty();
         cx.index.wake_handed_over(cx.wakes);
         cx.index.wake_owners(news, cx.wakes);
-        cx.index.wake_unreferenced_tunnels(cx.wakes);
+        // A failure frees no tunnel, and the tunnel's reconcile would queue this zone again without backoff.
+        if failure.is_none() {
+            cx.index.wake_unreferenced_tunnels(cx.wakes);
+        }
         match (failure, self.removal_waits) {
             (Some(failure), _) => Err(failure.into()),
             // A rules reconcile that ran in the meantime could not queue this zone, because it was already running.
