@@ -65,6 +65,8 @@ pub struct CreateProgress {
     pub done: bool,
     /// Cloudflare's error message and code, if it rejected the create because a conflicting object exists.
     pub exists: Option<String>,
+    /// What to report for that rejection if the lookup that follows finds nothing to adopt.
+    pub(crate) conflict: Option<Box<Hold>>,
     /// The parent's object limit, if the limit is reached before this member's object can be created.
     pub quota_limit: Option<u64>,
     /// The time at which this reconcile created the object, if other kinds can depend on it. The new object may not

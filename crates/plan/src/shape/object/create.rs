@@ -17,7 +17,7 @@ use crate::model::progress::Intent;
 use crate::model::request::{full_key, request, unusable_id};
 use crate::model::step::{ApplyTask, Planned, Step};
 use crate::model::{hosts, policy, secret_input};
-use crate::ownership::creating::{await_create, duplicates};
+use crate::ownership::creating::{await_create, duplicates, take_back_create_intent};
 use crate::ownership::fingerprint::fingerprint_of_create;
 use crate::ownership::issued_secret;
 use crate::ownership::patches::{claim, clear_create_intent, prepare};
@@ -84,6 +84,9 @@ fn create(
     began: Option<Timestamp>,
 ) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, now, .. } = *task;
+    if let Some(conflict) = &member.progress.create.conflict {
+        return take_back_create_intent(member).ok_or_else(|| Hold::clone(conflict));
+    }
     if member.progress.create.has_begun() {
         return send_create(task);
     }

@@ -40,7 +40,9 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
         (Write::Update(..), ErrorClass::NotFound) if member.progress.update.wrong_method.is_some() => {
             member.progress.hold = member.progress.update.wrong_method.clone();
         }
-        (Write::Create(_), _) if exists && member.progress.create.exists.is_none() => {
+        (Write::Create(_), _) if exists => {
+            member.progress.create.conflict =
+                Some(Box::new(hold_from_rejected_write(member, part, error, None)));
             member.progress.create.exists = Some(error.text());
             member.found = Observed::Unread;
         }
