@@ -14,7 +14,7 @@ use crate::model::create_intent::CreateIntent;
 use crate::model::request::{is_id_of, request, unusable_id};
 use crate::model::snapshot::ReadFault;
 use crate::model::step::{DeleteTask, Planned, Step};
-use crate::model::{access, hosts};
+use crate::model::{access, hosts, lag};
 use crate::ownership::claim::{self, proof_of};
 use crate::ownership::creating::{await_create, duplicates};
 use crate::ownership::patches::{annotate_deleting, clear_deleting, release};
@@ -209,7 +209,14 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
     if member.kind.routes.absent_is_forbidden && member.object.annotation(names::DELETING) != Some(external) {
         return Ok(annotate_deleting(member, external));
     }
-    Ok(delete(member, context, external, proof_of(member, external)))
+    let step = delete(member, context, external, proof_of(member, external));
+    // A read that shows nothing to reset may predate kflare's last write.
+    if let (Step::Kubernetes(..), Observed::Seen(_, began)) = (&step, &member.live)
+        && snapshot.memory.written.contains_key(id)
+    {
+        lag::recently_written(snapshot, id, *began)?;
+    }
+    Ok(step)
 }
 
 /// Handles a delete that Cloudflare rejected with an error that can mean either "already deleted" or "not visible to
