@@ -145,7 +145,11 @@ fn create(world: &mut World, context: &Context<'_>, bucket: &str, body: &Value) 
     if name.contains(['*', '/']) || !format!(".{name}").ends_with(&format!(".{}", zone.name)) {
         return Err(INVALID.about("domain"));
     }
-    if zone.records.resolves(&name) {
+    // Requests name a domain without its zone, so two zones of one name cannot both have it.
+    let is_connected = |zone: &str| world.tables.bucket_domains.get(zone, &name).is_some();
+    if zone.records.resolves(&name)
+        || world.zones.values().any(|it| it.account_id == context.scope && is_connected(&it.id))
+    {
         return Err(IN_USE.about(&name));
     }
     let domain = json!({ "domain": name, "bucket": bucket, "zoneId": zone_id, "zoneName": *zone.name,
