@@ -168,6 +168,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_list_is_made_too_long_unless_its_limit_is_huge() {
+        let is_exceeded = |limit: u64| {
+            let lists = values(&json!({ "type": "array", "maxItems": limit }));
+            lists.iter().filter_map(Value::as_array).any(|list| list.len() as u64 > limit)
+        };
+        assert!(is_exceeded(ITEMS_MAX) && !is_exceeded(ITEMS_MAX + 1));
+    }
+
+    #[test]
     fn every_definition_has_a_sample_and_its_kind_can_be_asked_for() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
         let all = sequences(&root).unwrap();

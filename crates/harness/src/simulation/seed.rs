@@ -142,7 +142,7 @@ async fn quiet_phase(world: &mut World, is_repaired: bool, limits: &mut KnownLim
     let end = calm(world).await;
     problems.extend(restless(world, end, " after a look at everything"));
     problems.extend(checker::unexplained(world, true));
-    problems.extend(checker::lies(world));
+    problems.extend(checker::lies(world, limits));
     problems.extend(checker::unserved(world, limits));
     let silence = IdleCheck::begin(world);
     let idle = world.advance(idle(world)).await;
@@ -248,7 +248,8 @@ async fn end_phase(world: &mut World, drawn: &GeneratedWorld, limits: &mut Known
     problems.extend(hanging(world, |_| false));
     problems.extend(protected_secrets(world));
     problems.extend(checker::unserved(world, limits));
-    problems.extend(routing(world).iter().map(|one| format!("{} {} hangs", text(one, "/kind"), key(one).1)));
+    let left = routing(world).into_iter().filter(|one| !limits.cannot_be_deleted(world, one));
+    problems.extend(left.map(|one| format!("{} {} hangs", text(&one, "/kind"), key(&one).1)));
     problems.extend(checker::orphans(world, drawn, limits));
     problems
 }

@@ -33,7 +33,9 @@ fn senders(facts: &History, line: &Line) -> usize {
     let keys = models.flat_map(|model| {
         facts.of_kind(model.kind).filter_map(|life| Some(model.key(&life.at(line.at)?["spec"])))
     });
-    let keys: Vec<String> = keys.collect();
+    let zones = facts.of_kind("Zone").filter(|_| line.path.ends_with("/zones"));
+    let zones = zones.filter_map(|life| Some(life.at(line.at)?["spec"]["name"].to_string()));
+    let keys: Vec<String> = keys.chain(zones).collect();
     keys.iter().map(|key| keys.iter().filter(|other| *other == key).count()).max().unwrap_or(1)
 }
 

@@ -53,11 +53,14 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
     broken
 }
 
-/// Whether a resource's deletion has to wait for an explicit deletion policy.
-pub(super) fn must_wait(world: &World, facts: &History, resource: &Value) -> bool {
+/// Whether a resource's deletion has to wait for an explicit deletion policy. Unless kflare `can_read` Cloudflare, it
+/// does not know what was deleted in the dashboard.
+pub(super) fn must_wait(world: &World, facts: &History, resource: &Value, can_read: bool) -> bool {
+    let known =
+        facts.changes.iter().filter(|it| can_read || it.who != OUT_OF_BAND || it.kind != ChangeKind::Delete);
     is_going(resource)
         && !says_delete(resource)
-        && !at_stake(facts, facts.changes.iter(), resource, world.clock.now()).is_empty()
+        && !at_stake(facts, known, resource, world.clock.now()).is_empty()
 }
 
 /// Whether an object was deleted by another's deletion, rather than by a request of its own in the same instant.
@@ -216,6 +219,6 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
         .of_kind(kind)
         .filter_map(|life| life.at(time))
         .filter(asks)
-        .map(|it| format!("{kind} {:?}", key(it)))
+        .map(|it| format!("{kind} {:?} {}", key(it), it["metadata"]["uid"]))
         .collect()
 }

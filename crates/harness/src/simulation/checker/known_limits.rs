@@ -4,12 +4,14 @@
 
 use std::collections::BTreeSet;
 
-use sandbox::cloudflare::{ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
+use jiff::Timestamp;
+use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
 use super::access_model::access_keys;
 use super::gateway_model::refers_to;
-use crate::simulation::history::{History, Versions};
+use super::ingress_model::is_controlled;
+use crate::simulation::history::{History, Versions, before, named_ids};
 use crate::simulation::object::{is_going, text};
 use crate::world::World;
 
@@ -30,6 +32,32 @@ impl KnownLimits {
         self.excuses(applies, "a recreated object counts as adopted")
     }
 
+    /// If a crash keeps a write out of the status, and its edit is undone before the restart, Cloudflare keeps the
+    /// optional field or the secret.
+    pub(super) fn missed_a_revert(
+        &mut self,
+        world: &World,
+        facts: &History,
+        resource: &Value,
+        lie: &str,
+    ) -> bool {
+        let ids = named_ids(text(resource, "/kind"), resource);
+        let write = facts.changes.iter().rfind(|it| it.who != OUT_OF_BAND && ids.contains(&it.id.as_str()));
+        let is_unrecorded = |(life, write): (&Versions, &Change)| {
+            life.between(before(write.at, 1), Timestamp::MAX).all(|version| {
+                ["appliedFields", "appliedSecrets"]
+                    .iter()
+                    .all(|it| version.object["status"][it] == resource["status"][it])
+            })
+        };
+        self.excuses(
+            world.has_restarted()
+                && (lie.contains("although the spec dropped it") || lie.contains("secret_text"))
+                && facts.lives.get(text(resource, "/metadata/uid")).zip(write).is_some_and(is_unrecorded),
+            "an edit that is undone during a crash stays",
+        )
+    }
+
     /// The records of a deleted tunnel are cleaned up only through its replacement, unless a TunnelConfiguration has that.
     pub(super) fn tunnel_was_replaced(&mut self, facts: &History) -> bool {
         let mut deletes =
@@ -48,6 +76,12 @@ impl KnownLimits {
             access_keys(route).next().is_none() && asking.count() > 1,
             "a route uses the application of its first Gateway",
         )
+    }
+
+    /// [`Self::keeps_finalizer`] for an Ingress that is being deleted.
+    pub(in crate::simulation) fn cannot_be_deleted(&mut self, world: &World, owner: &Value) -> bool {
+        let class = |name: &str| world.kubernetes.get("IngressClass", None, name);
+        owner["kind"] == "Ingress" && !is_controlled(owner, class) && self.keeps_finalizer(world, owner)
     }
 
     /// After a restart, the finalizer on an Ingress of another class may be another installation's, unless it has

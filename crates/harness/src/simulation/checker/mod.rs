@@ -26,6 +26,8 @@ mod traffic;
 mod transforms;
 
 #[cfg(test)]
+mod exemption_tests;
+#[cfg(test)]
 mod tests;
 
 use serde_json::Value;
@@ -132,12 +134,12 @@ pub(super) fn is_undeletable(world: &World, object: &Value) -> bool {
 /// True when a resource's deletion waits because it would destroy more than its own object.
 pub(super) fn is_guarded(world: &World, object: &Value) -> bool {
     object::ready(object).2.contains("deletion-policy: delete")
-        && deletions::must_wait(world, &History::of(world), object)
+        && deletions::must_wait(world, &History::of(world), object, true)
 }
 
 /// Resources that say Ready and are not.
-pub(super) fn lies(world: &World) -> Vec<String> {
-    ready::lies(world, &History::of(world))
+pub(super) fn lies(world: &World, limits: &mut KnownLimits) -> Vec<String> {
+    ready::unexcused_lies(world, &History::of(world), limits)
 }
 
 /// What is left at Cloudflare when every resource is gone.

@@ -96,7 +96,10 @@ fn responsible_resources<'f>(facts: &'f History, change: &Change, slack: i64) ->
 fn may_write(facts: &History, object: &Value, at: Timestamp, change: &Change) -> bool {
     let namespace = text(object, "/metadata/namespace");
     let kind = text(object, "/kind");
-    let zone = facts.account_holder(object, at);
+    // A domain is switched off through its bucket's account.
+    let bucket = facts.named("R2Bucket", namespace, text(object, "/spec/bucketRef/name"), at);
+    let is_switched_off = change.kind == ChangeKind::Update && products::json(change)["enabled"] == false;
+    let zone = bucket.filter(|_| is_switched_off).or_else(|| facts.account_holder(object, at));
     let account =
         |zone: &Value| facts.named("CloudflareAccount", "", text(zone, "/spec/accountRef/name"), at);
     // Who is gone forbids nothing.

@@ -7,6 +7,7 @@ use sandbox::cloudflare::{Change, OUT_OF_BAND};
 use serde_json::{Map, Value, json};
 
 use super::super::object::{is_ready, items, key, path, text};
+use super::known_limits::KnownLimits;
 use super::oracle::{Oracle, Subject};
 use crate::simulation::history::History;
 use crate::world::World;
@@ -17,7 +18,7 @@ const ALWAYS: [&str; 7] = ["name", "type", "content", "data", "priority", "ttl",
 const OPTIONAL: [&str; 3] = ["comment", "tags", "settings"];
 
 /// Resources that are Ready although Cloudflare, or their parent, is not as they say.
-pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
+pub(super) fn unexcused_lies(world: &World, facts: &History, limits: &mut KnownLimits) -> Vec<String> {
     let live = &world.cloudflare.objects();
     let mut broken = Vec::new();
     for (kind, object) in world.resources() {
@@ -36,10 +37,16 @@ pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
                 None => Some("its kind has no oracle".to_owned()),
             },
         };
+        let found = found.filter(|lie| !limits.missed_a_revert(world, facts, &object, lie));
         let (namespace, name) = key(&object);
         broken.extend(found.map(|what| format!("{kind} {namespace}/{name} is Ready, but {what}")));
     }
     broken
+}
+
+#[cfg(test)]
+pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
+    unexcused_lies(world, facts, &mut KnownLimits::default())
 }
 
 pub(super) fn record_mismatches(subject: &Subject<'_>) -> Option<String> {

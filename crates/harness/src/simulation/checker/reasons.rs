@@ -80,7 +80,9 @@ impl Subject<'_> {
                 })
             }
             "InUse" if message.contains("deletion-policy: delete") => {
-                super::deletions::must_wait(self.world, self.facts, self.object)
+                let can_read = self.account_object().is_some_and(|account| is_ready(&account));
+                super::deletions::must_wait(self.world, self.facts, self.object, can_read)
+                    || super::is_undeletable(self.world, self.object)
             }
             "InUse" => {
                 is_going(self.object)

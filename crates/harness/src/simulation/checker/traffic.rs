@@ -11,7 +11,7 @@ use kinds::names::{self, ingress as key};
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::{annotation, is_going, is_ready, items, key as key_of, ready, text};
+use super::super::object::{annotation, is_going, is_ready, items, key as key_of, text};
 use super::access;
 use super::access_model::access_keys;
 use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
@@ -19,6 +19,7 @@ use super::ingress_model::{
     NOT_FOUND, OwnerState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, manages_records,
 };
 use super::known_limits::KnownLimits;
+use super::tenants;
 use crate::simulation::history::{History, Versions, before, named_ids};
 use crate::world::{ACCOUNT, DefaultTunnelFlags, GatewayApi, SECRET_NAMESPACE, TUNNEL, World};
 
@@ -28,7 +29,7 @@ pub(super) fn broken(world: &World, facts: &History, limits: &mut KnownLimits) -
         return Vec::new();
     }
     let traffic = Traffic::of(world, facts, TUNNEL);
-    let mut broken = unreleased(world, &traffic, limits);
+    let mut broken = unreleased(world, facts, &traffic, limits);
     broken.extend(of_tunnel(world, facts, &traffic, TUNNEL, limits));
     if world.options().gateway == GatewayApi::On {
         broken.extend(of_tunnel(world, facts, &Traffic::of(world, facts, OWN_TUNNEL), OWN_TUNNEL, limits));
@@ -87,9 +88,9 @@ fn of_tunnel(
 }
 
 /// Ingresses that are to go, or were let go, and still carry the finalizer.
-fn unreleased(world: &World, traffic: &Traffic, limits: &mut KnownLimits) -> Vec<String> {
+fn unreleased(world: &World, facts: &History, traffic: &Traffic, limits: &mut KnownLimits) -> Vec<String> {
     let account = world.kubernetes.get("CloudflareAccount", None, ACCOUNT);
-    let is_locked_out = account.is_some_and(|account| !is_going(&account) && !is_ready(&account));
+    let is_locked_out = account.as_ref().is_some_and(|account| !is_going(account) && !is_ready(account));
     if world.options().flags != DefaultTunnelFlags::Token && is_locked_out {
         // Without a token, kflare cannot confirm that the rules are deleted. These Ingresses are checked again once the
         // account is fixed.
@@ -98,7 +99,9 @@ fn unreleased(world: &World, traffic: &Traffic, limits: &mut KnownLimits) -> Vec
     let leaving = traffic.ingresses.iter().filter(|(_, standing)| *standing == OwnerState::Leaving);
     // The same applies to a served Ingress if the account does not allow its Tunnel's namespace.
     let is_kept_out = world.options().flags == DefaultTunnelFlags::None
-        && tunnel_of_class(world).is_some_and(|tunnel| ready(&tunnel).1 == "NamespaceNotAllowed");
+        && tunnel_of_class(world).zip(account).is_some_and(|(tunnel, account)| {
+            !tenants::is_allowed(facts, &account, &key_of(&tunnel).0, world.clock.now())
+        });
     let mut waits = |one: &Value| match one.pointer("/status/loadBalancer/ingress/0") {
         // Likewise, a route may have had rules in any Tunnel.
         _ if one["kind"] != "Ingress" => !world.kubernetes.list("Tunnel").iter().all(is_ready),

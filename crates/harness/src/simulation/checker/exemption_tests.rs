@@ -1,0 +1,215 @@
+//! Plants a fault next to each outcome that a checker accepts, and tests that the checker still detects it.
+
+use sandbox::cloudflare::{ChangeKind, ObjectKind};
+use serde_json::{Value, json};
+
+use super::tests::after;
+use super::{KnownLimits, deletions, ownership, paused, ready, reasons, traffic};
+use crate::simulation::history::History;
+use crate::world::World;
+
+const SCENARIOS: &str = "../../scenarios";
+
+fn resource(kind: &str, name: &str, spec: &Value) -> String {
+    let object = json!({ "apiVersion": kinds::names::API_VERSION, "kind": kind, "metadata": { "name": name }, "spec": spec });
+    format!("apply {object}\n")
+}
+
+fn in_account(kind: &str, name: &str, mut spec: Value) -> String {
+    spec["accountRef"] = json!({ "name": "main" });
+    resource(kind, name, &spec)
+}
+
+fn zone() -> String {
+    in_account("Zone", "it", json!({ "name": "example.com" }))
+}
+
+fn failing(resource: &str, reason: &str, message: &str) -> String {
+    let ready = json!({ "type": "Ready", "status": "False", "reason": reason, "message": message, "lastTransitionTime": "2026-01-01T00:00:00Z" });
+    format!("patch {resource} status {}\n", json!({ "conditions": [ready] }))
+}
+
+/// What a check finds if the last instant's changes count as kflare's.
+fn found(script: &str, check: impl FnOnce(&World, &History) -> Vec<String>) -> String {
+    after(script, |runner| {
+        let (world, mut facts) = (&runner.world, History::of(&runner.world));
+        let last = facts.changes.iter_mut().filter(|it| it.at == world.clock.now());
+        last.for_each(|it| it.who = "token".to_owned());
+        check(world, &facts).join("\n")
+    })
+}
+
+fn unexplained(script: &str) -> String {
+    after(script, |it| reasons::unexplained(&it.world, &History::of(&it.world), true).join("\n"))
+}
+
+#[test]
+fn a_restart_excuses_no_field_or_secret_that_the_status_recorded() {
+    let secret = |value| format!("apply {}\n", super::secret("default", value));
+    let binding = json!({ "name": "KEY", "secretKeyRef": { "name": super::INPUT_NAME, "key": "key" } });
+    let project =
+        json!({ "name": "site", "productionBranch": "main", "production": { "bindings": [binding] } });
+    let record =
+        json!({ "zoneRef": { "name": "it" }, "name": "a", "type": "TXT", "content": "a", "comment": "mine" });
+    let script = [
+        zone()
+            + &secret(0)
+            + &in_account("PagesProject", "it", project)
+            + &resource("DNSRecord", "it", &record),
+        "settle\ncrash\nstart\nadvance 2m\ncrash\n".to_owned() + &secret(1),
+    ];
+    after(&script.concat(), |runner| {
+        let (world, facts) = (&runner.world, &History::of(&runner.world));
+        assert!(ready::lies(world, facts).concat().contains("secret_text"));
+        let (record, lie) = (&world.kubernetes.list("DNSRecord")[0], "although the spec dropped it");
+        assert!(!KnownLimits::default().missed_a_revert(world, facts, record, lie));
+    });
+}
+
+#[test]
+fn a_deletion_may_not_wait_for_an_object_that_is_unused_or_gone() {
+    let provider = in_account("AccessIdentityProvider", "it", json!({ "name": "pin", "type": "onetimepin" }));
+    let token = |name| in_account("AccessServiceToken", name, json!({ "name": "ci" }));
+    let waits =
+        |it| format!("delete {it}\n{}", failing(it, "InUse", "set kflare.dev/deletion-policy: delete"));
+    let script = format!(
+        "{provider}{}settle\ncrash\n{}cf delete access-service-token ci\n{}{}",
+        token("it"),
+        token("rival"),
+        waits("accessidentityprovider/it"),
+        waits("accessservicetoken/it")
+    );
+    let problems = unexplained(&script);
+    for kind in ["AccessIdentityProvider", "AccessServiceToken"] {
+        assert!(problems.contains(&format!("{kind} default/it stays False InUse")), "{problems}");
+    }
+}
+
+#[test]
+fn a_deletion_beside_a_lasting_rival_is_detected() {
+    let kv = |name| in_account("KVNamespace", name, json!({ "title": "cache" }));
+    let script = format!(
+        "{}settle\ncrash\n{}delete kvnamespace/it\nadvance 20m\ncf delete kv cache",
+        kv("it"),
+        kv("rival")
+    );
+    assert!(found(&script, deletions::collateral).contains("rival"));
+}
+
+#[test]
+fn a_list_is_refused_only_beside_the_zone_of_another_namespace() {
+    let items = json!([{ "sourceURL": "example.com/a", "targetURL": "https://example.org/" }]);
+    let list = in_account("BulkRedirectList", "it", json!({ "name": "moved", "items": items }));
+    let refused = failing("bulkredirectlist/it", "ZoneReferenceNotAllowed", "");
+    let script = format!("{}{list}advance 2m\ncrash\n{refused}", zone());
+    assert!(unexplained(&script).contains("default/it stays False ZoneReferenceNotAllowed"));
+}
+
+fn bucket_with_domain() -> String {
+    let domain = json!({ "zoneRef": { "name": "it" }, "bucketRef": { "name": "it" }, "domain": "files.example.com", "enabled": true });
+    zone()
+        + &in_account("R2Bucket", "it", json!({ "name": "assets" }))
+        + &resource("R2CustomDomain", "it", &domain)
+}
+
+#[test]
+fn a_domain_is_not_switched_off_through_an_account_that_keeps_its_namespace_out() {
+    let script = bucket_with_domain()
+        + r#"settle
+        crash
+        patch cloudflareaccount/main {"spec": {"allowedNamespaces": {"names": ["other"]}}}
+        advance 20m
+        cf set r2-domain files.example.com enabled=false"#;
+    assert!(found(&script, |_, facts| paused::forbidden_writes(facts, false)).contains("kept out"));
+}
+
+#[test]
+fn the_zone_answers_for_a_domain_that_goes_with_it() {
+    let script = bucket_with_domain()
+        + "settle\ncrash\ncf create r2-domain a.example.com\ndelete zone/it\nadvance 20m\ncf delete zone example.com";
+    assert!(found(&script, deletions::collateral).contains("(\"r2-domain\") a.example.com"));
+}
+
+fn served_ingress() -> String {
+    let files = format!("{SCENARIOS}/ingress/class.yaml {SCENARIOS}/ingress/web.yaml");
+    format!("world ingress=on\ncf create zone example.com status=active\napply {files}\nadvance 2m\n")
+}
+
+fn unserved(script: &str) -> String {
+    found(script, |world, facts| traffic::broken(world, facts, &mut KnownLimits::default()))
+}
+
+#[test]
+fn a_host_may_not_have_two_records_in_one_zone() {
+    let surplus = after(&served_ingress(), |runner| {
+        let mut facts = History::of(&runner.world);
+        let mut creates = facts
+            .changes
+            .iter()
+            .filter(|it| (it.object, it.kind) == (ObjectKind::DnsRecord, ChangeKind::Create));
+        let mut twin = creates.find(|it| super::products::json(it)["type"] == "CNAME").unwrap().clone();
+        twin.id = "twin".to_owned();
+        facts.changes.push(twin);
+        ownership::surplus(&facts, false).join("\n")
+    });
+    assert!(surplus.contains("2 records stood at web.example.com"), "{surplus}");
+}
+
+#[test]
+fn an_ownership_record_may_not_stay_beside_the_cname_of_a_resource() {
+    let record =
+        json!({ "zoneRef": { "name": "it" }, "name": "web", "type": "CNAME", "content": "example.net" });
+    let claim = "point dnsrecord/it label kflare.dev/record-id web.example.com CNAME";
+    let problems =
+        unserved(&format!("{}crash\n{}{claim}", served_ingress(), resource("DNSRecord", "it", &record)));
+    assert!(problems.contains("TXT _ctic_managed.web.example.com stands for nobody"), "{problems}");
+}
+
+#[test]
+fn an_ingress_may_not_hang_if_its_tunnel_is_allowed() {
+    let script = format!(
+        r#"world ingress=classes
+        apply {{"apiVersion": "networking.k8s.io/v1", "kind": "IngressClass", "metadata": {{"name": "cloudflare-tunnel"}}, "spec": {{"controller": "strrl.dev/cloudflare-tunnel-ingress-controller", "parameters": {{"apiGroup": "kflare.dev", "kind": "Tunnel", "name": "edge", "namespace": "default", "scope": "Namespace"}}}}}}
+        {}apply {SCENARIOS}/ingress/web.yaml
+        advance 2m
+        crash
+        delete ingress/web
+        delete tunnel/edge"#,
+        in_account("Tunnel", "edge", json!({ "name": "edge" }))
+    );
+    assert!(unserved(&script).contains("Ingress web is not let go"));
+}
+
+#[test]
+fn only_an_ingress_of_another_class_may_outlast_its_deletion() {
+    let is_excused = |class: &str| {
+        let edit = json!({ "spec": { "ingressClassName": class } });
+        let script = format!(
+            "{}crash\nstart\nadvance 2m\ncrash\ncf delete tunnel edge\npatch ingress/web {edit}\ndelete ingress/web",
+            served_ingress()
+        );
+        after(&script, |it| {
+            KnownLimits::default().cannot_be_deleted(&it.world, &it.world.kubernetes.list("Ingress")[0])
+        })
+    };
+    assert!(is_excused("other") && !is_excused("cloudflare-tunnel"));
+}
+
+#[test]
+fn a_route_on_one_protected_gateway_may_not_use_another_application() {
+    let script = format!(
+        r#"world gateway=on
+        cf create zone example.com status=active
+        apply {SCENARIOS}/gateway/base.yaml {SCENARIOS}/gateway/native.yaml
+        annotate gateway/public kflare.dev/access=login
+        advance 2m
+        crash
+        cf set tunnel edge {{"config": {{"ingress": [{}, {{"service": "http_status:404"}}]}}}}"#,
+        json!({
+            "hostname": "web.example.com",
+            "service": "http://web.default.svc.cluster.local:80",
+            "originRequest": { "access": { "required": true, "teamName": "example", "audTag": ["other"] } },
+        })
+    );
+    assert!(unserved(&script).contains(" behind "));
+}
