@@ -18,8 +18,8 @@ use sandbox::fault::ConnectionReset;
 use sandbox::serve::ResponseBody;
 use tower::Service;
 
-/// Between two requests.
-const BETWEEN: &[u8] = b"\n%%\n";
+/// Between two requests, or two files.
+pub(crate) const BETWEEN: &[u8] = b"\n%%\n";
 /// Requests of one input: enough to make something, change it twice and look at it; more would hide what is new.
 const REQUESTS_MAX: usize = 12;
 /// Frames of one answer: a watch of all that is there at once.
@@ -76,7 +76,7 @@ pub(crate) fn cut<'t>(text: &'t [u8], at: &[u8]) -> (&'t [u8], &'t [u8]) {
     }
 }
 
-fn split<'t>(mut text: &'t [u8], at: &[u8]) -> Vec<&'t [u8]> {
+pub(crate) fn split<'t>(mut text: &'t [u8], at: &[u8]) -> Vec<&'t [u8]> {
     let mut parts = Vec::new();
     while !text.is_empty() {
         let (part, rest) = cut(text, at);

@@ -69,3 +69,17 @@ fn download(wire: &Value) -> Download {
         files: wire["files"].as_array().into_iter().flatten().map(file).collect(),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use kinds::Kind;
+    use serde_json::json;
+
+    #[test]
+    #[should_panic(expected = "AccessApplication")]
+    fn public_destinations_must_survive_normalisation() {
+        let mut kind = Kind { ..*kinds::kind("AccessApplication").unwrap() };
+        kind.hooks.canonical = |wire, _| json!({ "destinations": [wire] });
+        super::check_object(&kind, &json!({}));
+    }
+}

@@ -1,6 +1,8 @@
 //! Fuzzes the annotations, hosts and paths of an Ingress, which is the input as JSON. One invalid rule makes cloudflared
 //! reject the rules of every Ingress, so no Ingress may lead to one.
 
+use std::sync::Arc;
+
 use kinds::cloudflared::{Configuration, PathExpression};
 use kinds::{Key, Resource};
 use plan::routing::backend::Services;
@@ -12,7 +14,7 @@ use plan::{Lookup, protective};
 use serde_json::{Value, json};
 
 const NAMESPACE: &str = "apps";
-const CLUSTER_DOMAIN: &str = "cluster.local";
+pub(crate) const CLUSTER_DOMAIN: &str = "cluster.local";
 
 pub(crate) fn run(input: &[u8]) {
     let Ok(mut ingress) = serde_json::from_slice::<Resource>(input) else { return };
@@ -29,10 +31,10 @@ pub(crate) fn run(input: &[u8]) {
     };
     let exposed = expose(&ingress, &context);
     check_literal_paths(&exposed);
-    let live = valid_rules(exposed.clone(), &[]);
-    assert_eq!(valid_rules(exposed.clone(), &live), live, "a second reconcile changes the rules");
+    let live = valid_rules(&[exposed.clone().into()], &[]);
+    assert_eq!(valid_rules(&[exposed.clone().into()], &live), live, "a second reconcile changes the rules");
     // The rules of a held Ingress are parsed from the live configuration.
-    let kept = valid_rules(exposed.without_tunnel(), &live);
+    let kept = valid_rules(&[exposed.without_tunnel().into()], &live);
     let forwards = |rule: &&Value| rule["service"].as_str().is_some_and(|it| it.contains("://"));
     for rule in live.iter().filter(forwards) {
         assert!(kept.contains(rule), "a held Ingress loses {rule}");
@@ -40,7 +42,7 @@ pub(crate) fn run(input: &[u8]) {
 }
 
 /// The expression of an `Exact` or `Prefix` path matches that path, but not a longer last segment.
-fn check_literal_paths(exposed: &Exposed) {
+pub(crate) fn check_literal_paths(exposed: &Exposed) {
     // The placeholder for an invalid path, and a rule that is not for HTTP, have another expression than their path.
     let own = exposed.served().iter().filter(|it| it.expression == it.path.expression());
     for path in own.map(|it| &it.path).filter(|it| it.kind != PathKind::Expression) {
@@ -51,8 +53,8 @@ fn check_literal_paths(exposed: &Exposed) {
     }
 }
 
-fn valid_rules(exposed: Exposed, live: &[Value]) -> Vec<Value> {
-    let assembled = assemble(&[exposed.into()], live, &RetainedRules::new(), CLUSTER_DOMAIN);
+pub(crate) fn valid_rules(exposed: &[Arc<Exposed>], live: &[Value]) -> Vec<Value> {
+    let assembled = assemble(exposed, live, &RetainedRules::new(), CLUSTER_DOMAIN);
     let rules: Vec<Value> = assembled.rules.iter().map(Rule::to_json).collect();
     if let Err(error) = Configuration::read(&json!({ "ingress": rules })) {
         // Paths that are valid one by one can exceed the model's limit together.

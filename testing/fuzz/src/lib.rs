@@ -7,6 +7,7 @@ mod cloudflared;
 mod dns;
 mod envelope;
 mod exchange;
+mod gateway;
 mod hooks;
 mod ingress;
 mod kubernetes;
@@ -36,6 +37,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "zone_file", run: zone_file::run },
     Target { name: "cloudflared", run: cloudflared::run },
     Target { name: "ingress", run: ingress::run },
+    Target { name: "gateway", run: gateway::run },
     Target { name: "values", run: values::run },
     Target { name: "scenario", run: scenario::run },
     Target { name: "manifest", run: manifest::run },

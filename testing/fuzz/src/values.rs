@@ -1,13 +1,14 @@
-//! Fuzzes the parsers of single values: flags, names, tokens, rule expressions, and what kflare stores in annotations and
-//! TXT records. Each gets the whole input.
+//! Fuzzes the parsers of single values: flags, names, tokens, quantities, rule expressions, and what kflare stores in
+//! annotations and TXT records. Each gets the whole input.
 
 use cf_api::sanitize::one_line;
 use cf_api::token::Secret;
 use cli::flags::selector;
 use cli::output::terminal::{escaped, harmless};
+use cli::sandbox::edge_host;
 use kinds::hooks::domain_name;
 use kinds::{Resource, duration, names};
-use plan::connector::Customization;
+use plan::connector::{Customization, quantity};
 use plan::model::access;
 use plan::model::create_intent::CreateIntent;
 use plan::routing::dns::comment::{Template, Variables};
@@ -29,6 +30,13 @@ pub(crate) fn run(input: &[u8]) {
     check_owner_record(text);
     check_create_intent(text);
     check_lists(text);
+    if let Some(billionths) = quantity(text) {
+        assert_eq!(quantity(&format!("{billionths}n")), Some(billionths));
+    }
+    if let Some(host) = edge_host(text) {
+        assert!(host.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'_' | b'.')));
+        assert_eq!(edge_host(&format!("{}.:80", host.to_ascii_uppercase())), Some(host));
+    }
     if let Ok(token) = Secret::parse(input) {
         assert_eq!(token.expose(), text.trim().as_bytes());
     }

@@ -81,12 +81,16 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
 }
 
 /// Parses the text of a zone file into the records that can be exported, in the form in which Cloudflare returns them.
-/// The text has no directory, so `$INCLUDE` reads nothing.
+/// `$INCLUDE` reads from the directory of `path`, and nothing if that is no file.
 ///
 /// # Errors
 /// Returns the message that a user would see for an invalid zone file.
-pub fn records_of(text: &str, zone: Option<&str>) -> Result<Vec<serde_json::Value>, String> {
-    let inventory = zone_file::read("", text, zone).map_err(|error| format!("{error:#}"))?;
+pub fn records_of(
+    path: &std::path::Path,
+    text: &str,
+    zone: Option<&str>,
+) -> Result<Vec<serde_json::Value>, String> {
+    let inventory = zone_file::read(path, text, zone).map_err(|error| format!("{error:#}"))?;
     Ok(inventory.objects.into_iter().filter(|it| it.is_exportable()).map(|it| it.wire).collect())
 }
 

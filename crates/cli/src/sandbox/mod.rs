@@ -47,6 +47,12 @@ pub fn objects_of(file: &str, text: &str) -> Result<Vec<Value>, String> {
     Ok(manifests.into_iter().map(|manifest| manifest.object).collect())
 }
 
+/// Returns the host that the simulated edge takes from a Host header, if it is valid.
+#[must_use]
+pub fn edge_host(header: &str) -> Option<String> {
+    edge::host_of(header).ok()
+}
+
 /// Runs the subcommand, or serves the sandbox if there is none.
 ///
 /// # Errors

@@ -45,3 +45,4 @@ pub use self::predecessor::{inline_token, predecessor};
 pub use self::removal::remove;
 pub use self::settings::{Location, Owner, Replicas, Settings};
 pub use self::step::{Apply, Difference, Migration, Removal, Step, Target};
+pub use self::subset::quantity;

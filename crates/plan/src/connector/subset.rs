@@ -114,7 +114,8 @@ fn text(value: &Value) -> String {
 }
 
 /// Parses a Kubernetes quantity into billionths of its unit.
-fn quantity(text: &str) -> Option<i128> {
+#[must_use]
+pub fn quantity(text: &str) -> Option<i128> {
     let end = text.find(|c: char| !c.is_ascii_digit() && !matches!(c, '.' | '-' | '+')).unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));

@@ -27,6 +27,7 @@ use sandbox::serve::ResponseBody;
 use tower::Service;
 
 use self::request::EdgeRequest;
+pub(super) use self::request::host_of;
 use self::route::{End, Route};
 
 /// The simulated edge, as a tower service that `sandbox::serve` can bind to a port.

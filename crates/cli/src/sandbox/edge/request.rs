@@ -21,7 +21,7 @@ pub(super) struct EdgeRequest {
 
 /// The reason a request cannot be routed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub(super) enum BadRequest {
+pub(in crate::sandbox) enum BadRequest {
     #[error("the request has no Host header")]
     NoHost,
     #[error("the request has more than one Host header")]
@@ -81,7 +81,7 @@ fn host_header(headers: &HeaderMap) -> Result<&str, BadRequest> {
     host.to_str().map_err(|_| BadRequest::NotAHost)
 }
 
-fn host_of(written: &str) -> Result<String, BadRequest> {
+pub(in crate::sandbox) fn host_of(written: &str) -> Result<String, BadRequest> {
     let host = match written.rsplit_once(':') {
         Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => host,
         _ => written,
