@@ -50,7 +50,7 @@ impl<'a> Coverage<'a> {
 /// Returns the hosts that need a guard after `rules`, given the Ingress that owns the last rule.
 ///
 /// A held or `rejected` Ingress gets no new rules, so its host is not taken away from a live rule that serves it now,
-/// and a guard that closes it is not lifted.
+/// and the last rule gets no requests for it that it does not get now.
 pub(crate) fn guards<'a>(
     rules: &'a [Candidate],
     last: Option<&OwnerKey>,
@@ -59,8 +59,12 @@ pub(crate) fn guards<'a>(
 ) -> BTreeMap<&'a str, Guard> {
     let wanted = Coverage::of(rules.iter().map(|rule| rule.host.as_deref()));
     let live = live.iter().map(LiveRule::read).filter(|rule| !rule.is_last() || rule.service != NOT_FOUND);
-    let closed: BTreeSet<&str> =
-        live.clone().filter(|rule| rule.service == NOT_FOUND).filter_map(|rule| rule.host).collect();
+    let last_service = live.clone().find(LiveRule::is_last).map(|rule| rule.service);
+    let is_closing = |rule: &LiveRule<'_>| {
+        rule.service == NOT_FOUND
+            || matches_all(rule.path) && last_service.is_some_and(|it| it != rule.service)
+    };
+    let closed: BTreeSet<&str> = live.clone().filter(is_closing).filter_map(|rule| rule.host).collect();
     let live = Coverage::of(live.map(|rule| rule.host));
     // Each host, with an owner whose namespace's last rule may serve it.
     let mut named: Vec<(&str, Option<&OwnerKey>)> =
