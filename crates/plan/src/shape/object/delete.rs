@@ -211,7 +211,7 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
     }
     let step = delete(member, context, external, proof_of(member, external));
     // A read that shows nothing to reset may predate kflare's last write.
-    if let (Step::Kubernetes(..), Observed::Seen(_, began)) = (&step, &member.live)
+    if let (Step::Kubernetes(..), Observed::Seen(_, began) | Observed::Absent(began)) = (&step, &member.live)
         && snapshot.memory.written.contains_key(id)
     {
         lag::recently_written(snapshot, id, *began)?;
