@@ -45,6 +45,9 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
                 Some(Box::new(hold_from_rejected_write(member, part, error, None)));
             member.progress.create.exists = Some(error.text());
             member.found = Observed::Unread;
+            if member.kind.routes.batch.is_some() {
+                snapshot.memory.quarantine.insert(part.member.clone(), member.object.metadata.generation);
+            }
         }
         (Write::Update(..), _) if exists && is_to_another_key(member) => {
             member.progress.update.rename_rejected = Some(error.text());
