@@ -56,7 +56,17 @@ fn a_restart_excuses_no_field_or_secret_that_the_status_recorded() {
             + &secret(0)
             + &in_account("PagesProject", "it", project)
             + &resource("DNSRecord", "it", &record),
-        "settle\ncrash\nstart\nadvance 2m\ncrash\n".to_owned() + &secret(1),
+        r#"settle
+        crash
+        start
+        advance 2m
+        patch pagesproject/it {"spec": {"productionBranch": "other"}}
+        patch dnsrecord/it {"spec": {"ttl": 300}}
+        advance 2m
+        crash
+        "#
+        .to_owned()
+            + &secret(1),
     ];
     after(&script.concat(), |runner| {
         let (world, facts) = (&runner.world, &History::of(&runner.world));

@@ -6,13 +6,17 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
+use sandbox::kubernetes::Version;
 use serde_json::Value;
 
 use super::access_model::access_keys;
 use super::gateway_model::refers_to;
 use super::ingress_model::is_controlled;
-use crate::simulation::history::{History, Versions, before, named_ids};
-use crate::simulation::object::{is_going, text};
+use super::oracle::INPUT_NAME;
+use super::products::json;
+use super::ready::OPTIONAL;
+use crate::simulation::history::{History, Versions, before};
+use crate::simulation::object::{is_going, key, text};
 use crate::world::World;
 
 /// The limits that have excused a violation.
@@ -41,19 +45,20 @@ impl KnownLimits {
         resource: &Value,
         lie: &str,
     ) -> bool {
-        let ids = named_ids(text(resource, "/kind"), resource);
-        let write = facts.changes.iter().rfind(|it| it.who != OUT_OF_BAND && ids.contains(&it.id.as_str()));
-        let is_unrecorded = |(life, write): (&Versions, &Change)| {
-            life.between(before(write.at, 1), Timestamp::MAX).all(|version| {
-                ["appliedFields", "appliedSecrets"]
-                    .iter()
-                    .all(|it| version.object["status"][it] == resource["status"][it])
+        let edited = match lie {
+            _ if lie.contains("although the spec dropped it") => last_optional_write(facts, resource),
+            _ if lie.contains("secret_text") => undone_secret_edit(world, resource),
+            _ => None,
+        };
+        let is_unrecorded = |(life, edited): (&Versions, Timestamp)| {
+            life.between(before(edited, 1), Timestamp::MAX).all(|version| {
+                let field = if lie.contains("secret_text") { "appliedSecrets" } else { "appliedFields" };
+                version.object["status"][field] == resource["status"][field]
             })
         };
         self.excuses(
             world.has_restarted()
-                && (lie.contains("although the spec dropped it") || lie.contains("secret_text"))
-                && facts.lives.get(text(resource, "/metadata/uid")).zip(write).is_some_and(is_unrecorded),
+                && facts.lives.get(text(resource, "/metadata/uid")).zip(edited).is_some_and(is_unrecorded),
             "an edit that is undone during a crash stays",
         )
     }
@@ -97,4 +102,24 @@ impl KnownLimits {
             "an Ingress of another class keeps its finalizer",
         )
     }
+}
+
+/// When kflare last changed an optional field of a DNSRecord's record.
+fn last_optional_write(facts: &History, resource: &Value) -> Option<Timestamp> {
+    let is_it = |write: &&Change| {
+        let (old, new) = (write.before.as_ref().unwrap_or(&Value::Null), json(write));
+        write.who != OUT_OF_BAND
+            && resource["status"]["recordID"] == write.id
+            && OPTIONAL.iter().any(|field| old[field] != new[field])
+    };
+    facts.changes.iter().rfind(is_it).map(|write| write.at)
+}
+
+/// When the Secret that resources bind last lost the value that it has again now.
+fn undone_secret_edit(world: &World, resource: &Value) -> Option<Timestamp> {
+    let mut versions = world.kubernetes.history_of(|kind| kind == "Secret");
+    versions.retain(|it| key(&it.object) == (key(resource).0, INPUT_NAME.to_owned()));
+    let is_current =
+        |it: &Version| versions.last().is_some_and(|now| now.object["data"] == it.object["data"]);
+    versions.windows(2).rfind(|pair| is_current(&pair[0]) && !is_current(&pair[1])).map(|pair| pair[1].at)
 }

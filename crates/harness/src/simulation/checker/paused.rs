@@ -98,7 +98,8 @@ fn may_write(facts: &History, object: &Value, at: Timestamp, change: &Change) ->
     let kind = text(object, "/kind");
     // A domain is switched off through its bucket's account.
     let bucket = facts.named("R2Bucket", namespace, text(object, "/spec/bucketRef/name"), at);
-    let is_switched_off = change.kind == ChangeKind::Update && products::json(change)["enabled"] == false;
+    let is_switched_off = [&change.before, &change.after].map(|it| it.as_ref()?["enabled"].as_bool())
+        == [Some(true), Some(false)];
     let zone = bucket.filter(|_| is_switched_off).or_else(|| facts.account_holder(object, at));
     let account =
         |zone: &Value| facts.named("CloudflareAccount", "", text(zone, "/spec/accountRef/name"), at);

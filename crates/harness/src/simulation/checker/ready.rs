@@ -15,7 +15,7 @@ use crate::world::World;
 /// What every record has, set in the spec or not.
 const ALWAYS: [&str; 7] = ["name", "type", "content", "data", "priority", "ttl", "proxied"];
 /// What is Cloudflare's own business unless the spec names it.
-const OPTIONAL: [&str; 3] = ["comment", "tags", "settings"];
+pub(super) const OPTIONAL: [&str; 3] = ["comment", "tags", "settings"];
 
 /// Resources that are Ready although Cloudflare, or their parent, is not as they say.
 pub(super) fn unexcused_lies(world: &World, facts: &History, limits: &mut KnownLimits) -> Vec<String> {

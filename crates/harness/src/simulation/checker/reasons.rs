@@ -82,7 +82,8 @@ impl Subject<'_> {
             "InUse" if message.contains("deletion-policy: delete") => {
                 let can_read = self.account_object().is_some_and(|account| is_ready(&account));
                 super::deletions::must_wait(self.world, self.facts, self.object, can_read)
-                    || super::is_undeletable(self.world, self.object)
+                    || annotation(self.object, names::DELETION_POLICY) != "delete"
+                        && super::is_undeletable(self.world, self.object)
             }
             "InUse" => {
                 is_going(self.object)
