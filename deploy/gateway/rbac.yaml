@@ -8,7 +8,7 @@ rules:
 # Watch the objects of Gateway API
 - apiGroups: [gateway.networking.k8s.io]
   resources: [gatewayclasses, gateways, httproutes, referencegrants]
-  verbs: [get, list, watch]
+  verbs: [list, watch]
 # Watch namespace labels, to evaluate allowedRoutes
 - apiGroups: [""]
   resources: [namespaces]
