@@ -16,6 +16,8 @@ use crate::servers;
 const START_MAX: Duration = Duration::from_secs(240);
 /// How long one answer may take; a watch of the table ends after a second or two.
 const ANSWER_MAX: Duration = Duration::from_secs(60);
+/// The sandbox closes a connection that is idle for 30 seconds, and a request that reuses it just then fails.
+const IDLE_MAX: Duration = Duration::from_secs(10);
 /// Between two looks at something that comes by itself.
 const LOOK: Duration = Duration::from_millis(100);
 
@@ -59,6 +61,7 @@ impl Server {
             .http1_only()
             .user_agent(AGENT)
             .timeout(ANSWER_MAX)
+            .pool_idle_timeout(IDLE_MAX)
             .no_proxy()
             .no_gzip();
         if let Some(pem) = authority {
