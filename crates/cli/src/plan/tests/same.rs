@@ -107,6 +107,21 @@ fn a_catch_all_that_was_not_planned_is_not_excused() {
     });
 }
 
+#[test]
+fn a_bot_setting_that_was_not_planned_is_not_excused() {
+    in_world(Options::default(), async |world| {
+        let bots = |protection: &str| {
+            let spec = json!({ "zoneRef": { "name": "example-com" }, "enableJS": true, "aiBotsProtection": protection });
+            let bots = json!({ "apiVersion": kinds::names::API_VERSION, "kind": "BotManagement", "metadata": { "name": "it" }, "spec": spec });
+            format!("{}\n---\n{bots}\n", output::ZONE)
+        };
+        let planned = ask(world, Ask::apply(&bots("disabled"))).await.unwrap();
+        apply(world, &bots("block"));
+        let mismatch = agree(world, planned).await.unwrap_err();
+        assert!(mismatch.text.contains("\\\"block\\\"") && mismatch.rejected.is_empty(), "{mismatch}");
+    });
+}
+
 /// Two classes and their Tunnels in a namespace of their own, and an Ingress of each.
 pub(super) const TUNNELS: &str = concat!(
     "{apiVersion: v1, kind: Namespace, metadata: {name: edge}}\n---\n",
@@ -285,11 +300,18 @@ async fn same(world: &World, withheld: &[Value]) -> Result<u64, Mismatch> {
 /// Compares a plan with the run of what it was made for. Returns the number of writes.
 async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
     let before = world.cloudflare.log().lines().len();
+    // Until a Zone reports what blocks it, the resources below it go on writing.
+    let is_about_to_fail = |object: &&finding::Finding| {
+        let MemberId { kind, key } = &object.member;
+        let stored = world.kubernetes.get(kind, Some(&key.namespace), &key.name).unwrap_or_default();
+        *kind == "Zone" && object.blocker.is_some() && stored["status"]["conditions"][0]["status"] == "True"
+    };
+    let failing: Vec<_> = planned.objects.iter().filter(is_about_to_fail).collect();
     let sent = carried_out(world).await;
     // A plan cannot predict a rejected request. It also assumes that a new zone has its paid plan at once, whereas
     // Cloudflare waits until the zone is active.
     let mut rejections = world.cloudflare.log().lines().split_off(before);
-    rejections.retain(|line| line.method != "GET" && line.status >= 400);
+    rejections.retain(|line| line.method != "GET" && line.status >= 400 || line.status == 403);
     let is_pending = world.cloudflare.zones().iter().any(|zone| !zone["plan_pending"].is_null());
     let is_rejected = |object: &&finding::Finding| {
         let MemberId { kind, key } = &object.member;
@@ -315,14 +337,20 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
             }
         }
     };
-    let rejected = planned.objects.iter().filter(is_rejected).map(|object| object.member.clone());
+    let rejected =
+        planned.objects.iter().filter(is_rejected).chain(failing).map(|object| object.member.clone());
     let rejected = rejected
         .map(|MemberId { kind, key }| [kind.to_owned(), key.namespace.to_string(), key.name.to_string()])
         .collect();
+    let conditions = world
+        .resources()
+        .into_iter()
+        .map(|(kind, it)| format!("{kind} {} {}\n", name(&it), it["status"]["conditions"][0]["message"]));
+    let conditions: String = conditions.collect();
     compare_writes(world, &planned, &sent).await.map_err(|text| Mismatch {
-        text,
+        text: format!("{text}after the run:\n{conditions}"),
         rejected,
-        has_race: rejections.iter().any(|line| line.path.ends_with("/zones")),
+        has_race: rejections.iter().any(|line| line.method != "GET" && line.path.ends_with("/zones")),
     })
 }
 
@@ -363,6 +391,7 @@ async fn compare_writes(world: &World, planned: &Findings, sent: &[String]) -> R
         }
         drop_late_position(line);
     }
+    expected.iter_mut().for_each(|line| drop_settings_of_other_plans(line, &found));
     drop_handovers(&mut found);
     drop_handovers(&mut expected);
     expected.sort();
@@ -397,6 +426,18 @@ fn drop_late_position(line: &mut String) {
         body.as_object_mut().unwrap().remove("position");
         *line = format!("{request}/rules {body}");
     }
+}
+
+/// A plan does not know which bot settings a new zone will have, so its write repeats the defaults of all.
+fn drop_settings_of_other_plans(line: &mut String, sent: &[String]) {
+    let Some((zone, body)) = line.split_once("/bot_management ") else { return };
+    let request = format!("{zone}/bot_management ");
+    let is_new = zone.rsplit('/').next().is_some_and(is_placeholder_id);
+    let Some(sent) = sent.iter().find_map(|it| it.strip_prefix(&request)).filter(|_| is_new) else { return };
+    let [mut body, sent]: [serde_json::Map<String, Value>; 2] =
+        [body, sent].map(|it| serde_json::from_str(it).unwrap());
+    body.retain(|name, _| sent.contains_key(name));
+    *line = format!("{request}{}", Value::from(body));
 }
 
 /// The update of a new object repeats the nested defaults that its create returned, which a plan does not know.
