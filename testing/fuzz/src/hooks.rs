@@ -26,8 +26,11 @@ pub(crate) fn run(input: &[u8]) {
 fn check_object(kind: &Kind, wire: &Value) {
     let (hooks, parents) = (&kind.hooks, Parents::new());
     let canonical = (hooks.canonical)(wire, &parents);
+    // A route's scheme in capitals is not recognised. Its CRD rejects one, and the manual lists the dashboard's as a limit.
+    let scheme = wire["pattern"].as_str().and_then(|it| it.split_once("://")).unwrap_or_default().0;
+    let has_capitals = kind.name == "WorkerRoute" && scheme != scheme.to_ascii_lowercase();
     // An application's private destinations are left out, and an empty list would then stand for its domain.
-    if canonical["destinations"].as_array().is_none_or(|all| !all.is_empty()) {
+    if !has_capitals && canonical["destinations"].as_array().is_none_or(|all| !all.is_empty()) {
         assert_eq!((hooks.canonical)(&canonical, &parents), canonical, "{} {wire}", kind.name);
     }
     let _ = ((hooks.key)(&canonical), (hooks.refused)(&canonical, &parents), (hooks.described)(wire));
@@ -81,5 +84,13 @@ mod tests {
         let mut kind = Kind { ..*kinds::kind("AccessApplication").unwrap() };
         kind.hooks.canonical = |wire, _| json!({ "destinations": [wire] });
         super::check_object(&kind, &json!({}));
+    }
+
+    #[test]
+    #[should_panic(expected = "WorkerRoute")]
+    fn a_host_in_capitals_must_survive_normalisation() {
+        let mut kind = Kind { ..*kinds::kind("WorkerRoute").unwrap() };
+        kind.hooks.canonical = |wire, _| json!([wire]);
+        super::check_object(&kind, &json!({ "pattern": "https://Example.com/*" }));
     }
 }
