@@ -17,6 +17,7 @@ mod rules;
 mod same;
 mod service_tokens;
 mod tunnels;
+mod unknowable;
 mod upgrade;
 mod workers;
 
