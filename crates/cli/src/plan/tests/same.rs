@@ -8,15 +8,14 @@ use std::time::Duration;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::simulation::draw;
 use harness::world::{DefaultTunnelFlags, TUNNEL};
-use kinds::table::IdFormat;
+use plan::MemberId;
 use plan::model::request::is_placeholder_id;
 use plan::predict::placeholder_id;
-use plan::{Act, MemberId, Request as Asked};
 use sandbox::cloudflare::{ChangeKind, ObjectKind};
 use serde_json::{Value, json};
 
 use super::requests::{carried_out, drop_handovers, line, single};
-use super::unknowable::{drop_defaults, drop_late_position, drop_settings_of_other_plans};
+use super::unknowable::{drop_defaults, drop_late_position, drop_settings_of_other_plans, known};
 use super::*;
 
 /// Worlds that are compared by `.ci/full tests`, and otherwise. Each takes about half a second.
@@ -302,21 +301,17 @@ async fn same(world: &World, withheld: &[Value]) -> Result<u64, Mismatch> {
 async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
     let before = world.cloudflare.log().lines().len();
     // Until a Zone reports what blocks it, the resources below it go on writing.
-    let is_about_to_fail = |object: &&finding::Finding| {
-        let MemberId { kind, key } = &object.member;
-        let stored = world.kubernetes.get(kind, Some(&key.namespace), &key.name).unwrap_or_default();
-        *kind == "Zone" && object.blocker.is_some() && stored["status"]["conditions"][0]["status"] == "True"
-    };
-    let failing: Vec<_> = planned.objects.iter().filter(is_about_to_fail).collect();
+    let mut failing = Vec::from_iter(planned.objects.iter().filter(|it| it.member.kind == "Zone"));
+    failing.retain(|it| it.blocker.as_ref().is_some_and(|blocker| &*blocker.reason != "AccountNotReady"));
+    failing.retain(|it| ready(world, &it.member)["status"] == "True");
     let sent = carried_out(world).await;
     // A plan cannot predict a rejected request. It also assumes that a new zone has its paid plan at once, whereas
     // Cloudflare waits until the zone is active.
     let mut rejections = world.cloudflare.log().lines().split_off(before);
-    rejections.retain(|line| line.method != "GET" && line.status >= 400 || line.status == 403);
+    rejections.retain(|line| line.method != "GET" && line.status >= 400);
     let is_pending = world.cloudflare.zones().iter().any(|zone| !zone["plan_pending"].is_null());
     let is_rejected = |object: &&finding::Finding| {
-        let MemberId { kind, key } = &object.member;
-        let stored = world.kubernetes.get(kind, Some(&key.namespace), &key.name).unwrap_or_default();
+        let (kind, ready) = (&object.member.kind, ready(world, &object.member));
         match &object.blocker {
             // Buckets are reconciled apart, so both that have one name may try to create it.
             Some(blocker) if *kind == "R2Bucket" && &*blocker.reason == "NameConflict" => {
@@ -332,17 +327,21 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
                     && ["TerminalError", "APIError"].contains(&&*blocker.reason)
             }
             None => {
-                (!rejections.is_empty() || is_pending && stored["status"].to_string().contains("plan"))
+                (!rejections.is_empty() || is_pending && ready.to_string().contains("plan"))
                     && !object.actions.is_empty()
-                    && stored["status"]["conditions"][0]["status"] == "False"
+                    && ready["status"] == "False"
             }
         }
     };
+    // A plan cannot tell whether the token may read a zone that does not exist yet.
+    failing.extend(planned.objects.iter().filter(|it| {
+        it.blocker.is_none() && ready(world, &it.member)["message"].to_string().contains("cannot read")
+    }));
+    let has_race = rejections.iter().any(|line| line.path.ends_with("/zones"));
+    let rejected: Vec<_> = planned.objects.iter().filter(is_rejected).collect();
     let rejected =
-        planned.objects.iter().filter(is_rejected).chain(failing).map(|object| object.member.clone());
-    let rejected = rejected
-        .map(|MemberId { kind, key }| [kind.to_owned(), key.namespace.to_string(), key.name.to_string()])
-        .collect();
+        if rejected.is_empty() && !has_race { failing } else { rejected }.into_iter().map(|it| &it.member);
+    let rejected = rejected.map(|it| [it.kind, &it.key.namespace, &it.key.name].map(str::to_owned)).collect();
     let conditions = world
         .resources()
         .into_iter()
@@ -351,8 +350,13 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
     compare_writes(world, &planned, &sent).await.map_err(|text| Mismatch {
         text: format!("{text}after the run:\n{conditions}"),
         rejected,
-        has_race: rejections.iter().any(|line| line.method != "GET" && line.path.ends_with("/zones")),
+        has_race,
     })
+}
+
+fn ready(world: &World, MemberId { kind, key }: &MemberId) -> Value {
+    let mut stored = world.kubernetes.get(kind, Some(&key.namespace), &key.name).unwrap_or_default();
+    stored.pointer_mut("/status/conditions/0").map(Value::take).unwrap_or_default()
 }
 
 async fn compare_writes(world: &World, planned: &Findings, sent: &[String]) -> Result<u64, String> {
@@ -464,36 +468,4 @@ async fn stop_when_settled(world: &mut World) {
 
 fn name(object: &Value) -> &str {
     object["metadata"]["name"].as_str().unwrap_or_default()
-}
-
-/// A recorded request with stand-ins for the IDs that were not known before.
-fn known(planned: &Findings, world: &World, mut line: String) -> String {
-    for object in &planned.objects {
-        let member = &object.member;
-        let Some(kind) = kinds::kind(member.kind) else { continue };
-        let namespace = Some(member.key.namespace.as_str()).filter(|namespace| !namespace.is_empty());
-        let Some(stored) = world.kubernetes.get(member.kind, namespace, &member.key.name) else { continue };
-        let is_new = planned.acts.iter().any(|act| act_names(act, &placeholder_id(member)));
-        let made = object.has(|deed| matches!(deed, Action::Create(..)));
-        let resource: kinds::Resource = serde_json::from_value(stored).unwrap_or_default();
-        if is_new {
-            line = line.replace(&resource.metadata.uid, &placeholder_id(member));
-        }
-        let has_new_id = made && kind.identity.format != IdFormat::Name && !kind.traits().is_part_of_parent;
-        if let Some(id) = kind.external_id(&resource).filter(|_| has_new_id) {
-            line = line.replace(&kinds::names::id_to_label(id), id).replace(id, &placeholder_id(member));
-        }
-    }
-    for ingress in world.kubernetes.list("Ingress") {
-        let metadata: kinds::Resource = serde_json::from_value(ingress).unwrap_or_default();
-        let new = placeholder_id(&MemberId { kind: "Ingress", key: metadata.key() });
-        if planned.acts.iter().any(|act| act_names(act, &new)) {
-            line = line.replace(&metadata.metadata.uid, &new);
-        }
-    }
-    line
-}
-
-fn act_names(act: &Act, uid: &str) -> bool {
-    matches!(&act.request, Asked::Kubernetes(patch) if patch.body["metadata"]["uid"] == uid)
 }

@@ -1,7 +1,12 @@
 //! Removes from a request what a plan cannot know, so that the rest can be compared with what the operator sends.
 
+use kinds::table::IdFormat;
 use plan::model::request::is_placeholder_id;
+use plan::predict::placeholder_id;
+use plan::{Act, MemberId, Request as Asked};
 use serde_json::Value;
+
+use super::*;
 
 /// A rule that waits for its list is created after new rules that follow it, so it needs a position that the plan, whose
 /// lists fill at once, does not. The second plan checks the resulting order.
@@ -39,4 +44,36 @@ pub(super) fn drop_defaults(line: &mut String, id: &str, created: &Value) {
             .for_each(|it| it.retain(|key, value| created[name][key] != *value));
     }
     *line = format!("{request}/{id} {body}");
+}
+
+/// A recorded request with stand-ins for the IDs that were not known before.
+pub(super) fn known(planned: &Findings, world: &World, mut line: String) -> String {
+    for object in &planned.objects {
+        let member = &object.member;
+        let Some(kind) = kinds::kind(member.kind) else { continue };
+        let namespace = Some(member.key.namespace.as_str()).filter(|namespace| !namespace.is_empty());
+        let Some(stored) = world.kubernetes.get(member.kind, namespace, &member.key.name) else { continue };
+        let is_new = planned.acts.iter().any(|act| act_names(act, &placeholder_id(member)));
+        let made = object.has(|deed| matches!(deed, Action::Create(..)));
+        let resource: kinds::Resource = serde_json::from_value(stored).unwrap_or_default();
+        if is_new {
+            line = line.replace(&resource.metadata.uid, &placeholder_id(member));
+        }
+        let has_new_id = made && kind.identity.format != IdFormat::Name && !kind.traits().is_part_of_parent;
+        if let Some(id) = kind.external_id(&resource).filter(|_| has_new_id) {
+            line = line.replace(&kinds::names::id_to_label(id), id).replace(id, &placeholder_id(member));
+        }
+    }
+    for ingress in world.kubernetes.list("Ingress") {
+        let metadata: kinds::Resource = serde_json::from_value(ingress).unwrap_or_default();
+        let new = placeholder_id(&MemberId { kind: "Ingress", key: metadata.key() });
+        if planned.acts.iter().any(|act| act_names(act, &new)) {
+            line = line.replace(&metadata.metadata.uid, &new);
+        }
+    }
+    line
+}
+
+fn act_names(act: &Act, uid: &str) -> bool {
+    matches!(&act.request, Asked::Kubernetes(patch) if patch.body["metadata"]["uid"] == uid)
 }
