@@ -28,7 +28,7 @@ pub(super) fn repeated_writes(world: &World, facts: &History) -> Vec<String> {
 }
 
 /// The most resources that ask for one object of the kind that a request creates. Each has its own backoff.
-fn senders(facts: &History, line: &Line) -> usize {
+pub(super) fn senders(facts: &History, line: &Line) -> usize {
     let models = MODELS.iter().filter(|model| line.path.ends_with(model.path));
     let keys = models.flat_map(|model| {
         facts.of_kind(model.kind).filter_map(|life| Some(model.key(&life.at(line.at)?["spec"])))
@@ -55,7 +55,11 @@ fn triggers(world: &World, facts: &History, requests: &[Line]) -> Vec<Timestamp>
     times
 }
 
-fn too_frequent(requests: &[Line], triggers: &[Timestamp], senders: impl Fn(&Line) -> usize) -> Vec<String> {
+pub(super) fn too_frequent(
+    requests: &[Line],
+    triggers: &[Timestamp],
+    senders: impl Fn(&Line) -> usize,
+) -> Vec<String> {
     let mut sends: BTreeMap<_, Vec<&Line>> = BTreeMap::new();
     for line in requests.iter().filter(|line| line.method != "GET" && is_answered(line)) {
         sends.entry((&line.method, &line.path, &line.body, &line.who)).or_default().push(line);

@@ -4,7 +4,7 @@ use sandbox::cloudflare::{ChangeKind, ObjectKind};
 use serde_json::{Value, json};
 
 use super::tests::after;
-use super::{KnownLimits, deletions, ownership, paused, ready, reasons, traffic};
+use super::{KnownLimits, backoff, deletions, ownership, paused, ready, reasons, traffic};
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -222,4 +222,18 @@ fn a_route_on_one_protected_gateway_may_not_use_another_application() {
         })
     );
     assert!(unserved(&script).contains(" behind "));
+}
+
+#[test]
+fn twin_zones_may_not_repeat_their_create_in_a_loop() {
+    let twin = in_account("Zone", "twin", json!({ "name": "example.com" }));
+    let problems = after(&format!("{}{twin}advance 5m", zone()), |runner| {
+        let (facts, lines) = (History::of(&runner.world), runner.world.cloudflare.log().lines());
+        let create = lines.iter().find(|line| line.method == "POST").unwrap();
+        let sent = |times| {
+            backoff::too_frequent(&vec![create.clone(); times], &[], |line| backoff::senders(&facts, line))
+        };
+        [sent(6).len(), sent(7).len()]
+    });
+    assert_eq!(problems, [0, 1]);
 }
