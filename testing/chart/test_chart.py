@@ -222,6 +222,26 @@ class Account(unittest.TestCase):
                 self.assertIn(message, template(CHART, *values("tunnel"), *self.CREATE, "--set", setting).stderr)
 
 
+class Registry(unittest.TestCase):
+    OWNER = ("--set", "ownerID=production,registryZone=example.com")
+
+    def test_only_the_given_values_are_passed(self) -> None:
+        before, release = quick(), quick(*self.OWNER)
+        self.assertEqual(release.env, {**before.env, "OWNER_ID": "production", "REGISTRY_ZONE": "example.com"})
+        self.assertEqual(before.env.keys() & {"OWNER_ID", "REGISTRY_ZONE", "CLUSTER_NAME"}, set())
+
+    def test_the_uninstall_container_gets_them_too(self) -> None:
+        release = quick(*values("tunnel"), *self.OWNER, "--set", "clusterName=blue,prepareUninstall=true")
+        self.assertEqual(release.env["CLUSTER_NAME"], "blue")
+        self.assertEqual(release.pod["initContainers"][0]["env"], release.container["env"])
+
+    def test_every_role_may_read_the_namespace_that_identifies_the_cluster(self) -> None:
+        cases = ("customResources=true", "customResources=false", "watchNamespaces={a}", "secretNamespaces={a}", "observeOnly=true")
+        for arguments in (*((*values("tunnel"), "--set", case) for case in cases), ("--set", "serveIngresses=false")):
+            with self.subTest(arguments):
+                self.assertIn(Grant("ops", "get", "namespaces", "ops"), quick(*self.OWNER, *arguments).grants())
+
+
 class Predecessors(unittest.TestCase):
     """The expected names, selectors and bytes are those that the predecessors' charts render for the same values."""
 
@@ -462,6 +482,10 @@ class Errors(unittest.TestCase):
             "gatewayAPI.enabled=true,gatewayAPI.labelSuffix=-gw": "no hostname of its own",
             "gatewayAPI.enabled=true,watchSelector=team": "needs serveIngresses=true",
             "gatewayAPI.controllerName=kflare.dev/finalizer": "controllerName",
+            "ownerID=production": "ownerID needs registryZone",
+            "registryZone=example.com": "registryZone needs ownerID",
+            "ownerID=a/b,registryZone=example.com": "ownerID",
+            f"clusterName={'a' * 42}": "clusterName",
             "watchNamespaces={Team_A}": "watchNamespaces",
             "cloudflareRateLimit=many": "cloudflareRateLimit",
             "cloudflare.apiToken=t,cloudflare.accountId=a": "set cloudflare.tunnelName",

@@ -271,6 +271,40 @@ tests:
           - labels: 'ALERTS{alertname="KflareDriftBehind",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops"}'
             value: 1
 
+  - name: RegistryUnavailable fires when the leader keeps failing, whatever the standby reports
+    interval: 1m
+    input_series:
+      - series: 'kflare_registry_failing_accounts{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 0x9 1x90
+      - series: 'kflare_registry_failing_accounts{job="kflare-metrics",namespace="ops",instance="b"}'
+        values: 0x100
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareRegistryUnavailable",alertstate="firing"}
+        eval_time: 39m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareRegistryUnavailable",alertstate="firing"}
+        eval_time: 41m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareRegistryUnavailable",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops"}'
+            value: 1
+
+  - name: SeveralClusters allows an hour for a switch
+    interval: 1m
+    input_series:
+      - series: 'kflare_registry_other_clusters{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 0x9 1x90
+      - series: 'kflare_registry_other_clusters{job="kflare-metrics",namespace="ops",instance="b"}'
+        values: 0x100
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareSeveralClusters",alertstate="firing"}
+        eval_time: 69m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareSeveralClusters",alertstate="firing"}
+        eval_time: 71m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareSeveralClusters",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops"}'
+            value: 1
+
   - name: A resource without a status is described as such, with a link to the runbook
     interval: 1m
     input_series:

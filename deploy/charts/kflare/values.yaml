@@ -57,6 +57,19 @@ hostOwnership: shared
 # -- Serve only hosts in these domains. Empty means all.
 domainFilters: []
 
+## Ownership registry
+
+# -- Name under which kflare records in Cloudflare what it holds, so that you can [rebuild or replace the cluster](../clusters.md).
+# Keep it across rebuilds, and give each environment its own. Needs `registryZone`.
+# @schema {"pattern": "^([A-Za-z0-9][A-Za-z0-9._-]{0,47})?$"}
+ownerID: ""
+# -- Zone for the registry's TXT records, such as `example.com`. It must be the same in all clusters that use the account.
+registryZone: ""
+# -- Name of this cluster in the registry, to which kflare appends six hexadecimal digits. Defaults to the creation date of the
+# release's namespace.
+# @schema {"pattern": "^([A-Za-z0-9][A-Za-z0-9._-]{0,40})?$"}
+clusterName: ""
+
 ## Gateway API
 
 gatewayAPI:
@@ -94,7 +107,7 @@ driftCheckInterval: 1h
 defaultDeletionPolicy: delete
 # -- Make a deletion wait if it would destroy more than the resource's own object.
 deletionGuards: true
-# -- Adopt existing objects that already equal their spec. Set it while you rebuild a cluster.
+# -- Adopt existing objects that already equal their spec. Set it while you rebuild a cluster that had no `ownerID`.
 adoptIdentical: false
 # -- Time limit for one reconcile. 0 means none.
 # @schema duration
@@ -349,6 +362,8 @@ metrics:
       KflareConnectorUnavailable: {enabled: true, for: 1m, severity: critical}
       KflareDriftCorrected: {enabled: true, for: 0s, severity: info}
       KflareDriftBehind: {enabled: true, for: 30m, severity: warning}
+      KflareRegistryUnavailable: {enabled: true, for: 30m, severity: warning}
+      KflareSeveralClusters: {enabled: true, for: 1h, severity: warning}
   grafanaDashboard:
     # -- Create a ConfigMap with the Grafana dashboard.
     enabled: false

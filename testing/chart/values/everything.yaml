@@ -5,6 +5,9 @@ cloudflare:
   secretRef: {name: token}
   apiUrl: https://gateway.example.com/client/v4
 cloudflareAccount: {create: true, name: everything}
+ownerID: production
+registryZone: example.com
+clusterName: blue
 image: {repository: registry.example.com/kflare, digest: "sha256:0000000000000000000000000000000000000000000000000000000000000000"}
 imagePullSecrets: [{name: registry}]
 replicaCount: 2

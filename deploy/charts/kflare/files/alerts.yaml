@@ -74,3 +74,13 @@
   expr: max(kflare_drift_interval_held_seconds{RELEASE} > (kflare_drift_interval_seconds{RELEASE} > 0))
   summary: Drift checks run less often than configured
   description: "The rate limit allows a drift check only every {{ $value | humanizeDuration }}."
+
+- alert: KflareRegistryUnavailable
+  expr: max(kflare_registry_failing_accounts{RELEASE}) > 0
+  summary: The ownership registry cannot be read or written
+  description: "The registry fails for {{ $value }} of the accounts, so adoptions and deletions may wait."
+
+- alert: KflareSeveralClusters
+  expr: max(kflare_registry_other_clusters{RELEASE}) > 0
+  summary: Another cluster has the same owner ID
+  description: "Other living clusters with this owner ID: {{ $value }}. All write, and none deletes what another holds."

@@ -23,6 +23,9 @@ dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{
 clusterDomain: cluster.local
 hostOwnership: shared
 domainFilters: []
+ownerID: ""
+registryZone: ""
+clusterName: ""
 gatewayAPI:
   enabled: false
   gatewayClassName: cloudflare-tunnel
@@ -153,6 +156,8 @@ metrics:
       KflareConnectorUnavailable: {enabled: true, for: 1m, severity: critical}
       KflareDriftCorrected: {enabled: true, for: 0s, severity: info}
       KflareDriftBehind: {enabled: true, for: 30m, severity: warning}
+      KflareRegistryUnavailable: {enabled: true, for: 30m, severity: warning}
+      KflareSeveralClusters: {enabled: true, for: 1h, severity: warning}
   grafanaDashboard:
     enabled: false
     namespace: ""

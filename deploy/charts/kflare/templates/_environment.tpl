@@ -25,6 +25,9 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "CLOUDFLARED_IMAGE_PULL_POLICY" $v.cloudflared.image.pullPolicy
     "CLOUDFLARED_PROTOCOL" $v.cloudflared.protocol
     "CLOUDFLARED_REPLICA_COUNT" (toString $v.cloudflared.replicaCount)
+    "OWNER_ID" $v.ownerID
+    "REGISTRY_ZONE" $v.registryZone
+    "CLUSTER_NAME" $v.clusterName
     "DEFAULT_DELETION_POLICY" $v.defaultDeletionPolicy
     "DELETION_GUARDS" (ternary "" "false" $v.deletionGuards)
     "ADOPT_IDENTICAL" $v.adoptIdentical

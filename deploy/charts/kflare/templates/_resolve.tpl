@@ -19,6 +19,7 @@ Completes .Values in place, once. Every template includes this first. Afterwards
   {{- include "kflare.findRelease" . -}}
   {{- include "kflare.resolveAuto" . -}}
   {{- include "kflare.checkAccount" . -}}
+  {{- include "kflare.checkRegistry" . -}}
   {{- include "kflare.resolveTunnel" . -}}
   {{- include "kflare.resolveScope" . -}}
   {{- include "kflare.checkGatewayAPI" . -}}
@@ -145,6 +146,15 @@ values files for STRRL's chart carry keys for other tools. Maps that are in $ope
   {{- fail "cloudflareAccount.create needs an API token: set cloudflare.secretRef.name or cloudflare.apiToken." -}}
 {{- else if and $v.crds.enabled (not $v.crds.keep) -}}
   {{- fail "cloudflareAccount.create needs crds.keep=true, because the account's finalizer would block the deletion of its CRD." -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "kflare.checkRegistry" -}}
+{{- $v := .Values -}}
+{{- if and $v.ownerID (not $v.registryZone) -}}
+  {{- fail "ownerID needs registryZone: the zone for the ownership registry's TXT records, such as example.com." -}}
+{{- else if and $v.registryZone (not $v.ownerID) -}}
+  {{- fail "registryZone needs ownerID: a name that stays the same when you rebuild the cluster, such as production." -}}
 {{- end -}}
 {{- end -}}
 
