@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 22dafd0ed69f9e3e0b00f80cab602b5bb0a04286624c8d61f7afb38c37842ddb) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 4a949ee5ba3ae42f7feff6231bda8282bb1296694f76368d81e194864de02b88) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 22dafd0ed69f9e3e0b00f80cab602b5bb0a04286624c8d61f7afb38c37842ddb) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 4a949ee5ba3ae42f7feff6231bda8282bb1296694f76368d81e194864de02b88) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:
@@ -164,6 +164,14 @@ spec:
                 required:
                 - requestsPerFiveMinutes
                 type: object
+              registryZone:
+                description: The zone of this account that has the ownership registry, instead of `--registry-zone`. It has no effect without `--owner-id`. Give it the same value in every cluster that uses the account.
+                maxLength: 200
+                minLength: 4
+                type: string
+                x-kubernetes-validations:
+                - message: "registryZone: must be a domain such as example.com; use lower case and punycode, without a trailing dot"
+                  rule: self.matches('^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z][a-z0-9-]*$')
               tokenSecretRef:
                 description: Reference to the Secret that holds the API token. kflare adds a finalizer to the Secret, so it is not deleted while the account uses it.
                 properties:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 7e708b5a7071ddc44aa1849ba047b0265c542d824b038a6c76ea3cd7fa935d82) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 58c80551750cbb524eb372f6dc13728f7ef5939833ef3698e4cd5ce6ca317c79) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -5,6 +5,7 @@
 
 pub mod check;
 mod cluster;
+pub mod clusters;
 pub mod command_line;
 pub mod completions;
 pub mod crds;

@@ -87,6 +87,9 @@ reasons! {
     AwaitingSuccessor => Wait,
     /// Event: a deleted resource gave its Cloudflare object to another resource that describes the same object.
     HandedOff => None,
+    /// Event: a deleted resource or route left something in Cloudflare, because another cluster holds it. If that cluster
+    /// is gone, run `kflare clusters forget`.
+    ObjectKept => None,
     /// Event on a CloudflareAccount: its API token expires within `--token-expiry-warning`. Extend or replace the token.
     TokenExpiresSoon => None,
     /// Event on a CloudflareAccount: its API token has expired. `Ready` has the reason `InvalidToken`. Extend or replace
@@ -241,6 +244,12 @@ reasons! {
     /// A matching object already exists in Cloudflare, and kflare did not create it. To manage it, annotate the
     /// resource with `kflare.dev/adoption-policy: adopt`.
     AlreadyExists => Rejected + Stalled,
+    /// A cluster with another `--owner-id` holds the object, or the tunnel of a route. Change the spec, or take the object
+    /// over with the annotation `kflare.dev/take-from`.
+    OwnerConflict => Look,
+    /// The ownership registry cannot be read or written, so kflare neither takes an existing object nor deletes one. The
+    /// message names the cause.
+    RegistryUnavailable => Fault,
     /// Another resource already manages this DNS record. Remove one of the two.
     RecordConflict => Look,
     /// Another resource already manages this tunnel. Remove one of the two.

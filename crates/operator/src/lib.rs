@@ -16,6 +16,7 @@
 //! - [`state`] keeps the cache, the queue and the state kept between reconciles behind one lock.
 //! - [`reconcile`] reconciles one unit: it gathers the inputs, calls `plan`, sends the writes and updates the status.
 //! - [`ingress`] is the Ingress controller: tunnels, tunnel rules, DNS records for hostnames, and cloudflared.
+//! - [`registry`] reads and writes the ownership registry.
 //! - [`preview`] runs reconciles without writing, for `kflare plan`, and also implements `kflare uninstall`.
 //! - [`cloudflare`] is the rate-limited HTTP client for the Cloudflare API.
 //! - [`credentials`] reads API tokens from Secrets and tracks the tokens that Cloudflare has rejected.
@@ -35,6 +36,7 @@ pub mod operator;
 pub mod preview;
 pub mod queue;
 pub mod reconcile;
+pub mod registry;
 pub mod state;
 pub mod telemetry;
 pub mod timings;

@@ -36,6 +36,7 @@ use crate::reconcile::events::Publisher;
 use crate::reconcile::send::Sender;
 use crate::reconcile::status::StatusWriter;
 use crate::reconcile::{Context, Portions, events};
+use crate::registry::{Registrar, RegistryConfig};
 use crate::state::Shared;
 use crate::telemetry::metrics::Metrics;
 use crate::timings::Timings;
@@ -82,6 +83,8 @@ pub struct Config {
     pub portions: Portions,
     /// Settings of the Ingress controller. `None` disables it.
     pub ingress: Option<RoutingConfig>,
+    /// The settings of the ownership registry. `None` disables it.
+    pub registry: Option<RegistryConfig>,
     /// The source of randomness for the secrets that kflare generates.
     pub entropy: Entropy,
 }
@@ -107,6 +110,7 @@ impl Config {
             budgets: Arc::default(),
             portions: Portions::default(),
             ingress: None,
+            registry: None,
             entropy: Entropy::default(),
         }
     }
@@ -273,10 +277,14 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     let mut index = config.ingress.clone().map(Index::new);
     if let Some(index) = &mut index {
         index.deletion_guards = !config.settings.skips_deletion_guards;
+        index.has_registry = config.registry.is_some();
         index.topology.scope = config.scope.for_routing();
     }
     let shared = Shared::new(cache, queue, index, metrics);
-    shared.lock().budgets = Arc::clone(&config.budgets);
+    let mut state = shared.lock();
+    (state.budgets, state.has_registry) = (Arc::clone(&config.budgets), config.registry.is_some());
+    state.wake_registry();
+    drop(state);
     Arc::new(shared)
 }
 
@@ -429,6 +437,7 @@ fn context(
         credentials: Credentials::new(kube.clone(), timeout, Some(SeenTokens::default())),
         old_lease: Lease::unneeded(),
         sender,
+        registrar: config.registry.clone().map(|it| Registrar::new(it, config.settings.observes_only)),
         effects: Effects::Sent(Box::new(status)),
         clock,
         reconcile_timeout: config.reconcile_timeout,

@@ -21,6 +21,7 @@
 //!         send each read, then fold(&mut snapshot, read, response, started)
 //!     match decide(&snapshot, now):                      // 2. compare desired with observed state
 //!         Done        => break
+//!         Registry(_) => meet the request, then fold_registry(..)
 //!         Stage(acts) =>                                 // 3. write to Cloudflare or Kubernetes
 //!             send each act, then absorb(&mut snapshot, act, outcome, now)
 //! report(&snapshot, now)                                 // 4. status, Events and requeue times
@@ -42,6 +43,7 @@
 //! | [`limits`] | Limits, timeouts and retry intervals |
 //! | [`protective`] | Recognizes misspelled or misplaced annotations that were meant to protect an object |
 //! | [`unknown_annotation`] | Recognizes annotations that kflare does not know |
+//! | [`registry`] | Says which clusters hold an object, and plans this cluster's registry records |
 //! | [`model`] | Data types: snapshots, units, reads, acts and holds |
 //! | [`ownership`] | Determines which Cloudflare objects and Secrets belong to a resource, or to its successor |
 //! | [`shape`] | Reads, lists and writes plain objects, documents, rules and uploads |
@@ -64,6 +66,7 @@ pub mod observe;
 pub mod ownership;
 pub mod predict;
 pub mod protective;
+pub mod registry;
 pub mod report;
 pub mod routing;
 pub mod shape;
@@ -82,7 +85,7 @@ pub use model::request::can_be_id;
 pub use model::snapshot::{Lookup, Member, Memory, Observed, Snapshot};
 pub use model::unit::{MemberId, UnitKey};
 pub use observe::absorb::absorb;
-pub use observe::read::{fold, reads};
+pub use observe::read::{fold, fold_registry, reads};
 pub use predict::predict;
 pub use report::{NextCheck, Report, is_in_sync, report};
 pub use shape::List;

@@ -213,3 +213,15 @@ pub(crate) const EXPLAINED_SETTINGS_MAX: usize = 3;
 /// The longest wait until a refused setting is tried again, as after a change of the zone's plan. Each try reads all the
 /// settings that the spec names.
 pub(crate) const REFUSED_SETTING_RECHECK: Duration = Duration::from_secs(3_600);
+
+/// How often a cluster shows in the ownership registry that it is alive. That costs four writes a day.
+pub const REGISTRY_RENEWAL: Duration = Duration::from_hours(6);
+
+/// How long a cluster counts as alive after that. It survives a night's outage, and three failed renewals.
+pub const REGISTRY_ALIVE: Duration = Duration::from_hours(24);
+
+/// The maximum length of the name of an owner or a cluster, which every record of the registry repeats.
+pub const REGISTRY_NAME_MAX: usize = 48;
+
+/// The entries in one record of the registry. With the longest names, they stay within the 2,048 characters of a TXT record.
+pub(crate) const REGISTRY_ENTRIES_PER_RECORD: usize = 72;

@@ -24,7 +24,7 @@ use crate::model::progress::End;
 use crate::model::step::{MemberStep, Step};
 use crate::model::{context, lag, policy};
 use crate::ownership::synced::{SYNCED_HASH, synced_hash};
-use crate::ownership::{claim, issued_secret, protection, successor};
+use crate::ownership::{claim, issued_secret, protection, registration, successor};
 use crate::{Event, Hold, Member, MemberId, Observed, Snapshot, limits, shape};
 
 /// Separates the message of a Ready resource from its warnings. A status field would not survive the released CRDs.
@@ -106,7 +106,10 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
     let silent =
         |next| Report { status: None, event: None, notice: None, reason: None, next, token_rejected: false };
     if progress.end == Some(End::Gone) {
-        return Report { notice: successor::event(member), ..silent(NextCheck::Forget) };
+        return Report {
+            notice: successor::event(member).or_else(|| registration::event(member)),
+            ..silent(NextCheck::Forget)
+        };
     }
     if progress.end == Some(End::Stale) {
         return silent(NextCheck::Event);
@@ -133,7 +136,9 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
             let message = "cannot build a required Cloudflare request; please report this bug with the log";
             final_report(snapshot, member, Some(Hold::new(Reason::InternalError, message)), now)
         }
-        Step::Reading | Step::Kubernetes(..) | Step::Cloudflare(..) => silent(NextCheck::Now(member.class)),
+        Step::Reading | Step::Registry(_) | Step::Kubernetes(..) | Step::Cloudflare(..) => {
+            silent(NextCheck::Now(member.class))
+        }
     };
     if !member.is_due && report.reason.is_some() && report.status.is_none() && progress.hold.is_none() {
         report.next = NextCheck::Unchanged;
@@ -223,7 +228,8 @@ fn record_conditions(
 ) -> (Reason, Option<Event>) {
     let old = &member.object;
     let remark = (member.kind.hooks.remark)(&old.spec, &context::found_parents(member))
-        .or_else(|| (shape::of(member.kind).remark)(snapshot, member));
+        .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
+        .or_else(|| registration::remark(member));
     let remark = remark.into_iter().chain(waits_for(member)).reduce(|one, other| format!("{one}; {other}"));
     let remark = remark.filter(|_| hold.is_none());
     let (ready, reason, mut message) = match hold {

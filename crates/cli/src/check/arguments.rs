@@ -57,8 +57,8 @@ pub struct CheckArguments {
 
 const EXAMPLES: &str = "\
 Checks the cluster's version, the CRDs, the operator with its roles, each API token with its account ID and the products
-in use, the zones and cloudflared. Then it groups what fails by its cause. It only reads, so a missing Edit permission
-shows once the operator has tried to write.
+in use, the zones, the ownership registry and cloudflared. Then it groups what fails by its cause. It only reads, so a
+missing Edit permission shows once the operator has tried to write.
 
 Exit codes: 0 if nothing fails, also with warnings; 1 if a check fails or the command cannot run.
 

@@ -1,6 +1,6 @@
 //! The `kflare check` command: finds out why an installation does not work. It changes nothing.
 //!
-//! `setup`, `roles` and `workloads` check the cluster, `accounts` checks Cloudflare with each token, and `causes` and
+//! `setup`, `roles` and `workloads` check the cluster, `accounts` and `registry` check Cloudflare, and `causes` and
 //! `gateways` explain the objects that fail.
 
 mod accounts;
@@ -9,6 +9,7 @@ mod causes;
 mod gateways;
 mod groups;
 mod permissions;
+mod registry;
 mod report;
 mod roles;
 mod setup;
@@ -177,6 +178,11 @@ impl Check {
             );
         } else {
             self.accounts(report, &resources, &routes, snapshot.is_sandbox).await;
+            let has_object =
+                |(kind, it): &(&Kind, Resource)| kind.parent().is_some() && kind.shown_id(it).is_some();
+            let is_served =
+                |(_, it): &(Selection, Resource)| it.status.pointer("/loadBalancer/ingress/0").is_some();
+            self.registry(report, resources.values().any(has_object) || routes.iter().any(is_served)).await;
         }
         self.connectors(report).await;
         causes::of_resources(report, snapshot, &resources);

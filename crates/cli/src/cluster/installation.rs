@@ -215,7 +215,7 @@ impl OperatorSettings {
         config.ingress = Some(routing);
         config.default_deletion = self.flags.default_deletion_policy.into();
         config.settings = Arc::new(self.flags.ownership.settings());
-        self.flags.scope.apply(&mut config);
+        self.flags.scope.apply(&mut config, &self.namespace);
         config
     }
 }

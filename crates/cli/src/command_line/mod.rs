@@ -8,7 +8,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::failure::{FAILED, failed};
-use crate::{check, completions, crds, export, plan, run, sandbox, selftest, status, uninstall};
+use crate::{check, clusters, completions, crds, export, plan, run, sandbox, selftest, status, uninstall};
 
 /// The command line of `kflare`.
 #[derive(Parser, Debug)]
@@ -62,6 +62,8 @@ pub enum Command {
     Selftest(Box<selftest::SelftestArguments>),
     /// Write manifests that adopt the objects of a Cloudflare account
     Export(Box<export::ExportArguments>),
+    /// List the clusters in the ownership registry, or forget a lost one
+    Clusters(Box<clusters::ClustersArguments>),
     /// Delete what kflare created for Ingresses and routes, or its finalizers
     Uninstall(Box<uninstall::UninstallArguments>),
     /// Print the CustomResourceDefinitions
@@ -85,6 +87,7 @@ impl Command {
             | Self::Status(_)
             | Self::Selftest(_)
             | Self::Export(_)
+            | Self::Clusters(_)
             | Self::Uninstall(_) => true,
             Self::Crds(_) | Self::Completions(_) | Self::Version => false,
         }
@@ -114,6 +117,7 @@ pub fn main() -> ExitCode {
         Command::Status(arguments) => status::execute(&arguments),
         Command::Selftest(arguments) => selftest::execute(&arguments),
         Command::Export(arguments) => export::execute(&arguments).map(|()| ExitCode::SUCCESS),
+        Command::Clusters(arguments) => clusters::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Uninstall(arguments) => uninstall::execute(&arguments),
         Command::Crds(arguments) => crds::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Completions(arguments) => {

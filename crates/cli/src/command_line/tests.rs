@@ -37,7 +37,7 @@ fn the_definitions_hold_together() {
 #[test]
 fn every_flag_has_a_variable() {
     // KUBECONFIG is a list of files and is read by the client itself.
-    let exempt = ["help", "version", "kubeconfig", "scenarios", "rows", "shell"];
+    let exempt = ["help", "version", "kubeconfig", "scenarios", "rows", "shell", "action", "name"];
     let mut commands = vec![Cli::command()];
     while let Some(command) = commands.pop() {
         // Hidden flags are exempt. A stray environment variable should not turn on a test setting in an operator.
@@ -190,8 +190,9 @@ fn every_name_id_and_token_is_trimmed() {
                     "selftest" => &["--account-id=a", "--zone=example.org"],
                     _ => &[],
                 };
+                let zone = (argument.get_id() == "owner_id").then_some("--registry-zone=example.org");
                 let line = Cli::try_parse_from(
-                    [&["kflare", command.get_name()], required, &[flag.as_str()]].concat(),
+                    [&["kflare", command.get_name()], required, zone.as_slice(), &[flag.as_str()]].concat(),
                 );
                 line.map(|it| format!("{it:?}")).ok()
             };

@@ -6,9 +6,9 @@ use anyhow::{Context, bail};
 use clap::Args;
 use clap::builder::BoolishValueParser;
 use kinds::Kind;
-use kinds::hooks::domain_name;
 use kinds::spelling::nearest;
 
+use crate::flags::registry::zone;
 use crate::flags::text::trimmed;
 
 /// Kubernetes' limit on the name of a namespace, and on each part of another name.
@@ -107,10 +107,6 @@ pub(crate) fn account_id(id: &str) -> anyhow::Result<&str> {
         );
     }
     Ok(id)
-}
-
-pub(crate) fn zone(text: &str) -> Result<String, String> {
-    domain_name::parse(text.trim()).map_err(|error| format!("the name {error}"))
 }
 
 pub(crate) fn kind(text: &str) -> Result<&'static Kind, String> {

@@ -9,6 +9,7 @@ pub mod log_format;
 pub mod manifests;
 pub mod overrides;
 pub mod ownership;
+pub mod registry;
 pub mod scope;
 pub mod selector;
 pub(crate) mod text;

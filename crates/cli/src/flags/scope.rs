@@ -9,6 +9,7 @@ use operator::Config;
 use operator::watch::scope::Scope;
 use serde_json::Value;
 
+use super::registry::RegistryArguments;
 use super::selector;
 
 const SCOPE: &str = "Scope";
@@ -52,11 +53,17 @@ pub struct ScopeArguments {
     /// Operators that watch different resources and share a namespace each need their own.
     #[arg(long, hide_short_help = true, help_heading = SCOPE, env = "LEADER_ELECTION_ID", value_name = "NAME", default_value = kinds::names::LEASE, value_parser = lease)]
     pub leader_election_id: &'static str,
+
+    /// The flags of the ownership registry.
+    #[command(flatten)]
+    pub registry: RegistryArguments,
 }
 
 impl ScopeArguments {
-    /// Copies the flags into a configuration that already has its Ingress settings.
-    pub fn apply(&self, config: &mut Config) {
+    /// Copies the flags into a configuration that already has its Ingress settings. `namespace` is the operator's.
+    pub fn apply(&self, config: &mut Config, namespace: &str) {
+        let registry = self.registry.config(kinds::Key::new(namespace, self.leader_election_id));
+        config.registry = registry.filter(|it| !it.owner.is_empty());
         let selector = self.watch_selector.clone().unwrap_or_default();
         config.scope = Scope { namespaces: set(&self.watch_namespaces), selector };
         let settings = Arc::make_mut(&mut config.settings);

@@ -4,5 +4,6 @@ pub(crate) mod format;
 pub(crate) mod help;
 pub(crate) mod page;
 pub mod progress;
+pub(crate) mod prompt;
 pub mod table;
 pub mod terminal;

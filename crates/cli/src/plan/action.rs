@@ -92,7 +92,8 @@ pub(super) fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &O
         Write::Issue => Action::Issue(patched(act)),
         Write::Withdraw => Action::Withdraw(patched(act)),
         Write::Protect => protection(act),
-        Write::Prepare => match label(act, part).filter(|_| adopts(act)) {
+        Write::Prepare => match label(act, part) {
+            Some(id) if !adopts(act) => Action::Claim(id),
             Some(id) if overlay.assumed.contains(&part.member) => Action::Assume(id),
             Some(id) => Action::Adopt(id),
             None => Action::Metadata(marks(act)),

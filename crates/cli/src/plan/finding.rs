@@ -42,7 +42,7 @@ pub(super) struct Finding {
     pub(super) blocker: Option<Blocker>,
     /// The condition message, if the resource is paused. A paused resource does not count as blocked.
     pub(super) paused: Option<String>,
-    /// Why the planned writes may fail, although the dry run found no obstacle.
+    /// Why the planned writes may fail, although the dry run found no obstacle, or why the object is not deleted.
     pub(super) doubt: Option<String>,
 }
 
@@ -114,7 +114,8 @@ impl Finding {
         let writes = actions.iter().any(|deed| matches!(deed, Action::Create(..) | Action::Change(_)));
         let doubt = after
             .filter(|_| writes && blocker.is_none())
-            .and_then(|(kind, after)| notes::doubt(kind, overlay.before.get(member), after));
+            .and_then(|(kind, after)| notes::doubt(kind, overlay.before.get(member), after))
+            .or_else(|| preview.kept.get(member).cloned());
         Self { member: member.clone(), location, name, actions, losses, risks, blocker, paused, doubt }
     }
 

@@ -36,7 +36,11 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
         token_expiry_warning: arguments.token_expiry_warning,
         ..arguments.ownership.settings()
     });
-    arguments.scope.apply(&mut config);
+    arguments.scope.apply(&mut config, namespace);
+    let registry = &arguments.scope.registry;
+    if registry.owner_id.is_none() && registry.registry_zone.is_some() {
+        anyhow::bail!("--registry-zone has no effect without --owner-id: set both, or neither");
+    }
     let host = ["POD_NAME", "HOSTNAME"]
         .iter()
         .find_map(|name| std::env::var(name).ok().filter(|host| !host.is_empty()));
@@ -108,6 +112,26 @@ mod tests {
         for flags in ["--leader-election-id=A_b", "--watch-namespaces=a,B", "--watch-selector=a:b"] {
             let error = configured(flags).err().unwrap().to_string();
             assert!(error.contains(flags.split('=').next().unwrap()), "{error}");
+        }
+    }
+
+    #[test]
+    fn an_owner_and_a_registry_zone_go_together() {
+        let registry = configured("--owner-id=prod --registry-zone=Example.COM. --leader-election-id=a")
+            .unwrap()
+            .registry
+            .unwrap();
+        assert_eq!(
+            (&*registry.owner, &*registry.zone, registry.lease),
+            ("prod", "example.com", kinds::Key::new("kflare-system", "a"))
+        );
+        for (flags, named) in [
+            ("--owner-id=prod", "--registry-zone"),
+            ("--registry-zone=example.com", "--owner-id"),
+            ("--owner-id=a;b --registry-zone=example.com", "--owner-id"),
+        ] {
+            let error = configured(flags).err().unwrap().to_string();
+            assert!(error.contains(named), "{error}");
         }
     }
 

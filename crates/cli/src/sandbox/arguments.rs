@@ -12,6 +12,7 @@ use sandbox::cloudflare::Plan;
 use super::reporter::Output;
 use crate::flags::duration;
 use crate::flags::manifests::ManifestArguments;
+use crate::flags::registry::RegistryArguments;
 
 /// The arguments of `kflare sandbox`.
 #[derive(Args, Debug)]
@@ -79,6 +80,10 @@ pub struct ServeArguments {
     )]
     pub kubeconfig: PathBuf,
 
+    /// Also serve a second, empty cluster on the same Cloudflare, and write its kubeconfig to this file
+    #[arg(long, env = "KFLARE_SECOND_KUBECONFIG", value_name = "FILE", conflicts_with = "once")]
+    pub second_kubeconfig: Option<PathBuf>,
+
     /// Random seed for generated IDs and jitter
     #[arg(long, env = "KFLARE_SEED", value_name = "NUMBER", default_value_t = 1)]
     pub seed: u64,
@@ -96,6 +101,10 @@ pub struct ServeArguments {
     /// Redirect the log with 2>FILE, because it disturbs the live table.
     #[arg(long, env = "KFLARE_LOG_LEVEL", value_name = "LEVEL", default_value = "off")]
     pub log_level: Level,
+
+    /// The flags of the operator's ownership registry.
+    #[command(flatten)]
+    pub registry: RegistryArguments,
 }
 
 /// The Cloudflare plan of a zone.
@@ -185,7 +194,7 @@ pub struct SeedArguments {
     #[arg(long, env = "KFLARE_SEEDS", value_name = "NUMBER", default_value_t = 50, value_parser = clap::value_parser!(u64).range(1..))]
     pub seeds: u64,
 
-    /// First seed. Those from 1000000000000 on are small scenarios about protected routes
+    /// First seed. Those from 1000000000000 on are small scenarios about protected routes, and those from 2000000000000 on have two clusters
     #[arg(long, env = "KFLARE_SEED", value_name = "NUMBER", default_value_t = 1)]
     pub seed: u64,
 
@@ -255,6 +264,10 @@ Examples:
   kflare run --kubeconfig ./kflare-sandbox.kubeconfig \\
     --namespace kflare-system \\
     --cloudflare-api-url http://127.0.0.1:8787/client/v4
+
+  # try a second cluster of the same owner
+  kflare sandbox --owner-id demo --registry-zone example.com \\
+    --second-kubeconfig green.kubeconfig
 
   # print one JSON object per line; `event` is serving, turned, gone,
   # settled or retrying

@@ -1,12 +1,16 @@
 //! Runs `kflare sandbox`: applies the manifests, serves the simulated APIs and reports progress until Ctrl-C.
 
+use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
-use harness::world::{DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World};
+use harness::world::{
+    ClusterSpec, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
+};
 use kinds::names::ingress::COMMENT_TEMPLATE;
 use sandbox::serve::{self, Served};
+use serde_json::Value;
 use tokio::time::{Instant, MissedTickBehavior};
 
 use super::arguments::ServeArguments;
@@ -54,6 +58,8 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
     }
     let mut options = options(arguments.seed);
     options.switches.zone_status_active = is_demo;
+    let registry = arguments.registry.config(kinds::Key::new(SECRET_NAMESPACE, kinds::names::LEASE));
+    options.operator.registry = registry.filter(|it| !it.owner.is_empty());
     let mut world = {
         let progress = Progress::begin("starting the simulated APIs");
         let world = World::starting_at(operator::clock::now(), options)
@@ -70,6 +76,10 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
     let mut reporter = Reporter::new(arguments.output);
     let serving =
         if arguments.once { None } else { Some(serve(arguments, &world, &manifests, &mut reporter).await?) };
+    let _second = match &arguments.second_kubeconfig {
+        Some(path) => Some(second_cluster(&mut world, path, arguments.no_operator).await?),
+        None => None,
+    };
     if !arguments.no_operator {
         world.start();
     }
@@ -121,6 +131,26 @@ async fn serve(
     };
     reporter.welcome(&welcome)?;
     Ok(Serving { _kubernetes: kubernetes, _cloudflare: cloudflare, _edge: edge, _kubeconfig: kubeconfig })
+}
+
+/// Serves a second cluster, which has only the CRDs, the operator's namespace and a copy of the Secrets in it.
+async fn second_cluster(
+    world: &mut World,
+    path: &Path,
+    is_stopped: bool,
+) -> anyhow::Result<(Served, KubeconfigFile)> {
+    let first = ClusterSpec::named(&world.name);
+    let secrets = world.kubernetes.list("Secret").into_iter();
+    let is_given = |it: &Value| it["metadata"]["namespace"] == SECRET_NAMESPACE;
+    let secrets = Vec::from_iter(secrets.filter(is_given));
+    world.enter(&ClusterSpec { is_stopped, ..ClusterSpec::named("second") })?;
+    world.kubernetes.install_crds(&gateway::CRDS)?;
+    world.restore(secrets)?;
+    let served =
+        serve::on_loopback(0, world.kubernetes.service()).await.context("cannot serve the second cluster")?;
+    let kubeconfig = KubeconfigFile::write(path, &world.kubernetes.kubeconfig(served.address))?;
+    world.enter(&first)?;
+    Ok((served, kubeconfig))
 }
 
 /// The state that is kept from one poll to the next.
@@ -362,7 +392,7 @@ spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
                 tokio::time::sleep(POLL_INTERVAL).await;
                 watch.poll(&world);
             }
-            let kinds = kinds::KINDS.iter().map(|kind| kind.name).chain(harness::world::gateway::KINDS);
+            let kinds = kinds::KINDS.iter().map(|kind| kind.name).chain(gateway::KINDS);
             let absent: Vec<_> =
                 kinds.filter(|kind| watch.rows.iter().all(|row| row.kind != *kind)).collect();
             assert_eq!(absent, ["CustomErrorRule", "LogFieldsRule"], "only these need a paid plan");

@@ -6,7 +6,8 @@ use clap::Args;
 use clap::builder::BoolishValueParser;
 use kinds::Kind;
 
-use crate::export::arguments::{kind, zone};
+use crate::export::arguments::kind;
+use crate::flags::registry::zone;
 use crate::flags::text::trimmed;
 use crate::output::format::Format;
 

@@ -12,7 +12,6 @@ mod removals;
 mod tests;
 
 use std::collections::BTreeSet;
-use std::io::{self, IsTerminal, Write};
 use std::process::ExitCode;
 
 use anyhow::{Context, bail};
@@ -22,6 +21,7 @@ use operator::ingress::{DefaultTunnelAccess, LiveState, Routes, TunnelRoutes};
 use operator::preview::uninstall::{
     ConnectorObject, Uninstaller, connectors_of_tunnels, default_tunnel_connector,
 };
+use operator::registry::Opened;
 use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Transport};
 use plan::OwnerKey;
@@ -32,6 +32,7 @@ use self::removals::Removals;
 use crate::cluster::installation::{OperatorSettings, Search, Secrets};
 use crate::flags::cloudflare_url;
 use crate::output::progress::Progress;
+use crate::output::prompt::{confirmed, print};
 use crate::output::terminal;
 use crate::plan::leftovers::{Cluster, Coverage, has_finalizers, leaving};
 use crate::process::environment;
@@ -39,6 +40,8 @@ use crate::run::Controller;
 
 /// The maximum number of rounds of reading and removing. Each round confirms the removals of the previous one.
 const ROUNDS_MAX: usize = 5;
+
+const QUESTION: &str = "Remove everything listed above?";
 
 /// The IDs of the flags that tell installations apart.
 const SCOPE_FLAGS: [&str; 4] =
@@ -120,7 +123,7 @@ async fn remove_finalizers(arguments: &UninstallArguments) -> anyhow::Result<()>
          even if you delete their Ingresses or routes.\n",
         titles.join("\n  ")
     ))?;
-    if !arguments.yes && !confirmed()? {
+    if !arguments.yes && !confirmed(QUESTION)? {
         bail!("uninstall cancelled; nothing was removed");
     }
     finalizers.remove(found).await?;
@@ -133,6 +136,9 @@ async fn uninstall(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
     let (client, server) = arguments.cluster.connect().await?;
     let (found, coverage) = settings((&client, &server), arguments).await?;
     let mut config = found.config(found.flags.ingress.config(&found.namespace, None)?);
+    if found.deployment.is_none() && config.registry.is_none() {
+        print("Note: without --owner-id and --registry-zone, what other clusters hold is removed too.\n")?;
+    }
     config.seed = environment::random_number();
     let job = Uninstall {
         client,
@@ -152,36 +158,31 @@ async fn uninstall(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
         }
         found => found?,
     };
-    print(&found.described())?;
-    if found.is_empty() {
+    let registries = job.registries().await?;
+    if !found.is_empty() || registries.is_empty() {
+        print(&found.described())?;
+    }
+    for Opened { registry, .. } in &registries {
+        print(&format!(
+            "This cluster's records will be deleted from the ownership registry in zone {}. A later cluster then has to \
+             adopt the objects that no other cluster holds.\n",
+            registry.zone
+        ))?;
+    }
+    if found.is_empty() && registries.is_empty() {
         return Ok(ExitCode::SUCCESS);
     }
-    if !arguments.yes && !confirmed()? {
+    if !arguments.yes && !confirmed(QUESTION)? {
         bail!("uninstall cancelled; nothing was removed");
     }
     let progress = Progress::begin("acquiring the Leases, then removing objects");
     let stays = job.carry_out().await?;
     drop(progress);
     print(&result_text(&stays))?;
-    Ok(if stays.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
-}
-
-fn print(text: &str) -> anyhow::Result<()> {
-    io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")
-}
-
-/// Asks for confirmation on the terminal. Fails if standard input is not a terminal.
-fn confirmed() -> anyhow::Result<bool> {
-    if !io::stdin().is_terminal() {
-        bail!(
-            "nothing was removed: cannot ask for confirmation without a terminal; review the list above and pass --yes"
-        );
+    if registries.iter().any(|it| it.registry.others().next().is_some()) {
+        print("Whatever another cluster holds stays in Cloudflare.\n")?;
     }
-    print("Remove everything listed above? Enter 'yes' to confirm: ")?;
-    io::stdout().flush().context("cannot write to standard output")?;
-    let mut answer = String::new();
-    io::stdin().read_line(&mut answer).context("cannot read the answer")?;
-    Ok(answer.trim() == "yes")
+    Ok(if stays.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 fn unused_text(error: &anyhow::Error) -> String {
@@ -352,6 +353,22 @@ impl Uninstall {
         ))
     }
 
+    /// Reads the ownership registries in which this cluster has records.
+    async fn registries(&self) -> anyhow::Result<Vec<Opened>> {
+        let Some(flags) = &self.config.registry else { return Ok(Vec::new()) };
+        let kinds = if self.coverage == Coverage::AllTunnels { self.config.kinds } else { &[] };
+        let config = Config { kinds, ..self.config.clone() };
+        let mut all =
+            Opened::all(&self.client, &self.cloudflare, &config, flags).await.map_err(anyhow::Error::msg)?;
+        if let Some(why) = all.iter().find_map(|it| it.registry.doubt()) {
+            bail!(
+                "{why}; the uninstall was stopped. To remove only kflare's finalizers, pass --keep-cloudflare"
+            );
+        }
+        all.retain(|it| it.registry.own().is_some());
+        Ok(all)
+    }
+
     /// Acquires the Leases, removes everything, and returns the Ingresses that were left in place.
     async fn carry_out(&self) -> anyhow::Result<Vec<OwnerKey>> {
         let identity = format!("kflare-uninstall_{:016x}", self.config.seed);
@@ -384,7 +401,11 @@ impl Uninstall {
             if held.is_empty() {
                 self.forget_gateways(leaving).await?;
             }
-            return Ok(removals::stays(&routes, &held));
+            let stays = removals::stays(&routes, &held);
+            for mut opened in self.registries().await?.into_iter().filter(|_| stays.is_empty()) {
+                opened.forget(&opened.registry.identity.id.clone()).await.map_err(anyhow::Error::msg)?;
+            }
+            return Ok(stays);
         }
         bail!("removed objects keep reappearing: check whether kflare or another controller is still running")
     }

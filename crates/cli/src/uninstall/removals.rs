@@ -13,6 +13,7 @@ use plan::routing::Rule;
 use plan::routing::acts::taken;
 use plan::routing::exposure::OwnerState;
 use plan::routing::source::ingress::INGRESS;
+use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
 use plan::routing::tunnel::rules::Source;
 use plan::{Act, MemberId, OwnerKey, Request, Write};
 
@@ -125,7 +126,7 @@ fn removes_finalizer(act: &Act) -> bool {
 
 /// Whether the tunnel keeps rules for an Ingress that is left in place. If so, its cloudflared is kept too.
 fn keeps_rules(tunnel: &TunnelRoutes) -> bool {
-    let is_kept = |rule: &Rule| matches!(rule.source, Source::Kept(_) | Source::Last(Some(_)));
+    let is_kept = |rule: &Rule| matches!(&rule.source, Source::Kept(key) | Source::Last(Some(key)) if key.name != OF_OTHER_CLUSTERS);
     tunnel.rules.iter().any(is_kept)
 }
 
@@ -134,5 +135,5 @@ pub(super) fn stays(routes: &Routes, unreleased: &BTreeSet<OwnerKey>) -> Vec<Own
     let exposed = routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
     let held = exposed.filter(|one| one.standing != OwnerState::Going).map(|one| &one.owner.key);
     let all: BTreeSet<&OwnerKey> = held.chain(&routes.foreign).chain(unreleased).collect();
-    all.into_iter().cloned().collect()
+    all.into_iter().filter(|key| key.name != OF_OTHER_CLUSTERS).cloned().collect()
 }

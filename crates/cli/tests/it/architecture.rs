@@ -80,6 +80,7 @@ const LAYERS: &[&str] = &[
     "limits",
     "protective",
     "unknown_annotation",
+    "registry",
     "model",
     "ownership",
     "shape",

@@ -4,7 +4,7 @@ use std::convert::Infallible;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use harness::simulation::{FIRST_ACCESS_SEED, in_order, request_log, run_seed, sweep};
+use harness::simulation::{FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, in_order, request_log, run_seed, sweep};
 
 use crate::budget;
 
@@ -13,6 +13,8 @@ const SEEDS: u64 = 40;
 const SEEDS_BUDGET: u64 = 5;
 /// The budget of seeds about protected routes: about 2 core-seconds.
 const ACCESS_BUDGET: u64 = 3;
+/// The budget of seeds with two clusters: about 8 core-seconds.
+const CLUSTERS_BUDGET: u64 = 2;
 /// The budget of seeds that once failed: about 10 core-seconds. `.ci/full tests` runs all.
 const KEPT_BUDGET: usize = 4;
 /// Seeds that are run twice to compare their requests, and the budget for them: about 10 core-seconds.
@@ -59,6 +61,7 @@ fn seeds_converge_and_keep_every_promise() {
     let kept = kept_seeds();
     let seeds: Vec<u64> = (1..=budget::runs(SEEDS_BUDGET, SEEDS))
         .chain(FIRST_ACCESS_SEED..FIRST_ACCESS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
+        .chain(FIRST_CLUSTERS_SEED..FIRST_CLUSTERS_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().copied())
         .collect();
     let failures = all(&seeds, |seed| {

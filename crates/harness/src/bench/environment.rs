@@ -18,7 +18,7 @@ use super::BenchError;
 use super::counts::Counts;
 use crate::e2e::{ACCOUNT, Audit, Cluster};
 use crate::scenario::ObjectName;
-use crate::world::{ACCOUNT_ID, Options, ResourceType, World, fixture, wiring};
+use crate::world::{ACCOUNT_ID, Flags, Options, ResourceType, World, fixture, wiring};
 
 /// Requests to a real server at a time while a scene is set: what keeps two processors busy.
 const AT_A_TIME: usize = 16;
@@ -41,6 +41,8 @@ pub enum Server<'s> {
 pub(super) struct Environment {
     kubernetes: Kubernetes,
     pub(super) cloudflare: Cloudflare,
+    /// The flags of the operators that are started here.
+    pub(super) flags: Flags,
     cloudflare_at: SocketAddr,
     _served: Vec<Served>,
     scratch: Scratch,
@@ -88,7 +90,7 @@ impl Environment {
         let served = serve::on_loopback(0, cloudflare.service()).await?;
         let cloudflare_at = served.address;
         all.push(served);
-        Ok(Self { kubernetes, cloudflare, cloudflare_at, _served: all, scratch })
+        Ok(Self { kubernetes, cloudflare, flags: Flags::default(), cloudflare_at, _served: all, scratch })
     }
 
     /// New zones are Enterprise zones, which hold any number of records.

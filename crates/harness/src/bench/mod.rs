@@ -12,6 +12,7 @@ mod ingresses;
 mod latency;
 mod objects;
 mod process;
+mod registry;
 mod routes;
 mod rows;
 mod rules;
@@ -126,6 +127,13 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
     for name in settings::ROWS.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
         tell(format!("counting the calls of {name}"));
         table.rows.push(crate::scenario::simulate(settings::measure(name)).map_err(BenchError::Runtime)??);
+    }
+    if is_sandbox && order.wants(&registry::ROWS) {
+        tell("measuring the ownership registry".to_owned());
+        table
+            .rows
+            .extend(crate::scenario::simulate(registry::in_virtual_time()).map_err(BenchError::Runtime)??);
+        table.rows.push(runtime.block_on(registry::create())?);
     }
     if is_sandbox && order.wants(&["export"]) {
         tell("counting the calls of an export".to_owned());

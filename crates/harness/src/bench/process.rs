@@ -68,7 +68,7 @@ impl Running {
             owned: false,
             own_hosts: false,
             domains: String::new(),
-            operator: crate::world::Flags::default(),
+            operator: place.flags.clone(),
             resources: true,
             log: place.log(),
         };

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::perform::arm;
 use super::script::{FaultSpec, ObjectName};
-use crate::world::{CrashPoint, Settled, World, Writes, gateway};
+use crate::world::{ClusterSpec, CrashPoint, Settled, World, Writes, gateway};
 
 /// An operation that needs the in-memory environment, because it controls the clock or the API server.
 #[derive(Debug)]
@@ -24,6 +24,10 @@ pub enum NeedsSandbox<'c> {
     Fault(&'c FaultSpec),
     /// Makes them go well again.
     NoFaults,
+    /// Makes a cluster the current one.
+    Enter(&'c ClusterSpec),
+    /// Drops a cluster that has been forgotten.
+    Discard(&'c str),
 }
 
 /// The Kubernetes API, Cloudflare API and operator that a scenario runs against.
@@ -132,6 +136,8 @@ impl Environment for World {
             NeedsSandbox::Compact => self.kubernetes.compact(),
             NeedsSandbox::Fault(order) => arm(self.kubernetes.faults(), order),
             NeedsSandbox::NoFaults => self.kubernetes.faults().clear(),
+            NeedsSandbox::Enter(spec) => self.enter(spec).map_err(said)?,
+            NeedsSandbox::Discard(name) => self.discard(name),
         }
         Ok(())
     }

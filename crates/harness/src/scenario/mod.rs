@@ -17,6 +17,7 @@ mod tunnels;
 
 pub use self::environment::{Environment, NeedsSandbox};
 pub use self::error::{Failure, Problem, ScriptError};
+pub(crate) use self::perform::forget;
 pub(crate) use self::rules::resource_ref;
 pub(crate) use self::run::options;
 pub use self::run::{Finished, Mode, Planner, RunError, Runner, run_file, simulate};

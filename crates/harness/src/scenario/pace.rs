@@ -80,7 +80,7 @@ const fn is_edit(command: &Command) -> bool {
 
 fn is_beyond(command: &Command) -> bool {
     match command {
-        Command::Jump { .. } | Command::Compact => true,
+        Command::Jump { .. } | Command::Compact | Command::Cluster(_) | Command::Forget(_) => true,
         Command::Fault(order) => order.side == Side::Kubernetes,
         Command::Crash(Some(point)) => point.whose != Some(Side::Cloudflare),
         // The operator's own account is in it.

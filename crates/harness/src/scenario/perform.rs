@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
+use operator::registry::Opened;
 use sandbox::cloudflare::{Cloudflare, Permission, Plan, Scope, Token, TokenStatus, UnknownPermission};
 use sandbox::fault::{Faults, Target};
 use serde_json::{Value, json};
@@ -67,9 +68,24 @@ pub(super) async fn at_once<S: Environment>(runner: &mut Runner<S>, command: &Co
             let by = SignedDuration::try_from(*by).map_err(|error| error.to_string())?;
             world.unreal(NeedsSandbox::Jump(if *back { -by } else { by }))
         }
+        Command::Cluster(spec) => world.unreal(NeedsSandbox::Enter(spec)),
+        Command::Forget(name) => Box::pin(forget(world, name)).await,
         Command::Compact => world.unreal(NeedsSandbox::Compact),
         Command::Settle { .. } | Command::Advance(_) | Command::Plan(_) | Command::Expect(_) => Ok(()),
     }
+}
+
+/// Does what `kflare clusters forget` does.
+pub(crate) async fn forget(world: &mut impl Environment, name: &str) -> Result<(), String> {
+    let (client, transport, config) = world.ways();
+    let flags = config.registry.as_ref().ok_or("the cluster has no registry; set owner=ID")?;
+    for mut opened in Opened::all(&client, &transport, &config, flags).await? {
+        let mut clusters = opened.registry.clusters.iter();
+        let found = clusters.find(|it| it.name.rsplit_once('-').is_some_and(|(given, _)| given == name));
+        let id = found.ok_or_else(|| format!("the registry has no cluster {name}"))?.id.clone();
+        opened.forget(&id).await?;
+    }
+    world.unreal(NeedsSandbox::Discard(name))
 }
 
 async fn delete_all(world: &impl Environment, pattern: &ObjectName) -> Result<(), String> {

@@ -95,11 +95,11 @@ pub fn simulate<T>(future: impl Future<Output = T>) -> std::io::Result<T> {
 /// Reads and runs a scenario, as `kflare sandbox run FILE` does.
 pub fn run_file(path: &Path, mode: Mode) -> Result<Finished, RunError> {
     let script = Script::read(path)?;
-    let has_routes = script.setup.ingress.is_some();
+    let is_checked = script.setup.ingress.is_some() || script.setup.operator.registry.is_some();
     simulate(async {
-        let mut runner = Runner::new(script, Mode { history: mode.history || has_routes, ..mode })?;
+        let mut runner = Runner::new(script, Mode { history: mode.history || is_checked, ..mode })?;
         runner.run().await?;
-        let open = if has_routes { checker::left_open(&runner.world) } else { Vec::new() };
+        let open = if is_checked { checker::left_open(&runner.world) } else { Vec::new() };
         if open.is_empty() { Ok(runner.finish()) } else { Err(RunError::Open(open.join("\n"))) }
     })
     .map_err(RunError::Runtime)?
@@ -150,7 +150,7 @@ pub enum RunError {
     /// The world could not be made: our own CRDs are refused.
     #[error("the sandbox rejected the scenario's initial objects")]
     Scene(#[from] Status),
-    /// A write left a protected route open.
+    /// A write left a protected route open, or harmed another cluster.
     #[error("{0}")]
     Open(String),
     /// No runtime.
@@ -166,7 +166,7 @@ impl Runner {
             world.start();
         }
         if let Some(point) = mode.crash {
-            world.crash_at(point);
+            world.crash_each_at(point);
         }
         Ok(Self::within(world, script, mode))
     }

@@ -8,7 +8,7 @@ use sandbox::fault::Fault;
 use serde_json::Value;
 
 use crate::world::Flags;
-use crate::world::{CrashPoint, DefaultTunnelFlags, GatewayApi, ResourceType, Side};
+use crate::world::{ClusterSpec, CrashPoint, DefaultTunnelFlags, GatewayApi, ResourceType, Side};
 
 /// A parsed scenario.
 #[derive(Clone, Debug)]
@@ -167,6 +167,10 @@ pub enum Command {
     Crash(Option<CrashPoint>),
     /// Starts an operator.
     Start,
+    /// Makes a cluster the current one, and creates it if it is new.
+    Cluster(ClusterSpec),
+    /// Deletes a cluster's records from the ownership registry.
+    Forget(String),
     /// A merge patch of an object.
     Patch(ObjectName, Value),
     /// A merge patch of an object's status.

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use sandbox::cloudflare::CloudObject;
 use serde_json::{Value, json};
 
+use super::history::is_of_registry;
 use crate::world::{World, credentials, gateway};
 
 /// Lines shown of a difference.
@@ -49,34 +50,12 @@ impl EndState {
     pub fn of(world: &World) -> Self {
         let mut lines = BTreeMap::new();
         let mut add = |line: String| *lines.entry(line).or_default() += 1;
-        for (kind, object) in world.resources() {
-            add(format!("{kind} {}", resource(&object)));
+        for cluster in world.clusters() {
+            of_cluster(cluster, |line| add(format!("{}: {line}", cluster.name)));
         }
-        for secret in world.kubernetes.list("Secret") {
-            let metadata = &secret["metadata"];
-            let finalizers = sorted(&metadata["finalizers"]);
-            let state = credentials::state(&world.cloudflare, &secret);
-            add(format!(
-                "Secret {} {} finalizers {finalizers} credentials={state}",
-                metadata["namespace"], metadata["name"]
-            ));
-        }
-        for namespace in world.kubernetes.list("Namespace") {
-            let terminating = namespace["metadata"]["deletionTimestamp"].is_string();
-            add(format!("Namespace {} terminating={terminating}", namespace["metadata"]["name"]));
-        }
-        for ingress in world.kubernetes.list("Ingress") {
-            add(format!(
-                "Ingress {} address={}",
-                resource(&ingress),
-                ingress["status"]["loadBalancer"].is_object()
-            ));
-        }
-        for object in gateway::KINDS.iter().flat_map(|kind| world.kubernetes.list(kind)) {
-            let status = steady(&object["status"], &BTreeMap::new());
-            add(format!("{} {} status={status}", object["kind"], resource(&object)));
-        }
-        let objects = world.cloudflare.objects();
+        let mut objects = world.cloudflare.objects();
+        // They have times, and hashes of IDs.
+        objects.iter_mut().filter(|it| is_of_registry(&it.json)).for_each(|it| it.json = Value::Null);
         // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.
         let targets = objects.iter().filter(|object| object.product != "record");
         let mut keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
@@ -111,6 +90,36 @@ impl EndState {
             lines.push(format!("  and {more} more"));
         }
         if lines.is_empty() { None } else { Some(lines.join("\n")) }
+    }
+}
+
+fn of_cluster(world: &World, mut add: impl FnMut(String)) {
+    for (kind, object) in world.resources() {
+        add(format!("{kind} {}", resource(&object)));
+    }
+    for secret in world.kubernetes.list("Secret") {
+        let metadata = &secret["metadata"];
+        let finalizers = sorted(&metadata["finalizers"]);
+        let state = credentials::state(&world.cloudflare, &secret);
+        add(format!(
+            "Secret {} {} finalizers {finalizers} credentials={state}",
+            metadata["namespace"], metadata["name"]
+        ));
+    }
+    for namespace in world.kubernetes.list("Namespace") {
+        let terminating = namespace["metadata"]["deletionTimestamp"].is_string();
+        add(format!("Namespace {} terminating={terminating}", namespace["metadata"]["name"]));
+    }
+    for ingress in world.kubernetes.list("Ingress") {
+        add(format!(
+            "Ingress {} address={}",
+            resource(&ingress),
+            ingress["status"]["loadBalancer"].is_object()
+        ));
+    }
+    for object in gateway::KINDS.iter().flat_map(|kind| world.kubernetes.list(kind)) {
+        let status = steady(&object["status"], &BTreeMap::new());
+        add(format!("{} {} status={status}", object["kind"], resource(&object)));
     }
 }
 

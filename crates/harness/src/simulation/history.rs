@@ -127,6 +127,7 @@ impl History {
         // The record of a custom domain changes only with the domain, which is checked in its place.
         let mut changes = world.cloudflare.history();
         changes.retain(|it| it.before.iter().chain(&it.after).all(|json| json["meta"]["read_only"] != true));
+        changes.retain(|it| !it.before.iter().chain(&it.after).any(is_of_registry));
         Self { keeps_by_default: world.options().retain, ..Self::new(versions, changes) }
     }
 
@@ -276,6 +277,11 @@ impl History {
         };
         self.of_kind("DNSRecord").filter(wants).collect()
     }
+}
+
+/// Whether an object is a record of the ownership registry.
+pub(crate) fn is_of_registry(json: &Value) -> bool {
+    text(json, "/name").contains(&format!(".{}.", names::REGISTRY_LABEL))
 }
 
 /// The IDs that an object of this kind names: in its label and in its status.

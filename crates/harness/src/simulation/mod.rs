@@ -11,6 +11,8 @@ mod load;
 mod log_watch;
 mod object;
 mod parallel;
+mod phases;
+mod replacement;
 mod seed;
 mod shrink;
 
@@ -19,9 +21,11 @@ pub mod checker;
 pub use self::crash_sweep::{Sweep, sweep};
 pub use self::end_state::EndState;
 pub use self::fault_sweep::{Covered, FaultPlan, FaultSweep, InjectedFault, WATCHES, fault_plan, faults};
-pub use self::generate::{FIRST_ACCESS_SEED, GeneratedWorld, draw};
+pub use self::generate::{FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, GeneratedWorld, draw};
+pub(crate) use self::history::is_of_registry;
 pub use self::load::{
     LoadError, LoadOptions, LoadProgress, LoadRun, RECORDS_MAX, RECORDS_MIN, Recovery, run_load,
 };
+pub(crate) use self::object::is_ready;
 pub use self::parallel::{in_order, run_seeds};
 pub use self::seed::{SeedFailure, SeedRun, request_log, run_seed};

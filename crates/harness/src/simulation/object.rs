@@ -41,7 +41,7 @@ pub(super) fn ready(object: &Value) -> (&str, &str, &str) {
 }
 
 /// True when an object is Ready.
-pub(super) fn is_ready(object: &Value) -> bool {
+pub(crate) fn is_ready(object: &Value) -> bool {
     ready(object).0 == "True"
 }
 

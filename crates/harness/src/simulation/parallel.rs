@@ -116,13 +116,13 @@ mod tests {
 
     #[test]
     fn seeds_are_told_in_order() {
-        let mut told = Vec::new();
-        let done: Result<(), ()> = run_seeds(7, 5, false, |seed, _| {
-            told.push(seed);
+        let (mut told, first) = (Vec::new(), crate::simulation::FIRST_ACCESS_SEED);
+        let done: Result<(), ()> = run_seeds(first + 7, 5, false, |seed, _| {
+            told.push(seed - first);
             Ok(())
         });
         assert_eq!((told, done), (vec![7, 8, 9, 10, 11], Ok(())));
-        assert_eq!(run_seeds(1, 5, false, |_, _| Err("stop")), Err("stop"));
+        assert_eq!(run_seeds(first, 5, false, |_, _| Err("stop")), Err("stop"));
     }
 
     #[test]

@@ -157,7 +157,7 @@ fn without_descriptions(value: Value) -> Value {
     }
 }
 
-pub(super) fn set(kubernetes: &ApiServer, cloudflare: &Cloudflare, options: &Options) -> Result<(), Status> {
+pub(super) fn set(kubernetes: &ApiServer, options: &Options) -> Result<(), Status> {
     if options.owners {
         kubernetes.install_crds(&crds().collect::<Vec<_>>())?;
     } else {
@@ -170,10 +170,6 @@ pub(super) fn set(kubernetes: &ApiServer, cloudflare: &Cloudflare, options: &Opt
     if options.history {
         kubernetes.keep_history();
     }
-    if options.schemas {
-        cloudflare.hold_to_schemas();
-    }
-    furnish(cloudflare);
     objects(options).into_iter().try_for_each(|object| kubernetes.apply(object).map(drop))
 }
 

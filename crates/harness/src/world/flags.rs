@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
+use operator::registry::RegistryConfig;
 use plan::model::settings::Settings;
 use serde_json::json;
 
@@ -30,6 +31,8 @@ pub struct Flags {
     pub label: Option<(String, String)>,
     /// `--cloudflare-rate-limit`.
     pub rate_limit: Option<u64>,
+    /// `--owner-id` and the flags that go with it.
+    pub registry: Option<RegistryConfig>,
     /// In this process, only the kinds that routes read are served, as if the other CRDs were missing.
     pub has_few_kinds: bool,
 }
@@ -38,6 +41,7 @@ impl Flags {
     /// Configures an operator in this process, whose pauses are scaled by `factor`.
     pub(super) fn apply(&self, config: &mut Config, factor: f64) {
         config.settings = Arc::new(self.scaled(factor));
+        config.registry.clone_from(&self.registry);
         config.scope.namespaces.clone_from(&self.watched);
         if let Some((key, value)) = &self.label {
             config.scope.selector = json!({ "matchLabels": { key: value } });
@@ -70,7 +74,11 @@ impl Flags {
             ),
             ("cloudflare-rate-limit", self.rate_limit.unwrap_or(cf_api::limits::OWN_LIMIT).to_string()),
         ];
-        flags.map(|(name, value)| format!("--{name}={value}")).into()
+        let registry = self.registry.iter().flat_map(|it| {
+            let name = it.name.clone().map(|name| ("cluster-name", name));
+            [("owner-id", it.owner.clone()), ("registry-zone", it.zone.clone())].into_iter().chain(name)
+        });
+        flags.into_iter().chain(registry).map(|(name, value)| format!("--{name}={value}")).collect()
     }
 
     fn scaled(&self, factor: f64) -> Settings {

@@ -2,6 +2,7 @@
 //! `kflare sandbox` and benchmarks. Callers use `World` to start and kill the operator and to advance time.
 
 mod catalog;
+mod clusters;
 pub(crate) mod credentials;
 pub(crate) mod fixture;
 mod flags;
@@ -20,6 +21,7 @@ use sandbox::kubernetes::{ApiServer, Status};
 use serde_json::Value;
 
 pub use self::catalog::ResourceType;
+pub use self::clusters::{ClusterSpec, FIRST_CLUSTER};
 pub use self::fixture::{
     ACCOUNT, ACCOUNT_ID, ACCOUNT_NAME, DefaultTunnelFlags, OWNER, Options, SECRET_NAME, SECRET_NAMESPACE,
     TOKEN, TOKEN_KEY, TUNNEL,
@@ -47,6 +49,10 @@ pub struct World {
     pub clock: Clock,
     /// The clock of the machine that the operator runs on, which can go wrong.
     pub node_clock: Clock,
+    /// The name of the current cluster.
+    pub name: String,
+    /// The other clusters on the same Cloudflare.
+    others: Vec<World>,
     options: Options,
     replicas: Vec<Replica>,
     /// How many were ever started: each has a name of its own.
@@ -55,6 +61,10 @@ pub struct World {
     past: Writes,
     /// A write that is to kill whoever makes it, while nobody runs.
     armed: Cell<Option<CrashPoint>>,
+    /// In a crash sweep, the write that kills the operator of each new cluster.
+    swept: Option<CrashPoint>,
+    /// Whether an armed write has killed an operator that has not been started since.
+    has_fallen: bool,
     _held: Held,
 }
 
@@ -107,23 +117,35 @@ impl World {
     pub fn starting_at(epoch: Timestamp, options: Options) -> Result<Self, Status> {
         let clock = Clock::starting_at(epoch);
         let cloudflare = Cloudflare::with_switches(clock.clone(), options.seed, options.switches.clone());
-        let world = Self {
-            kubernetes: ApiServer::new(clock.clone(), options.seed),
+        if options.schemas {
+            cloudflare.hold_to_schemas();
+        }
+        fixture::furnish(&cloudflare);
+        let kubernetes = ApiServer::new(clock.clone(), options.seed);
+        fixture::set(&kubernetes, &options)?;
+        Ok(Self::of_parts(kubernetes, cloudflare, clock, options))
+    }
+
+    fn of_parts(kubernetes: ApiServer, cloudflare: Cloudflare, clock: Clock, options: Options) -> Self {
+        Self {
+            kubernetes,
             _held: Held {
                 cloudflare: cloudflare.clone(),
                 schemas: options.schemas || cfg!(debug_assertions),
             },
             cloudflare,
-            node_clock: Clock::starting_at(epoch),
+            node_clock: Clock::starting_at(clock.now()),
             clock,
+            name: FIRST_CLUSTER.to_owned(),
+            others: Vec::new(),
             options,
             replicas: Vec::new(),
             started: 0,
             past: Writes::default(),
             armed: Cell::new(None),
-        };
-        fixture::set(&world.kubernetes, &world.cloudflare, &world.options)?;
-        Ok(world)
+            swept: None,
+            has_fallen: false,
+        }
     }
 
     /// What it was made with.
@@ -139,6 +161,7 @@ impl World {
 
     /// Starts as many operators as there are to be and do not run.
     pub fn start(&mut self) {
+        self.has_fallen = false;
         while self.replicas.len() < usize::from(self.options.replicas.max(1)) {
             let gate =
                 Gate::with_latency(self.options.latency, self.options.machine ^ u64::from(self.started));
@@ -146,7 +169,7 @@ impl World {
                 gate.arm(point);
             }
             let client = wiring::client(&self.kubernetes, &gate);
-            let transport = wiring::transport(&self.cloudflare, &gate);
+            let transport = wiring::transport_of(&self.name, &self.cloudflare, &gate);
             let config = wiring::config(&self.options, &self.node_clock, self.started);
             self.started += 1;
             self.replicas.push(Replica { operator: Operator::start(client, transport, config), gate });
@@ -193,6 +216,12 @@ impl World {
         }
     }
 
+    /// Like [`Self::crash_at`], also for every cluster that is created later.
+    pub(crate) fn crash_each_at(&mut self, point: CrashPoint) {
+        self.swept = Some(point);
+        self.crash_at(point);
+    }
+
     /// No write kills the operator any more.
     pub fn disarm(&self) {
         self.armed.set(None);
@@ -202,7 +231,10 @@ impl World {
     /// The operator's writes so far, all operators of this world together.
     #[must_use]
     pub fn writes(&self) -> Writes {
-        self.replicas.iter().fold(self.past, |sum, replica| sum.plus(replica.gate.writes()))
+        let all = self
+            .clusters()
+            .flat_map(|it| it.replicas.iter().map(|replica| replica.gate.writes()).chain([it.past]));
+        all.fold(Writes::default(), Writes::plus)
     }
 
     /// The operator, while one runs: of several, the one that leads.

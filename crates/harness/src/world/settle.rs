@@ -42,12 +42,12 @@ impl World {
         let mut waited = Duration::ZERO;
         let mut quiet_looks = 0;
         let mut crashed = false;
-        while self.is_running() && quiet_looks < QUIET_POLLS && waited < SETTLE_MAX {
+        while self.clusters().any(Self::is_running) && quiet_looks < QUIET_POLLS && waited < SETTLE_MAX {
             crashed |= self.pass(STEP).await;
             waited += STEP;
             quiet_looks = if self.is_quiet() { quiet_looks + 1 } else { 0 };
         }
-        let quiet = quiet_looks == QUIET_POLLS || self.replicas.is_empty();
+        let quiet = quiet_looks == QUIET_POLLS || self.clusters().all(|it| it.replicas.is_empty());
         Settled { writes: self.writes().since(before), quiet, crashed }
     }
 
@@ -62,23 +62,33 @@ impl World {
     /// and in which its successor believes nothing, and settles again.
     pub async fn recover(&mut self) -> Settled {
         let before = self.writes();
-        self.settle().await;
-        self.advance(RECOVER).await;
-        let Settled { quiet, .. } = self.settle().await;
-        Settled { writes: self.writes().since(before), quiet, crashed: false }
+        loop {
+            self.each_cluster(|it| it.has_fallen.then(|| it.start()).unwrap_or_default());
+            self.settle().await;
+            self.advance(RECOVER).await;
+            let Settled { quiet, .. } = self.settle().await;
+            // The operator of another cluster may have reached its armed write meanwhile.
+            if self.others.is_empty() || !self.clusters().any(|it| it.has_fallen) {
+                return Settled { writes: self.writes().since(before), quiet, crashed: false };
+            }
+        }
     }
 
     async fn pass(&mut self, time: Duration) -> bool {
-        let gates: Vec<Gate> = self.replicas.iter().map(|replica| replica.gate.clone()).collect();
+        let gates: Vec<Gate> =
+            self.clusters().flat_map(|it| &it.replicas).map(|replica| replica.gate.clone()).collect();
         let fell = tokio::select! {
             biased;
             () = any_crashed(&gates) => true,
             () = tokio::time::sleep(time) => false,
         };
-        while let Some(at) = self.replicas.iter().position(|replica| replica.gate.is_closed()) {
-            self.kill(at);
-        }
-        self.restart_former_leaders();
+        self.each_cluster(|cluster| {
+            while let Some(at) = cluster.replicas.iter().position(|replica| replica.gate.is_closed()) {
+                cluster.kill(at);
+                cluster.has_fallen = true;
+            }
+            cluster.restart_former_leaders();
+        });
         fell
     }
 
@@ -94,6 +104,10 @@ impl World {
     /// True when nothing is due but waits, drift checks and resyncs, and the operator has seen every object as it is.
     #[must_use]
     pub fn is_quiet(&self) -> bool {
+        self.clusters().all(Self::is_cluster_quiet)
+    }
+
+    fn is_cluster_quiet(&self) -> bool {
         self.replicas.is_empty()
             || self.operator().is_some_and(|operator| {
                 let activity = operator.activity();

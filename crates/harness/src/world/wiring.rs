@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use cf_api::token::Secret;
-use http::Response;
+use http::{HeaderName, HeaderValue, Request, Response};
 use kinds::names::ingress as names;
 use operator::cloudflare::transport::{self, Transport};
 use operator::credentials::entropy::Entropy;
@@ -17,13 +17,13 @@ use plan::routing::domain_filter::{Domain, DomainFilter};
 use plan::routing::host_ownership::HostOwnership;
 use plan::routing::source::SourceSettings;
 use sandbox::clock::Clock;
-use sandbox::cloudflare::Cloudflare;
+use sandbox::cloudflare::{CLIENT_HEADER, Cloudflare};
 use sandbox::kubernetes::ApiServer;
 use sandbox::serve::ResponseBody;
-use tower::util::MapResponse;
+use tower::util::{MapRequest, MapResponse};
 
 use super::fixture::{ACCOUNT, ACCOUNT_ID, OWNER, SECRET_NAMESPACE, TOKEN, TUNNEL};
-use super::{DefaultTunnelFlags, Gate, GatewayApi, Options, Side};
+use super::{DefaultTunnelFlags, FIRST_CLUSTER, Gate, GatewayApi, Options, Side};
 
 /// How the operators of a world call themselves in their Lease, each with a number.
 const IDENTITY: &str = "sandbox";
@@ -40,7 +40,22 @@ pub(super) fn client(kubernetes: &ApiServer, gate: &Gate) -> kube::Client {
 }
 
 pub(crate) fn transport(cloudflare: &Cloudflare, gate: &Gate) -> Transport {
-    transport::in_process(gate.before(Side::Cloudflare, cloudflare.service()), BASE_PATH)
+    transport_of(FIRST_CLUSTER, cloudflare, gate)
+}
+
+/// Names every cluster but the first in its requests, so that Cloudflare's history shows which one wrote.
+pub(super) fn transport_of(cluster: &str, cloudflare: &Cloudflare, gate: &Gate) -> Transport {
+    let name = HeaderValue::from_str(cluster).ok().filter(|name| name != FIRST_CLUSTER);
+    let service = MapRequest::new(
+        gate.before(Side::Cloudflare, cloudflare.service()),
+        move |mut request: Request<_>| {
+            request
+                .headers_mut()
+                .extend(name.clone().map(|name| (HeaderName::from_static(CLIENT_HEADER), name)));
+            request
+        },
+    );
+    transport::in_process(service, BASE_PATH)
 }
 
 pub(crate) fn config(options: &Options, clock: &Clock, number: u32) -> Config {

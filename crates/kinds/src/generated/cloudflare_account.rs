@@ -1,4 +1,4 @@
-// Generated from kinds/cloudflare_account.toml (sha256 22dafd0ed69f9e3e0b00f80cab602b5bb0a04286624c8d61f7afb38c37842ddb) by kindgen, do not edit.
+// Generated from kinds/cloudflare_account.toml (sha256 4a949ee5ba3ae42f7feff6231bda8282bb1296694f76368d81e194864de02b88) by kindgen, do not edit.
 //! The metadata of CloudflareAccount.
 
 use crate::Reason;

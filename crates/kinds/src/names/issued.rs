@@ -1,5 +1,8 @@
-//! The annotations for a credential that Cloudflare shows only once, such as a service token's secret.
+//! The annotations for a credential that Cloudflare issues, such as a tunnel token or a service token's secret.
 
+/// Annotation on a Secret that kflare has created, with its resource as `Kind/name`. Unlike an owner reference, it
+/// survives a restore from backup.
+pub const GENERATED_FOR: &str = "kflare.dev/generated-for";
 /// Annotation on a renamed resource, with the name of the Secret in which its predecessor kept the credential.
 pub const PREVIOUS_SECRET: &str = "kflare.dev/previous-secret";
 /// Annotation on the Secret, with the UID of its resource.

@@ -32,6 +32,8 @@ pub const MANAGEMENT_POLICY: &str = "kflare.dev/management-policy";
 pub const ADOPTION_POLICY: &str = "kflare.dev/adoption-policy";
 /// Annotation with the ID of the Cloudflare object to adopt, for when several objects match.
 pub const ADOPT_ID: &str = "kflare.dev/adopt-id";
+/// Annotation with the `--owner-id` of another owner, whose object is taken over.
+pub const TAKE_FROM: &str = "kflare.dev/take-from";
 /// Annotation set to `"true"` on a resource whose Cloudflare object kflare did not create.
 pub const ADOPTED: &str = "kflare.dev/adopted";
 /// Label with the ID of an adopted rule, which cannot be given one of kflare's refs.
@@ -60,6 +62,7 @@ pub const ANNOTATIONS: &[&str] = &[
     MANAGEMENT_POLICY,
     ADOPTION_POLICY,
     ADOPT_ID,
+    TAKE_FROM,
     ADOPTED,
     EXPORTED_HASH,
     DELETION_POLICY,
@@ -101,6 +104,9 @@ pub const CA_POOL: &str = "kflare.dev/ca-pool";
 pub const DNS_COMMENT: &str = "kflare.dev/dns-comment";
 /// Ingress annotation with the tags on the DNS records of its hosts, as `name:value` pairs separated by commas.
 pub const DNS_TAGS: &str = "kflare.dev/dns-tags";
+
+/// The DNS label below which the ownership registry has its records.
+pub const REGISTRY_LABEL: &str = "_kflare";
 
 /// The placeholder for the API token in the sample manifests.
 pub const TOKEN_PLACEHOLDER: &str = "replace-with-an-API-token-of-your-account";

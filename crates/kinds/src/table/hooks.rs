@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::Resource;
 use crate::export::{Export, Exported};
@@ -79,6 +79,8 @@ pub struct Hooks {
     /// For a kind with [`super::Kind::hosts`]: returns the normalized hostnames of a spec or a Cloudflare object. They may
     /// contain `*` anywhere.
     pub hosts: fn(object: &Value) -> Vec<String>,
+    /// For a DNS record: returns its full name, and whether its type gives that name an address, as a route's record does.
+    pub dns_name: fn(record: &Value) -> Option<(&str, bool)>,
     /// For a rule kind with [`super::Kind::hosts`]: returns the name of the list that has the hostnames of a spec or a rule.
     pub applied_list: fn(object: &Value) -> Option<&str>,
     /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
@@ -125,6 +127,8 @@ pub struct Hooks {
     /// For a kind with [`super::Shape::Upload`]: adds what must be preserved of an existing object to the upload, and
     /// returns what the upload changes. The result is never empty and contains no secret. Fails if something would be lost.
     pub replace: fn(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<Change>, String>,
+    /// For a kind with [`super::Shape::Upload`]: returns the most complete hash in a receipt that is the same in every cluster.
+    pub portable_hash: fn(receipt: &Map<String, Value>) -> Option<&str>,
     /// For a kind with [`super::Shape::Upload`]: whether `replace` needs the object's latest version.
     pub needs_version: fn(wire: &Value, settings: &Value) -> bool,
     /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
@@ -169,6 +173,7 @@ impl Hooks {
         is_pending: |_, _, _| false,
         host: |_, _| None,
         hosts: |_| Vec::new(),
+        dns_name: |_| None,
         applied_list: |_| None,
         unsafe_to_update: |_, _| None,
         record: |_, _, _| (),
@@ -189,6 +194,7 @@ impl Hooks {
         export: crate::hooks::derived::export,
         upload: |_, _, _| Ok(Upload::default()),
         replace: |_, _| Ok(Vec::new()),
+        portable_hash: |_| None,
         needs_version: |_, _| false,
         destroys: |_| Vec::new(),
         expires: |_, _| Vec::new(),

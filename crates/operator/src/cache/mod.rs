@@ -4,6 +4,7 @@
 pub mod census;
 mod chain;
 mod claims;
+mod holdings;
 mod inputs;
 mod names;
 pub mod object;

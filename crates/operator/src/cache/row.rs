@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use kinds::{Key, Kind, Resource, names, table};
 use plan::model::create_intent::CreateIntent;
 use plan::model::policy;
+use plan::registry::Role;
 
 use super::ObjectSummary;
 use super::census::Readiness;
@@ -25,6 +26,10 @@ pub(super) struct Row {
     /// The external ID in the status. It also counts as a claim, even if a user has edited the ID label.
     pub(super) recorded: Option<Box<str>>,
     pub(super) has_managed: bool,
+    /// How it holds its object in the ownership registry, if it does.
+    pub(super) role: Option<Role>,
+    /// Whether it asks to take its object from another owner.
+    pub(super) takes: bool,
     pub(super) created: Option<Timestamp>,
     pub(super) secrets: Box<[Key]>,
     pub(super) config_maps: Box<[Key]>,
@@ -98,6 +103,8 @@ impl Row {
             phase: kind.phase(resource),
             recorded: resource.status_str(kind.identity.status).map(Box::from),
             has_managed: plan::model::snapshot::has_managed(kind, resource),
+            role: role(kind, resource),
+            takes: resource.annotation(names::TAKE_FROM).is_some(),
             created: resource.metadata.creation_timestamp,
             secrets: secrets.collect::<BTreeSet<_>>().into_iter().collect(),
             config_maps: inputs(table::Source::ConfigMap).collect(),
@@ -110,4 +117,18 @@ impl Row {
             unanswered: CreateIntent::of(resource).filter(|_| is_unlabelled).map(Box::new),
         })
     }
+}
+
+/// An observer holds nothing, but other resources may have their objects inside a shared one.
+fn role(kind: &Kind, resource: &Resource) -> Option<Role> {
+    if policy::forbids_writes(resource.annotation(names::MANAGEMENT_POLICY))
+        && !plan::model::snapshot::has_managed(kind, resource)
+    {
+        return kind.is_shared().then_some(Role::Refers);
+    }
+    // A restored resource has only its label until it is resumed, which protects the object but proves nothing.
+    if policy::is_paused(resource) && resource.status_str(kind.identity.status).is_none() {
+        return Some(Role::Refers);
+    }
+    Some(if policy::is_adopted(kind, resource) { Role::Adopted } else { Role::Created })
 }

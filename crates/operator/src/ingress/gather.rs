@@ -15,6 +15,7 @@ use plan::model::snapshot::{Claim, ReadFault};
 use plan::routing::index::{Resources, TunnelSource, account_kind};
 use plan::routing::reconcile::{
     Access, Answer, Answers, ClusterQuery, Endpoint, Flow, NO_CONFIGURATION, NextStep, Query, ReconcileError,
+    RegistryStage,
 };
 use plan::routing::source::{Role, RouteSource};
 use plan::{Lookup, MemberId, Read, ReadResponse};
@@ -38,6 +39,19 @@ impl ReconcileContext<'_> {
             Query::Access(source) => Answer::Access(self.access(&source).await),
             Query::Cloudflare(endpoint, read) => {
                 Answer::Cloudflare(endpoint.clone(), self.cloudflare(&endpoint, &read).await)
+            }
+            Query::Registry(account, stage, request) => {
+                let (context, time) = (self.context, &self.time);
+                Answer::Registry(
+                    stage,
+                    match (&context.registrar, stage) {
+                        (Some(registrar), RegistryStage::Cached) => {
+                            registrar.cached(context, &account, time).await
+                        }
+                        (Some(registrar), _) => registrar.sync(context, &account, &request, time).await,
+                        (None, _) => std::sync::Arc::default(),
+                    },
+                )
             }
             Query::Cluster(query) => {
                 match (self.cluster(query.clone()).await, self.context.effects.overlay()) {

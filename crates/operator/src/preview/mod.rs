@@ -45,6 +45,7 @@ use crate::reconcile::overlay::Overlay;
 pub use crate::reconcile::overlay::PhaseOrder;
 use crate::reconcile::send::Sender;
 use crate::reconcile::{self, Context};
+use crate::registry::Registrar;
 use crate::state::{Shared, State};
 use crate::telemetry::metrics::Metrics;
 use crate::timings::deadline::Parked;
@@ -99,6 +100,8 @@ pub struct Preview {
     pub lost: BTreeMap<MemberId, Losses>,
     /// The resources whose create Cloudflare would reject, each with the title of the object that is in the way.
     pub clashes: BTreeMap<MemberId, String>,
+    /// The deleted resources whose objects stay for another cluster, each with the explanation.
+    pub kept: BTreeMap<MemberId, String>,
 }
 
 /// Runs a dry run and returns the planned changes. `cluster` is used only to read Secrets.
@@ -163,7 +166,8 @@ pub async fn preview(
     let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
     let (reads, restless, lost, clashes) =
         (count.get(), reconciles.restless, overlay.lost(), overlay.clashes());
-    Preview { objects, acts, tokens, reads, restless, routes, phases, unvalidated, lost, clashes }
+    let kept = overlay.predicted(|predicted| predicted.kept.clone());
+    Preview { objects, acts, tokens, reads, restless, routes, phases, unvalidated, lost, clashes, kept }
 }
 
 /// Assigns the Ingresses and routes to their tunnels, without any request.
@@ -289,8 +293,9 @@ fn shared(world: World, config: &Config) -> Arc<Shared> {
     cache.namespaces_listed(&names);
     let queue = Queue::new(config.timings.clone(), config.seed, None);
     let served = world.traffic.zip(config.ingress.clone());
-    let (traffic, known) =
+    let (traffic, mut known) =
         served.map(|(traffic, ingress)| (traffic, Index::for_preview(ingress, world.complete))).unzip();
+    known.iter_mut().for_each(|index| index.has_registry = config.registry.is_some());
     let shared = Shared::new(cache, queue, known, Arc::new(Metrics::default()));
     if let Some(traffic) = traffic {
         traffic.fill(&shared);
@@ -313,6 +318,7 @@ fn context(
         // A preview does not know when the operator first saw a token, so no token counts as new.
         credentials: Credentials::new(kubernetes, kubernetes_timeout, None),
         sender: Arc::new(sender),
+        registrar: config.registry.clone().map(|it| Registrar::new(it, true)),
         effects: Effects::DryRun(overlay),
         clock: Arc::clone(&config.clock),
         reconcile_timeout: config.reconcile_timeout,

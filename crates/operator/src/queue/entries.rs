@@ -64,7 +64,9 @@ pub(super) fn is_batched(unit: &UnitKey) -> bool {
     match unit {
         UnitKey::Object(_) => false,
         UnitKey::Children { .. } | UnitKey::Phase { .. } => true,
-        UnitKey::Projection { of, .. } => of.beside().is_some(),
+        UnitKey::Projection { of, .. } => {
+            of.beside().is_some() || *of == plan::model::unit::Projection::Registry
+        }
     }
 }
 

@@ -9,6 +9,7 @@ use super::send::Sender;
 use crate::clock::Clock;
 use crate::credentials::Credentials;
 use crate::leader::Lease;
+use crate::registry::Registrar;
 use crate::state::Shared;
 use crate::timings::deadline::Parked;
 
@@ -22,6 +23,8 @@ pub struct Context {
     pub old_lease: Lease,
     /// Sends requests to Cloudflare and Kubernetes.
     pub sender: Arc<Sender>,
+    /// The ownership registries. `None` without `--owner-id`.
+    pub registrar: Option<Registrar>,
     /// Whether writes are sent or only simulated.
     pub effects: Effects,
     /// The wall clock.

@@ -10,6 +10,7 @@ use cf_api::budget::Class;
 use kinds::names::routing::RECORD_KIND;
 use kinds::table::Grouping;
 use plan::UnitKey;
+use plan::model::unit::Projection;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -149,6 +150,8 @@ pub(crate) fn next_slice(state: &mut State, later: Duration, per_kind: usize, no
         let mut slice =
             state.queue.take_where(|unit| limited_kind(unit).is_none_or(|kind| running(kind) < per_kind))?;
         let is_ready = match slice.unit {
+            // It keeps its entries for as long as the caches are incomplete.
+            UnitKey::Projection { of: Projection::Registry, .. } => true,
             UnitKey::Projection { .. } => {
                 state.ingress.as_ref().is_some_and(|known| known.is_ready_to_reconcile(&state.cache))
             }

@@ -166,8 +166,13 @@ impl Context {
         }
     }
 
-    /// Logs and publishes an Event about a member that is not tied to its status. Does nothing in a dry run.
+    /// Logs and publishes an Event about a member that is not tied to its status. A dry run publishes nothing.
     pub(crate) fn notify(&self, member: &Member, event: &Event) {
+        if let Some(overlay) = self.effects.overlay().filter(|_| event.reason == kinds::Reason::ObjectKept) {
+            overlay.predicted(|predicted| {
+                predicted.kept.insert(MemberId::new(member.kind, member.object.key()), event.note.clone())
+            });
+        }
         let Effects::Sent(status) = &self.effects else { return };
         let (kind, Key { namespace, name }) = (member.kind.name, member.object.key());
         tracing::info!(

@@ -146,9 +146,16 @@ impl Writer {
 
 /// Creates an Event in `events.k8s.io`, and falls back to the core API group if that is forbidden. The RBAC roles of
 /// STRRL's ingress controller allow only the core group.
-async fn create(client: Client, event: EventObject) -> kube::Result<()> {
-    let namespace = event.metadata.namespace.clone().unwrap_or_default();
-    let created = Api::namespaced(client.clone(), &namespace).create(&post_params(), &event).await;
+async fn create(client: Client, mut event: EventObject) -> kube::Result<()> {
+    let mut namespace = event.metadata.namespace.clone().unwrap_or_default();
+    let mut created = Api::namespaced(client.clone(), &namespace).create(&post_params(), &event).await;
+    // What stays in Cloudflare matters most when a whole namespace is deleted.
+    let is_going = matches!(&created, Err(kube::Error::Api(status)) if status.message.contains(TERMINATING) || status.code == 404);
+    if is_going && event.reason.as_deref() == Some(kinds::Reason::ObjectKept.name()) {
+        CLUSTER_NAMESPACE.clone_into(&mut namespace);
+        event.metadata.namespace = Some(namespace.clone());
+        created = Api::namespaced(client.clone(), &namespace).create(&post_params(), &event).await;
+    }
     if !created.as_ref().is_err_and(is_forbidden) {
         return created.map(drop);
     }

@@ -28,7 +28,8 @@ use cf_api::error::TransportFailure;
 use futures::FutureExt;
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
-use plan::model::snapshot::{Member, Snapshot};
+use plan::model::snapshot::{Credential, Member, Snapshot};
+use plan::model::unit::Projection;
 use plan::{
     Act, Decision, Hold, MemberId, NextCheck, Outcome, Read, ReadResponse, Reply, Report, Request, UnitKey,
 };
@@ -40,11 +41,11 @@ use self::send::WriteError;
 use self::status::StatusUpdate;
 use crate::cache::object;
 use crate::credentials::Tokens;
-use crate::ingress;
 use crate::limits::SEND_CHUNK;
 use crate::queue::{Due, Requeue, Slice};
 use crate::state::State;
 use crate::timings::deadline::ReconcileTimer;
+use crate::{ingress, registry};
 
 /// Reconciles a slice (the due members of one unit) and returns when to requeue each member.
 ///
@@ -62,9 +63,13 @@ pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
     AssertUnwindSafe(Reconcile::report_panic(context, slice)).catch_unwind().await.unwrap_or(retries)
 }
 
-/// Reconciles one of the units that are derived from Ingresses, and catches a panic.
+/// Reconciles one of the units that are derived from many objects, and catches a panic.
 async fn reconcile_projection(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
-    let reconcile = AssertUnwindSafe(ingress::run(context, slice)).catch_unwind();
+    let reconcile = match slice.unit {
+        UnitKey::Projection { of: Projection::Registry, .. } => registry::run(context, slice).left_future(),
+        _ => ingress::run(context, slice).right_future(),
+    };
+    let reconcile = AssertUnwindSafe(reconcile).catch_unwind();
     reconcile.await.unwrap_or_else(|_| panicked(context, slice))
 }
 
@@ -190,7 +195,29 @@ impl<'c> Reconcile<'c> {
             match plan::decide(&self.snapshot, self.now()) {
                 Decision::Done => return,
                 Decision::Stage(acts) => self.send(acts).await,
+                Decision::Registry(request, asking) => self.sync_registry(&request, &asking).await,
             }
+        }
+    }
+
+    /// Gives each member that can make requests the ownership registry of its account.
+    async fn load_registries(&mut self) {
+        let Some(registrar) = &self.context.registrar else { return };
+        for member in
+            self.snapshot.members.values_mut().filter(|it| matches!(it.credential, Credential::Usable(_)))
+        {
+            if let Some(account) = account_id(member) {
+                member.registry = Some(registrar.cached(self.context, account, &self.time).await);
+            }
+        }
+    }
+
+    async fn sync_registry(&mut self, request: &plan::registry::Request, asking: &[MemberId]) {
+        // The members of a unit share their parent, and so their account.
+        let account = self.snapshot.members.values().find_map(|member| member.registry.as_ref());
+        if let Some((registrar, account)) = self.context.registrar.as_ref().zip(account) {
+            let registry = registrar.sync(self.context, &account.account, request, &self.time).await;
+            plan::fold_registry(&mut self.snapshot, (request, asking), &registry);
         }
     }
 
@@ -206,12 +233,7 @@ impl<'c> Reconcile<'c> {
     /// contains this ID.
     fn account_of(&self, read: &Read) -> String {
         let member = read.members.first().and_then(|id| self.snapshot.members.get(id));
-        let account = member.and_then(|member| {
-            let account = member.account.found()?;
-            let kind = kinds::KINDS.iter().find(|kind| kind.secret.is_some())?;
-            kind.external_id(account).map(str::to_owned)
-        });
-        account.unwrap_or_default()
+        member.and_then(account_id).unwrap_or_default().to_owned()
     }
 
     /// Sends a stage in chunks, so that the responses to thousands of patches are not all held at once.
@@ -321,6 +343,10 @@ impl<'c> Reconcile<'c> {
         };
         reports.iter_mut().filter_map(status_update).collect()
     }
+}
+
+fn account_id(member: &Member) -> Option<&str> {
+    kinds::KINDS.iter().find(|kind| kind.secret.is_some())?.external_id(member.account.found()?)
 }
 
 /// Returns the fingerprint that `base` will have after the act's patch, if there is no concurrent write.

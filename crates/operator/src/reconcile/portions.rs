@@ -163,6 +163,7 @@ impl Reconcile<'_> {
         }
         age::note(&mut self.snapshot, &context.shared.lock(), credentials, &tokens, now);
         self.tokens.extend(tokens);
+        self.load_registries().await;
     }
 
     /// Reads the shared list, if that is the only read that the first portion needs.

@@ -43,6 +43,7 @@ fn context(cache: Cache) -> Context {
     let cloudflare = Cloudflare::new(transport, Arc::clone(&clock), metrics, limit, lease.clone());
     Context {
         old_lease: Lease::unneeded(),
+        registrar: None,
         shared,
         credentials: Credentials::new(kubernetes.clone(), limit, None),
         sender: Arc::new(Sender { cloudflare, kubernetes, kubernetes_timeout: limit, lease }),

@@ -15,6 +15,7 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
+use plan::model::unit::Projection;
 use plan::routing::index::account_kind;
 use plan::{CredId, MemberId, Memory, UnitKey};
 use tokio::sync::Notify;
@@ -42,6 +43,8 @@ pub struct State {
     pub(crate) budgets: Arc<Budgets>,
     /// The number of running reconciles of each kind that count towards `--max-concurrent-reconciles`.
     pub(crate) running: BTreeMap<&'static str, usize>,
+    /// Whether changes queue the unit of the ownership registry.
+    pub(crate) has_registry: bool,
     /// The origin of the time that the Ingress index works with.
     started: Instant,
     /// The time at which this process became leader. Writes from before it are not in any unit's memory.
@@ -83,6 +86,7 @@ impl Shared {
             connectors: ingress::Fingerprints::default(),
             budgets: Arc::default(),
             running: BTreeMap::new(),
+            has_registry: false,
             started: Instant::now(),
             since: None,
             is_stopping: false,
@@ -166,6 +170,14 @@ impl State {
     pub fn wake_all(&mut self, members: BTreeSet<MemberId>) {
         let woken = routing::wake(&self.cache, &mut self.queue, members, Instant::now());
         self.count(woken);
+    }
+
+    /// Enqueues the unit of the ownership registry, if there is one.
+    pub(crate) fn wake_registry(&mut self) {
+        if self.has_registry {
+            let (of, place) = (Projection::Registry, Key::default());
+            self.queue.add(&of.unit(place.clone()), of.member(place), Class::User, Instant::now());
+        }
     }
 
     /// Applies a version of an object to the cache and enqueues the affected members.
@@ -411,6 +423,7 @@ impl State {
         // Do this after enqueueing the resources that reference a zone, so that they get a hostname before an Ingress
         // does.
         self.route_to_ingresses(change);
+        self.wake_registry();
     }
 
     fn count(&self, added: usize) {

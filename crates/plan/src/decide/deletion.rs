@@ -13,7 +13,7 @@ use crate::model::step::{DeleteTask, Step};
 use crate::model::{lag, policy};
 use crate::ownership::patches::release;
 use crate::ownership::sharing::{self, DeletionOwner};
-use crate::ownership::{only_copy, protection, successor};
+use crate::ownership::{only_copy, protection, registration, successor};
 use crate::{Hold, Observed, shape};
 
 /// Returns the next step for a member that is being deleted.
@@ -42,6 +42,9 @@ pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         return Err(Hold::new(Reason::InUse, message));
     }
     if member.kind.lifecycle == Lifecycle::Observed {
+        if let Some(step) = registration::last_update(member) {
+            return Ok(step);
+        }
         return Ok(protection::unprotect(member)?.unwrap_or_else(|| release(member)));
     }
     if policy::is_observed(member) {
@@ -57,6 +60,9 @@ pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     }
     if sharing::share(id, member, snapshot.deletion_default)? == DeletionOwner::Others {
         return Ok(release(member));
+    }
+    if let Some(step) = registration::before_deletion(member)? {
+        return Ok(step);
     }
     if context.is_ok()
         && !member.progress.delete.done

@@ -10,7 +10,7 @@ use crate::model::step::{ApplyTask, DeleteTask, Step};
 use crate::model::{context, policy};
 use crate::ownership::creating::take_back_create_intent;
 use crate::ownership::patches::clear_deleting;
-use crate::ownership::read_only;
+use crate::ownership::{read_only, registration};
 use crate::{Hold, Member, MemberId, Snapshot, shape};
 
 /// Returns the next step for a member.
@@ -69,5 +69,6 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     let driver = shape::of(member.kind);
     (driver.ensure_may_manage)(snapshot, member, &context)?;
     let desired = context::desired(member, &context)?;
-    (driver.apply)(&ApplyTask { snapshot, id, member, context: &context, desired, now })
+    let task = ApplyTask { snapshot, id, member, context: &context, desired, now };
+    registration::guard(&task, (driver.apply)(&task))
 }

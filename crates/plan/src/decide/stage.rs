@@ -18,7 +18,9 @@ use crate::model::create_intent::CreateIntent;
 use crate::model::request::{reading_context, request};
 use crate::model::step::{MemberCall, MemberStep, Step};
 use crate::ownership::read_only;
-use crate::{Act, CredId, Decision, Member, MemberId, Patch, Proof, Request, Snapshot, Write, shape};
+use crate::{
+    Act, CredId, Decision, Member, MemberId, Patch, Proof, Request, Snapshot, Write, registry, shape,
+};
 
 /// Returns the next stage of writes for the unit, or [`Decision::Done`] if there are none.
 ///
@@ -29,6 +31,7 @@ use crate::{Act, CredId, Decision, Member, MemberId, Patch, Proof, Request, Snap
 pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
     let mut patches = Vec::new();
     let mut calls = Vec::new();
+    let (mut asked, mut asking) = (None::<registry::Request>, Vec::new());
     let steps = steps(snapshot, by_priority(snapshot), now);
     // Skip a create if another member is about to update or create an object with the same key.
     let mut taken = BTreeSet::new();
@@ -61,15 +64,24 @@ pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
             Step::Cloudflare(cred, planned) if !beside.contains(id) => {
                 calls.extend(planned.into_iter().map(|planned| (id, member, cred.clone(), planned)));
             }
+            Step::Registry(request) => {
+                asking.extend((request != registry::Request::fresh()).then(|| id.clone()));
+                asked.get_or_insert_default().merge(request);
+            }
             Step::Cloudflare(..) | Step::Done | Step::Held(_) | Step::Ended | Step::Reading => {}
         }
     }
     let mut acts = slice(snapshot, patches);
-    if acts.is_empty() {
+    // The registry is read before a batch, which may then be larger, and written after it, for all of its members at once.
+    if acts.is_empty() && !asked.as_ref().is_some_and(|request| request.is_fresh) {
         // No Kubernetes patches are left, except those that must wait until this batch completes.
         acts = cloudflare_acts(snapshot, calls);
     }
-    if acts.is_empty() { Decision::Done } else { Decision::Stage(acts) }
+    match asked {
+        _ if !acts.is_empty() => Decision::Stage(acts),
+        Some(request) => Decision::Registry(request, asking),
+        None => Decision::Done,
+    }
 }
 
 /// Returns the next step of each of these members. The steps of rules depend on each other, through their order.

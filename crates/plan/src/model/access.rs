@@ -75,6 +75,11 @@ pub(super) fn ensure_listed(member: &Member, account: &Resource) -> Result<(), H
     Err(Hold::new(Reason::NamespaceNotAllowed, message))
 }
 
+/// Whether a namespace may use an account itself, and not only through another namespace's Zone.
+pub(crate) fn lists(account: &Resource, namespace: &str, labels: &Lookup<Labels>) -> bool {
+    !has_tenants(account) || includes(&account.spec[ALLOWED_NAMESPACES], namespace, labels) == Ok(true)
+}
+
 /// An unrestricted account has no tenants to keep apart.
 fn has_tenants(account: &Resource) -> bool {
     let selection = &account.spec[ALLOWED_NAMESPACES];

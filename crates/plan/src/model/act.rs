@@ -44,12 +44,15 @@ pub enum Decision {
     Done,
     /// Send these acts, in any order or concurrently, then decide again.
     Stage(Vec<Act>),
+    /// Meet this request to the ownership registry, in which these members have entries, then decide again.
+    Registry(crate::registry::Request, Vec<MemberId>),
 }
 
 impl fmt::Display for Decision {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Done => f.write_str("done\n"),
+            Self::Registry(..) => f.write_str("registry\n"),
             Self::Stage(acts) => {
                 f.write_str("stage\n")?;
                 acts.iter().try_for_each(|act| write!(f, "{act}"))

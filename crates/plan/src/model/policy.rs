@@ -109,10 +109,12 @@ pub(crate) fn invalid_management(value: &str) -> String {
     )
 }
 
-/// Returns the resource's adoption policy. An `adopt-id` annotation without a policy implies `adopt`.
+/// Returns the resource's adoption policy. An `adopt-id` or `take-from` annotation without a policy implies `adopt`.
 pub fn adoption(resource: &Resource) -> Result<Adoption, Hold> {
     match resource.annotation(names::ADOPTION_POLICY) {
-        None if resource.annotation(names::ADOPT_ID).is_some() => Ok(Adoption::Adopt),
+        None if resource.annotation(names::ADOPT_ID).or(resource.annotation(names::TAKE_FROM)).is_some() => {
+            Ok(Adoption::Adopt)
+        }
         None => Ok(Adoption::Never),
         Some("adopt") => Ok(Adoption::Adopt),
         Some("adopt-or-create") => Ok(Adoption::AdoptOrCreate),

@@ -38,6 +38,7 @@ pub struct Progress {
     pub(crate) settings: SettingsProgress,
     pub(crate) upload: UploadProgress,
     pub(crate) secret: SecretProgress,
+    pub(crate) registry: RegistryProgress,
 }
 
 impl Progress {
@@ -147,6 +148,15 @@ pub(crate) struct SecretProgress {
     pub(crate) checked: bool,
     /// The Event for the rotation that this reconcile made.
     pub(crate) event: Option<Box<Event>>,
+}
+
+/// The progress with the ownership registry.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct RegistryProgress {
+    /// This reconcile has read it, or tried to.
+    pub(crate) is_fresh: bool,
+    /// This reconcile has asked to add or remove the member's entry.
+    pub(crate) has_asked: bool,
 }
 
 /// A credential that Cloudflare shows only once.

@@ -26,6 +26,7 @@ use crate::model::phase::Phase;
 use crate::model::read::ReadResponse;
 use crate::model::settings::Settings;
 use crate::model::unit::{MemberId, UnitKey};
+use crate::registry::Registry;
 
 pub use crate::model::progress::{Memory, Progress};
 
@@ -228,6 +229,8 @@ pub struct Member {
     pub unwatched: Option<Box<MemberId>>,
     /// The operator's flags.
     pub settings: Arc<Settings>,
+    /// The ownership registry of the member's account. `None` without `--owner-id`, and without a usable token.
+    pub registry: Option<Arc<Registry>>,
     /// The resource's API token.
     pub credential: Credential,
     /// Whether the token is the placeholder from the sample manifests, which the sandbox accepts and Cloudflare
@@ -302,6 +305,7 @@ impl Member {
             parent_namespace: Lookup::Unread,
             unwatched: None,
             settings: Arc::default(),
+            registry: None,
             credential: Credential::Unread,
             has_placeholder: false,
             secrets: BTreeMap::new(),

@@ -21,6 +21,8 @@ pub enum Step {
     Ended,
     /// More data must be read first.
     Reading,
+    /// The ownership registry must be read or written first.
+    Registry(crate::registry::Request),
     /// A write to Kubernetes.
     Kubernetes(Write, Patch),
     /// Calls to Cloudflare, independent of each other.

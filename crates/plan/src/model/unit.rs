@@ -52,6 +52,8 @@ pub enum Projection {
     Connector,
     /// The annotation that records whether any Gateway is served. Keyed by the name of kflare's Lease.
     GatewayMarker,
+    /// This cluster's records in the ownership registries of all accounts. It has an empty key.
+    Registry,
 }
 
 impl Projection {
@@ -76,6 +78,7 @@ impl Projection {
             Self::HostZones => "HostZones",
             Self::Connector => "Connector",
             Self::GatewayMarker => "GatewayMarker",
+            Self::Registry => "Registry",
         }
     }
 
@@ -85,7 +88,12 @@ impl Projection {
         match self {
             Self::TunnelRules => Some(routing::CONFIGURATION_KIND),
             Self::HostRecords => Some(routing::RECORD_KIND),
-            Self::Owner(_) | Self::Tunnel | Self::HostZones | Self::Connector | Self::GatewayMarker => None,
+            Self::Owner(_)
+            | Self::Tunnel
+            | Self::HostZones
+            | Self::Connector
+            | Self::GatewayMarker
+            | Self::Registry => None,
         }
     }
 

@@ -1,5 +1,7 @@
 //! Chooses the Cloudflare reads that are needed before the next decision, and applies their responses to the snapshot.
 
+use std::sync::Arc;
+
 use jiff::Timestamp;
 
 use crate::decide::lifecycle;
@@ -7,7 +9,8 @@ use crate::model::read::ReadTarget;
 use crate::model::request::reading_context;
 use crate::model::step::Step;
 use crate::observe::quota;
-use crate::{Read, ReadResponse, Snapshot, shape};
+use crate::registry::{Registry, Request};
+use crate::{MemberId, Read, ReadResponse, Snapshot, shape};
 
 /// Returns the reads that the next decision needs, which are independent of each other. Returns an empty list if the
 /// snapshot has all required data.
@@ -29,6 +32,21 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: T
             snapshot.deletions.responses.insert((read.cred.clone(), read.request.uri()), answer);
         }
         _ => (shape::of_unit(snapshot).fold)(snapshot, read, answer, began),
+    }
+}
+
+/// Updates the snapshot with the registry as it is after a [`Decision::Registry`](crate::Decision::Registry).
+pub fn fold_registry(
+    snapshot: &mut Snapshot,
+    (request, asking): (&Request, &[MemberId]),
+    registry: &Arc<Registry>,
+) {
+    for member in snapshot.members.values_mut().filter(|member| member.registry.is_some()) {
+        member.registry = Some(Arc::clone(registry));
+        member.progress.registry.is_fresh |= request.is_fresh;
+    }
+    for id in asking {
+        snapshot.members.get_mut(id).into_iter().for_each(|member| member.progress.registry.has_asked = true);
     }
 }
 

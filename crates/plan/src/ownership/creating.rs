@@ -13,6 +13,7 @@ use crate::model::request::full_key;
 use crate::model::step::Step;
 use crate::ownership::fingerprint::{fingerprint, fingerprint_of_create};
 use crate::ownership::patches::{clear_create_intent, renew_create_intent};
+use crate::ownership::registration;
 use crate::{Hold, Member, MemberId, Snapshot};
 
 /// Returns the IDs of the objects that the create recorded in `intent` may have produced and that no other resource
@@ -32,7 +33,8 @@ pub(crate) fn duplicates<'f>(
     let made_now = desired.map(|desired| fingerprint_of_create(member, context, desired));
     found.iter().filter_map(move |object| {
         let external = member.kind.id_of(object)?;
-        let free = snapshot.other_holder(id, external).is_none();
+        let free =
+            snapshot.other_holder(id, external).is_none() && !registration::is_shared(member, external);
         let key = desired.map_or(intent.key.as_str(), |desired| intent.names(desired));
         // A singleton document keeps the creation time of its first write, so that time says nothing about this create.
         let is_new = member.kind.traits().is_part_of_parent

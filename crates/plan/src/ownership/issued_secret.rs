@@ -1,6 +1,7 @@
 //! Plans the writes to the Secret in which kflare stores a token issued by Cloudflare, such as a tunnel token.
 //!
-//! kflare changes or deletes a Secret only if it has an owner reference to the resource, or as `only_copy` describes.
+//! kflare changes or deletes a Secret only if it has an owner reference to the resource, if it has none and kflare's
+//! annotation names the resource, as after a restore, or as `only_copy` describes.
 //! Token values are compared here but never inspected. The `operator` crate reads and writes the Secrets.
 
 use cf_api::error::Class as ErrorClass;
@@ -61,7 +62,7 @@ pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str)
         && serves
         && !policy::is_observed(member)
         && matches!(member.issued, Observed::Unread)
-        && is_free(member).is_ok()
+        && (is_free(member).is_ok() || unmarked(member).is_some())
         && ensure_no_conflict(snapshot, &id, external).is_ok()
 }
 
@@ -91,6 +92,13 @@ pub(crate) fn id(member: &Member) -> Option<&str> {
     member.kind.issued?.id_key.and(member.live.seen()?.pointer(wire)?.as_str())
 }
 
+/// Returns the target Secret if it may be one that an earlier version created and a backup has restored. It may also be
+/// the user's own, so it is used for as long as it has the current token, but never changed.
+fn unmarked(member: &Member) -> Option<&ExistingSecret> {
+    let secret = member.kept.get(&wanted(member)?)?.found()?;
+    (secret.owners.is_empty() && secret.value.is_some() && !is_ours(member, secret)).then_some(secret)
+}
+
 fn is_current(member: &Member, secret: &ExistingSecret) -> bool {
     if member.kind.once().is_some() {
         return secret.value.is_some() && only_copy::is_of_object(member, secret);
@@ -103,7 +111,12 @@ fn is_current(member: &Member, secret: &ExistingSecret) -> bool {
 /// previous Secret if the name changed.
 pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
     let (Some(row), Some(key)) = (member.kind.issued, wanted(member)) else { return Ok(None) };
-    is_free(member)?;
+    let is_unknown = member.issued.seen().is_none();
+    match unmarked(member) {
+        Some(secret) if is_current(member, secret) => return former(member, &key),
+        Some(_) if is_unknown => {}
+        _ => is_free(member)?,
+    }
     let value = match &member.issued {
         Observed::Unread => return Ok(Some(Step::Reading)),
         Observed::Failed(fault) => return Err(hold_from_token_read(member, fault)),
@@ -116,9 +129,15 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
         Observed::Seen(value, _) => value,
     };
     let mut patch = match secret(member, &key)? {
-        Some(secret) if is_current(member, secret) => return former(member, &key),
+        Some(secret) if is_current(member, secret) && !secret.owners.is_empty() => {
+            return former(member, &key);
+        }
         Some(secret) => {
             let mut body = preconditions(secret);
+            if secret.owners.is_empty() {
+                body["metadata"]["ownerReferences"] =
+                    whole(member, &row, &key)["metadata"]["ownerReferences"].take();
+            }
             body["data"] = json!({row.key: HIDDEN});
             Patch { verb: Verb::Patch, target: Target::Secret, key, body, value: Some(value.clone()) }
         }
@@ -136,7 +155,11 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
 /// Returns the status field and the Secret to record in it, if this reconcile saw the current token in that Secret.
 pub(crate) fn shown(member: &Member) -> Option<(&'static str, Key)> {
     let (row, key) = (member.kind.issued?, wanted(member)?);
-    let secret = member.kept.get(&key)?.found().filter(|secret| is_ours(member, secret))?;
+    let secret = member
+        .kept
+        .get(&key)?
+        .found()
+        .filter(|secret| is_ours(member, secret) || secret.owners.is_empty())?;
     is_current(member, secret).then_some((row.status, key))
 }
 
@@ -168,6 +191,7 @@ fn whole(member: &Member, row: &IssuedSecret, key: &Key) -> Value {
         "metadata": {
             "namespace": key.namespace,
             "name": key.name,
+            "annotations": {names::issued::GENERATED_FOR: mark(member)},
             "ownerReferences": [{
                 "apiVersion": names::API_VERSION,
                 "kind": member.kind.name,
@@ -187,6 +211,12 @@ fn is_ours(member: &Member, secret: &ExistingSecret) -> bool {
     }
     let uid = &member.object.metadata.uid;
     !uid.is_empty() && secret.owners.contains(uid)
+        || secret.owners.is_empty()
+            && secret.secret.annotation(names::issued::GENERATED_FOR) == Some(&mark(member))
+}
+
+fn mark(member: &Member) -> String {
+    format!("{}/{}", member.kind.name, member.object.metadata.name)
 }
 
 pub(super) fn secret<'m>(member: &'m Member, key: &Key) -> Result<Option<&'m ExistingSecret>, Hold> {

@@ -8,6 +8,7 @@ pub(crate) mod only_copy;
 pub(crate) mod patches;
 pub mod protection;
 pub(crate) mod read_only;
+pub(crate) mod registration;
 pub(crate) mod sharing;
 pub mod successor;
 pub(crate) mod synced;

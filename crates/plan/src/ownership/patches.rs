@@ -35,13 +35,21 @@ pub(crate) fn prepare(
 
 /// Builds the conditional patch that adopts an object: sets the ID label, the adopted annotation and the finalizer.
 pub(crate) fn adopt(member: &Member, external: &str) -> Step {
+    take(member, external, true)
+}
+
+/// Like [`adopt`], also for an object that kflare created in another cluster, which does not count as adopted.
+pub(crate) fn take(member: &Member, external: &str, is_adopted: bool) -> Step {
     if policy::is_observed(member) {
-        return observe(member, Some(external), true);
+        return observe(member, Some(external), is_adopted);
     }
     let mut body = json!({"metadata": {
         "resourceVersion": member.object.metadata.resource_version,
-        "annotations": {names::ADOPTED: "true", names::CREATING: null},
+        "annotations": {names::CREATING: null},
     }});
+    if is_adopted {
+        body["metadata"]["annotations"][names::ADOPTED] = json!("true");
+    }
     add_finalizer(member, &mut body);
     if let Some(label) = member.kind.adoption_label() {
         body["metadata"]["labels"][label] = names::id_to_label(external).into();

@@ -27,7 +27,8 @@ pub const TUNNEL_TOKEN: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/to
 /// The API path for all DNS records of a zone.
 pub const RECORDS: &str = "/zones/{zone_id}/dns_records";
 const RECORD: &str = "/zones/{zone_id}/dns_records/{dns_record_id}";
-const BATCH: &str = "/zones/{zone_id}/dns_records/batch";
+/// The API path for several writes to DNS records, which succeed or fail together.
+pub const BATCH: &str = "/zones/{zone_id}/dns_records/batch";
 
 /// The proof that kflare owns all rules of the tunnel with this ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -166,10 +167,11 @@ pub(crate) fn status(source: &RouteSource, owner: &Resource, fields: &Value) -> 
     patch(source, owner, Target::OwnerStatus(source.owner.kind), Write::Claim, json!({ "status": fields }))
 }
 
-/// Creates the Tunnel resource of a Gateway, which has the same namespace and name.
+/// Creates the Tunnel resource of a Gateway, which has the same namespace and name. A manifest without a spec is a patch.
 pub(crate) fn create_tunnel(gateway: &MemberId, manifest: Value) -> Act {
+    let verb = if manifest["spec"].is_null() { Verb::Patch } else { Verb::Create };
     let patch = Patch::merge(Target::Kind(names::PARAMETERS_KIND), gateway.key.clone(), manifest);
-    kubernetes(gateway, Write::Prepare, Patch { verb: Verb::Create, ..patch })
+    kubernetes(gateway, Write::Prepare, Patch { verb, ..patch })
 }
 
 /// Annotates a Tunnel resource with the ID of the Cloudflare tunnel whose whole configuration kflare manages for

@@ -6,10 +6,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use jiff::Timestamp;
+use kinds::Key;
 use serde_json::Value;
 
 use super::backend::FAILED;
-use super::exposure::{Owner, OwnerState, Reach};
+use super::exposure::{Exposure, Owner, OwnerState, Reach};
+use super::source::DEFAULT_SOURCE;
+use super::tunnel::attribution::OF_OTHER_CLUSTERS;
 use super::tunnel::dot_segments;
 use super::tunnel::retained::{LiveRule, namespace_of};
 use super::tunnel::rules::NOT_FOUND;
@@ -39,6 +43,15 @@ pub(super) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, Str
             let claim = (host.to_owned(), key);
             claims.push((!tunnels.iter().any(|served| served.contains(&claim)), created, claim.1, claim.0));
         }
+    }
+    for (host, key) in tunnels.iter().copied().flatten().filter(|(_, key)| key.name == OF_OTHER_CLUSTERS) {
+        let is_back = |one: &&&mut Exposed| {
+            let leads_there = |path: &Exposure| path.service.contains(&format!(".{}.svc.", key.namespace));
+            let is_its = one.owner.key.namespace == key.namespace || one.named().iter().any(leads_there);
+            is_its && one.named_hosts().any(|named| named == host)
+        };
+        let back = all.iter().filter(is_back).map(|one| one.claimant(host)).min();
+        claims.push((false, Timestamp::MIN, back.map_or(key, |it| &it.key).clone(), host.clone()));
     }
     claims.sort();
     let mut owners: BTreeMap<&str, (usize, &OwnerKey)> = BTreeMap::new();
@@ -129,6 +142,18 @@ pub(super) fn served_by_rules<'e>(
         served.extend(its.into_iter().map(|one| ((*host).to_owned(), one.claimant(host).key.clone())));
     }
     served
+}
+
+/// Reserves the hosts of `live` rules for the namespaces that they lead to. In a rebuilt cluster, a namespace that was
+/// refused a host could otherwise get it by being applied first.
+pub(super) fn reserved<'l>(
+    live: &'l [Value],
+    cluster_domain: &'l str,
+) -> impl Iterator<Item = (String, OwnerKey)> + 'l {
+    live.iter().map(LiveRule::read).filter_map(move |rule| {
+        let key = Key::new(namespace_of(rule.service, cluster_domain)?, OF_OTHER_CLUSTERS);
+        Some((rule.host?.to_owned(), DEFAULT_SOURCE.key(key)))
+    })
 }
 
 /// The hosts that a tunnel serves once its rules are in sync with these Ingresses.

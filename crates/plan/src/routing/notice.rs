@@ -170,6 +170,12 @@ pub enum Notice {
         "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no {OWNER} here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
     )]
     TunnelInUse(String),
+    /// This cluster of another owner holds the tunnel.
+    #[error("cannot configure the tunnel: {0} holds it; give each owner its own tunnel name")]
+    TunnelOfOwner(String),
+    /// A deleted owner leaves its rules and records to another cluster.
+    #[error("{0}")]
+    Kept(String),
     /// Another writer keeps replacing the rules of a tunnel that kflare owns.
     #[error(
         "another writer keeps replacing the tunnel's rules, and kflare keeps restoring them; stop editing them elsewhere, and give each cluster its own tunnel name"
@@ -301,6 +307,8 @@ impl Notice {
             Self::ForeignRules(_) | Self::TunnelInUse(_) | Self::RulesOverwritten => {
                 Reason::TunnelConfigurationConflict
             }
+            Self::TunnelOfOwner(_) => Reason::OwnerConflict,
+            Self::Kept(_) => Reason::ObjectKept,
             Self::AddressContested { .. } => Reason::FieldConflict,
             Self::HostNotAllowed { .. } | Self::HostAddedTooLate { .. } => Reason::HostNotAllowed,
             Self::HostFiltered { .. } => Reason::HostFiltered,

@@ -92,7 +92,7 @@ fn mirror_object(member: &Member, status: &mut Value) {
     // The status of an uploaded object describes kflare's last upload. A list may still show an earlier one.
     let is_current = member.kind.content_routes().is_none()
         || member.progress.upload.done
-        || !policy::is_observed(member) && upload::is_as_exported(member, &live);
+        || !policy::is_observed(member) && upload::has_same_content(member, &live);
     for field in member.kind.status.iter().filter(|it| is_current && !settings::is_unread(member, it.wire)) {
         let shown = match field.wire {
             "{parent}" => Some(Value::String(parent.clone())),

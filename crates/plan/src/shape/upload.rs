@@ -42,7 +42,8 @@ fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(
     let is_same = is_same && (recorded.is_empty() || recorded.iter().eq(&upload.fields));
     let is_current = member.progress.upload.done
         || is_same && !is_modified(member, &route, live)
-        || is_as_exported(member, live);
+        || is_same && is_from_sibling(member, live)
+        || has_same_content(member, live);
     (!is_current).then_some((route, upload))
 }
 
@@ -54,7 +55,9 @@ fn recorded_fields(member: &Member) -> Vec<&str> {
 /// Returns those entries for an object that matches its upload. A status from an earlier version, which has none, stays
 /// as it is until the next upload.
 pub(crate) fn applied_fields(member: &Member) -> Vec<&str> {
-    let is_new = member.progress.upload.done || member.kind.uploaded_at(&member.object).is_none();
+    let is_new = member.progress.upload.done
+        || member.kind.uploaded_at(&member.object).is_none()
+        || member.live.seen().is_some_and(|live| has_same_content(member, live));
     match member.upload() {
         Some(upload) if is_new => upload.fields.iter().map(String::as_str).collect(),
         Some(_) => recorded_fields(member),
@@ -62,9 +65,30 @@ pub(crate) fn applied_fields(member: &Member) -> Vec<&str> {
     }
 }
 
+/// Whether the object counts as uploaded from the spec, although the status says nothing about its last upload.
+pub(crate) fn has_same_content(member: &Member, live: &Value) -> bool {
+    is_as_exported(member, live)
+        || member.upload().is_some_and(|it| it.secrets.is_empty()) && is_from_sibling(member, live)
+}
+
+/// Whether another cluster of this owner made the object's last upload, with the same content as far as that can be compared.
+fn is_from_sibling(member: &Member, live: &Value) -> bool {
+    let is_registered = || {
+        let (registry, kind) = (member.registry.as_deref()?, member.kind);
+        let modified = live.pointer(kind.content_routes()?.modified)?.as_str()?;
+        let object = registry.upload(
+            kind.id_of(live)?,
+            modified,
+            (kind.hooks.portable_hash)(&member.upload()?.receipt)?,
+        )?;
+        Some(registry.of_owner(object).any(|(cluster, _)| cluster.id != registry.identity.id))
+    };
+    is_registered() == Some(true)
+}
+
 /// Whether the status records no upload yet, and neither the spec nor the object has changed since `kflare export`
 /// wrote one from the other. The Secrets are then assumed to hold the values that the object has.
-pub(crate) fn is_as_exported(member: &Member, live: &Value) -> bool {
+fn is_as_exported(member: &Member, live: &Value) -> bool {
     let hash = || {
         let modified = live.pointer(member.kind.content_routes()?.modified)?.as_str()?;
         Some(member.upload()?.exported_hash(modified))

@@ -26,7 +26,7 @@ issued: tokenOfEdge1
               PATCH Tunnel apps/edge {"metadata":{"labels":{"kflare.dev/tunnel-id":"new1"},"uid":"uid-edge"}}
                 Tunnel apps/edge claim (no ownership proof needed)
             stage
-              POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
+              POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"annotations":{"kflare.dev/generated-for":"Tunnel/edge"},"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
                 Tunnel apps/edge write its Secret (no ownership proof needed)
             status: Tunnel apps/edge Ready=True Synced: Tunnel is in sync with Cloudflare
             next: Tunnel apps/edge Now(User)
@@ -94,7 +94,7 @@ issued: tokenOfEdge1
 ",
         &expect![[r#"
             stage
-              POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
+              POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"annotations":{"kflare.dev/generated-for":"Tunnel/edge"},"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
                 Tunnel apps/edge write its Secret (no ownership proof needed)
             status: Tunnel apps/edge Ready=True Synced: Tunnel is in sync with Cloudflare
             next: Tunnel apps/edge Drift
@@ -157,7 +157,7 @@ kept: {edge: {owner: uid-edge, value: tokenOfEdge1}}
 ",
         &expect![[r#"
             stage
-              POST Secret apps/token {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"name":"token","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
+              POST Secret apps/token {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"annotations":{"kflare.dev/generated-for":"Tunnel/edge"},"name":"token","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
                 Tunnel apps/edge write its Secret (no ownership proof needed)
             stage
               DELETE Secret apps/edge {"metadata":{"resourceVersion":"","uid":"uid-of-secret-edge"}}
@@ -184,7 +184,7 @@ kept: {edge: {value: theirs1}}
 ",
         &expect![[r#"
             stage
-              POST Secret apps/token {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"name":"token","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
+              POST Secret apps/token {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"annotations":{"kflare.dev/generated-for":"Tunnel/edge"},"name":"token","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
                 Tunnel apps/edge write its Secret (no ownership proof needed)
             status: Tunnel apps/edge Ready=True Synced: Tunnel is in sync with Cloudflare
             next: Tunnel apps/edge Drift
@@ -295,7 +295,7 @@ live:
               PATCH Tunnel apps/edge {"metadata":{"annotations":{"kflare.dev/adopted":"true","kflare.dev/creating":null},"finalizers":["kflare.dev/finalizer"],"labels":{"kflare.dev/tunnel-id":"t1"},"resourceVersion":"","uid":"uid-edge"}}
                 Tunnel apps/edge prepare (no ownership proof needed)
             stage
-              POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
+              POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"annotations":{"kflare.dev/generated-for":"Tunnel/edge"},"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
                 Tunnel apps/edge write its Secret (no ownership proof needed)
             status: Tunnel apps/edge Ready=True Synced: Tunnel is in sync with Cloudflare
             next: Tunnel apps/edge Drift
@@ -342,7 +342,7 @@ live:
               PATCH Tunnel apps/edge {"metadata":{"annotations":{"kflare.dev/adopted":"true","kflare.dev/creating":null},"finalizers":["kflare.dev/finalizer"],"labels":{"kflare.dev/tunnel-id":"t2"},"resourceVersion":"","uid":"uid-edge"}}
                 Tunnel apps/edge prepare (no ownership proof needed)
             stage
-              POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
+              POST Secret apps/edge {"apiVersion":"v1","data":{"TUNNEL_TOKEN":"(hidden)"},"kind":"Secret","metadata":{"annotations":{"kflare.dev/generated-for":"Tunnel/edge"},"name":"edge","namespace":"apps","ownerReferences":[{"apiVersion":"kflare.dev/v1alpha1","controller":true,"kind":"Tunnel","name":"edge","uid":"uid-edge"}]},"type":"Opaque"}
                 Tunnel apps/edge write its Secret (no ownership proof needed)
             status: Tunnel apps/edge Ready=True Synced: Tunnel is in sync with Cloudflare
             next: Tunnel apps/edge Drift

@@ -14,6 +14,7 @@ use super::envelope::ApiErrors;
 use super::gateway::{BadHeader, Gateway, bad_header};
 use super::products;
 use super::route::Row;
+use super::state::CLIENT_HEADER;
 use super::state::{Credential, World, digest_of};
 use super::switches::VerifyInactive;
 use super::token::{TokenKind, TokenStatus};
@@ -81,7 +82,11 @@ pub(super) fn authenticate(
         let is_expired = credential.token.status_at(now) == TokenStatus::Expired;
         return Err(if is_expired && !verifies { Gateway::ExpiredToken } else { unknown() }.into());
     }
-    Ok(actor_of(credential))
+    let actor = actor_of(credential);
+    Ok(match headers.get(CLIENT_HEADER).and_then(|it| it.to_str().ok()).filter(|_| !verifies) {
+        Some(client) => Actor { id: format!("{}@{client}", actor.id).into(), ..actor },
+        None => actor,
+    })
 }
 
 pub(super) fn actor_of(credential: &Credential) -> Actor {

@@ -46,7 +46,7 @@ pub use self::envelope::{ApiError, ApiErrors, Link, Source};
 pub use self::objects::{ACCOUNT_PHASE, CloudObject, PRODUCTS, examples, is_zone_scoped, key_field};
 pub use self::plan::Plan;
 pub use self::service::{CloudflareService, STALE_FOR};
-pub use self::state::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
+pub use self::state::{CLIENT_HEADER, Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 pub use self::switches::{
     BatchErrorDetail, CoexistenceCode, ContentBesideData, IdenticalCode, InnerWildcard, Lag, PrivateProxied,
     RateLimitCode, Switches, TooLarge, Unconfigured, UnknownZone, VerifyInactive,

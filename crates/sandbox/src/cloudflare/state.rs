@@ -69,6 +69,9 @@ pub struct Change {
     pub after: Option<Value>,
 }
 
+/// The header that tells apart clients with one token. Its value ends [`Change::who`], after an `@`.
+pub const CLIENT_HEADER: &str = "x-sandbox-client";
+
 /// Who changed something that no request asked for.
 pub const OUT_OF_BAND: &str = "out-of-band";
 

@@ -188,7 +188,8 @@ impl Status {
         Self { reason, message, details: Box::new(details) }
     }
 
-    pub(crate) fn bad_request(message: impl Into<String>) -> Self {
+    /// A 400 with this message.
+    pub fn bad_request(message: impl Into<String>) -> Self {
         Self::new(Reason::BadRequest, message)
     }
 

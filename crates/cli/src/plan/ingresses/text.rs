@@ -8,6 +8,7 @@ use plan::model::request::is_placeholder_id;
 use plan::predict::{shown, shown_value};
 use plan::routing::dns::record::RecordWrite;
 use plan::routing::dns::{HostOutcome, HostPlan};
+use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
 use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::Source;
 use serde_json::Value;
@@ -91,6 +92,7 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
         };
         let from = match &rule.source {
             Source::Declared(key) => label(key),
+            Source::Kept(key) if key.name == OF_OTHER_CLUSTERS => "(kept for another cluster)".to_owned(),
             Source::Kept(key) if key.namespace.is_empty() => "(kept)".to_owned(),
             Source::Kept(key) => format!("kept for {}", label(key)),
             Source::Guard if rule.path.is_some() => "(path guard)".to_owned(),

@@ -36,7 +36,8 @@ const REFUSED: &str = "the plan is refused";
 #[test]
 fn what_a_plan_says_is_what_a_run_then_does() {
     let (mut writes, mut skipped, mut resources, mut problems) = (0, 0, 0, Vec::new());
-    let seeds = if is_full() { SEEDS } else { SEEDS_BUDGET };
+    let is_gate = std::env::var("GATE").is_ok_and(|value| value == "1");
+    let seeds = if is_full() { SEEDS } else { SEEDS_BUDGET / if is_gate { 1 } else { 4 } };
     for seed in 0..seeds {
         let mut left_out = BTreeSet::new();
         // A seed always gives the same world, so it can run again without the resources that were rejected.

@@ -222,7 +222,9 @@ fn a_lead_that_ends_in_the_middle_of_a_write_doubles_nothing() {
     let writes = ["dns_records/batch", "/dnsrecords/s3", "/dnsrecords/s3/status"];
     let faults = [Fault::LateCommit, Fault::TimeoutAfterCommit, Fault::TimeoutBeforeCommit, Fault::SlowBody];
     // Clocks kept by NTP differ by less than the minutes that a mark allows for.
-    for (ahead, fault) in [0, 4, -4].into_iter().flat_map(|minutes| faults.map(|fault| (minutes, fault))) {
+    let cases =
+        Vec::from_iter([0, 4, -4].into_iter().flat_map(|minutes| faults.map(|fault| (minutes, fault))));
+    for &(ahead, fault) in crate::budget::sample(&cases, cases.len()) {
         for path in writes {
             simulate(async {
                 let situation = format!("{fault} at {path}, {ahead} min ahead");
@@ -251,7 +253,7 @@ fn a_lead_that_ends_in_the_middle_of_a_write_doubles_nothing() {
 fn whatever_hands_do_to_the_lease_nothing_is_doubled_and_the_lead_passes_once() {
     let given = |holder: &str| json!({ "spec": { "holderIdentity": holder } });
     for by_hand in [Some(given("second")), Some(given("stranger")), Some(given("")), None] {
-        for milliseconds in [0, 1, 3, 700] {
+        for &milliseconds in crate::budget::sample(&[0, 1, 3, 700], 4) {
             simulate(async {
                 let situation = format!("{by_hand:?} after {milliseconds} ms");
                 let (world, first, second) = two().await;

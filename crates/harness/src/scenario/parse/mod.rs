@@ -46,6 +46,8 @@ pub(super) const USAGES: &[(&str, &str)] = &[
     ("fault", "fault [kubernetes|cf] NAME [TIMES] [METHOD] [at PATH] [after N] | fault clear"),
     ("crash", "crash [at [cf|kubernetes] write N [before|after]]"),
     ("start", "start"),
+    ("cluster", "cluster NAME [owner=ID] [registry=ZONE] [observe=on] [stopped] [from=NAME]"),
+    ("forget", "forget NAME"),
     ("expect", "expect KIND/NAME … | cf … | calls … | writes N | events … | finalizers none"),
 ];
 
@@ -167,6 +169,8 @@ fn command(verb: &str, words: &mut Words) -> Result<Command, Problem> {
         "fault" => fault(words)?,
         "crash" => Command::Crash(crash(words)?),
         "start" => Command::Start,
+        "cluster" => Command::Cluster(world::cluster(words)?),
+        "forget" => Command::Forget(words.need("the cluster's name")?),
         _ => Command::Expect(expectation::read(words)?),
     })
 }

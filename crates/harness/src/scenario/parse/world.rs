@@ -1,14 +1,14 @@
-//! Parses the options of the `world` command.
+//! Parses the options of the `world` and `cluster` commands.
 
 use super::super::error::Problem;
 use super::super::script::Setup;
 use super::one_of;
 use super::value::duration;
 use super::words::Words;
-use crate::world::{DefaultTunnelFlags, GatewayApi};
+use crate::world::{ClusterSpec, DefaultTunnelFlags, FIRST_CLUSTER, GatewayApi};
 
 pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
-    let mut setup = Setup::default();
+    let (mut setup, mut first) = (Setup::default(), ClusterSpec::named(FIRST_CLUSTER));
     while let Some(word) = words.next() {
         let settings = &mut setup.operator.settings;
         match word.split_once('=') {
@@ -41,6 +41,8 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
             Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
             Some(("domains", list)) => list.clone_into(&mut setup.domains),
             Some(("observe", state)) => settings.observes_only = is_on(state)?,
+            Some(("owner", id)) => first.owner = Some(id.to_owned()),
+            Some(("registry", zone)) => first.zone = Some(zone.to_owned()),
             Some(("guards", state)) => settings.skips_deletion_guards = !is_on(state)?,
             Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
             Some(("grace", time)) => settings.rename_grace = duration(time)?,
@@ -69,11 +71,33 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
     if setup.gateway != GatewayApi::Off {
         setup.ingress.get_or_insert_default();
     }
+    first.configure(&mut setup.operator);
     Ok(setup)
 }
 
+pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
+    let mut spec = ClusterSpec::named(&words.need("the cluster's name")?);
+    while let Some(word) = words.next() {
+        match word.split_once('=') {
+            None if word == "stopped" => spec.is_stopped = true,
+            Some(("owner", id)) => spec.owner = Some(id.to_owned()),
+            Some(("registry", zone)) => spec.zone = Some(zone.to_owned()),
+            Some(("observe", state)) => spec.observes = Some(is_on(state)?),
+            Some(("from", name)) => spec.from = Some(name.to_owned()),
+            _ => {
+                return Err(Problem::unknown(
+                    "`cluster` option",
+                    &word,
+                    ["owner=", "registry=", "observe=", "stopped", "from="],
+                ));
+            }
+        }
+    }
+    Ok(spec)
+}
+
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 25] = [
+const WORLD_OPTIONS: [&str; 27] = [
     "empty",
     "stopped",
     "latency=",
@@ -87,6 +111,8 @@ const WORLD_OPTIONS: [&str; 25] = [
     "hosts=",
     "domains=",
     "observe=",
+    "owner=",
+    "registry=",
     "grace=",
     "guards=",
     "adopt-identical=",

@@ -5,6 +5,7 @@ mod access;
 mod access_model;
 mod account;
 mod backoff;
+mod clusters;
 mod deletions;
 mod gateway_model;
 mod idle;
@@ -44,7 +45,7 @@ pub(super) use self::oracle::{
 use super::generate::{GeneratedWorld, JUMPS};
 use super::history::History;
 use super::object::{self, text};
-use crate::world::{World, violations};
+use crate::world::{FIRST_CLUSTER, World, violations};
 
 /// Faults after which a watch may tell nothing, until it is opened anew. Those that name no method hit watches, too.
 const HANGS_WATCHES: [&str; 3] = ["watch-stale", "fault kubernetes timeout-", "fault kubernetes slow-body"];
@@ -58,6 +59,13 @@ pub fn promises(world: &World) -> Vec<String> {
 fn always_promised(world: &World, facts: &History) -> Vec<String> {
     assert!(world.options().history, "without its history a world shows nothing");
     let mut broken = leaks::exposed(world);
+    if has_several_clusters(world) {
+        // The checks below would take the writes of another cluster for writes that no resource asked for.
+        broken.extend(clusters::trespasses(world));
+        broken.extend(world.clusters().flat_map(|it| leaks::in_history(it, &History::of(it))));
+        broken.extend(violations(&world.cloudflare));
+        return broken;
+    }
     broken.extend(ownership::unmanaged_writes(facts));
     broken.extend(products::unmanaged_writes(world, facts));
     broken.extend(rules::unmanaged_writes(world, facts));
@@ -72,9 +80,17 @@ fn always_promised(world: &World, facts: &History) -> Vec<String> {
     broken
 }
 
-/// The protected requests that any write left open. [`promises`] includes them.
+fn has_several_clusters(world: &World) -> bool {
+    world.name != FIRST_CLUSTER || world.clusters().count() > 1
+}
+
+/// The protected requests that any write left open, or with several clusters, the writes to what another one holds.
+/// [`promises`] includes them.
 pub(crate) fn left_open(world: &World) -> Vec<String> {
-    access::opened(world, &History::of(world))
+    match has_several_clusters(world) {
+        true => clusters::trespasses(world),
+        false => access::opened(world, &History::of(world)),
+    }
 }
 
 /// Objects that were made twice: an identical one beside another, or more at a place than were ever wanted there. Where
@@ -84,7 +100,9 @@ pub fn doubled(world: &World, late_commits: bool) -> Vec<String> {
     let facts = History::of(world);
     let lists = late_commits.then(|| ownership::lists(world));
     let mut broken = ownership::duplicates(&facts, lists.as_deref(), world.clock.now());
-    broken.extend(ownership::surplus(&facts, late_commits));
+    if !has_several_clusters(world) {
+        broken.extend(ownership::surplus(&facts, late_commits));
+    }
     if !late_commits {
         broken.extend(products::duplicates(world, &facts));
     }

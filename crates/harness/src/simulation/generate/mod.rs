@@ -2,6 +2,7 @@
 //! The invariant checkers, rather than `expect` lines, verify the result.
 
 mod access;
+mod clusters;
 mod dashboard;
 mod edits;
 mod faults;
@@ -15,6 +16,8 @@ mod value;
 mod weave;
 
 pub use self::access::FIRST_ACCESS_SEED;
+pub use self::clusters::FIRST_CLUSTERS_SEED;
+pub(super) use self::clusters::SECOND_CLUSTER;
 pub(super) use self::faults::JUMPS;
 use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
@@ -47,7 +50,7 @@ pub struct GeneratedWorld {
 impl GeneratedWorld {
     /// Whether it is one of the small scenarios about protected routes.
     pub(super) fn is_small(&self) -> bool {
-        self.seed >= FIRST_ACCESS_SEED
+        (FIRST_ACCESS_SEED..FIRST_CLUSTERS_SEED).contains(&self.seed)
     }
 
     /// The most events that a generator may add, of those that it adds to other scenarios.
@@ -65,9 +68,14 @@ impl GeneratedWorld {
 /// Draws a world.
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
-    if seed >= FIRST_ACCESS_SEED {
-        return access::draw(seed);
+    match seed {
+        FIRST_CLUSTERS_SEED.. => clusters::add(one_cluster(seed)),
+        FIRST_ACCESS_SEED.. => access::draw(seed),
+        _ => one_cluster(seed),
     }
+}
+
+fn one_cluster(seed: u64) -> GeneratedWorld {
     let mut drawing = Generator { random: Random::new(seed), ..Generator::default() };
     let mut world = drawing.world();
     if seed % SLOW_EVERY == 1 {

@@ -44,6 +44,9 @@ pub static HOOKS: Hooks = Hooks {
     unsafe_to_adopt,
     may_overwrite,
     host,
+    dns_name: |record| {
+        Some((record["name"].as_str()?, ["A", "AAAA", "CNAME"].contains(&record["type"].as_str()?)))
+    },
     remark: |spec, parents| {
         unproxied_tunnel(spec).or_else(|| other_domain::remark(spec, &zone_name(parents)?))
     },
@@ -57,7 +60,7 @@ pub static HOOKS: Hooks = Hooks {
     },
     title,
     export: export::export,
-    ignores: is_of_email_routing,
+    ignores: |record| is_of_email_routing(record) || is_of_registry(record),
     ..Hooks::NONE
 };
 
@@ -65,6 +68,11 @@ pub static HOOKS: Hooks = Hooks {
 fn is_of_email_routing(record: &Value) -> bool {
     let content = record["content"].as_str().unwrap_or_default().trim_matches('"');
     record["meta"]["email_routing"] == true || content == super::email_routing::SPF
+}
+
+fn is_of_registry(record: &Value) -> bool {
+    record["type"] == "TXT"
+        && json_field::text(record, "name").split('.').nth(2) == Some(crate::names::REGISTRY_LABEL)
 }
 
 /// The spec field that names the record's zone.

@@ -37,6 +37,7 @@ pub static HOOKS: Hooks = Hooks {
     export,
     upload,
     replace,
+    portable_hash,
     leftovers,
     attached,
     unmanaged,
@@ -149,6 +150,12 @@ fn upload(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload
     let go_receipt = go_hash::of(spec, &files, &metadata, inputs).map(|hash| (APPLIED_HASH, hash));
     let fields = applied::fields(spec);
     Ok(Upload { metadata, secrets: bound.secrets, files, query: None, fields, receipt, go_receipt })
+}
+
+/// The hash of a secret depends on its Secret's UID, and the hash of the whole upload on those.
+fn portable_hash(receipt: &Map<String, Value>) -> Option<&str> {
+    let has_secrets = receipt.get(APPLIED_SECRETS).is_some_and(|hashes| !hashes.is_null());
+    receipt.get(if has_secrets { APPLIED_CODE } else { APPLIED_HASH })?.as_str()
 }
 
 /// Writes `over` into `base`. Objects are merged at every depth, and other values are replaced.

@@ -16,7 +16,7 @@ use tokio::sync::watch;
 
 use crate::cache::{Cache, object};
 use crate::leader::Lease;
-use crate::limits::{CHAIN_MAX, DRIFT_WARNING_HYSTERESIS};
+use crate::limits::DRIFT_WARNING_HYSTERESIS;
 use crate::queue::routing;
 use crate::reconcile::events::Publisher;
 use crate::state::{Shared, State};
@@ -147,7 +147,7 @@ fn costs(state: &State) -> BTreeMap<CredId, Cost> {
     let mut units: BTreeMap<(UnitKey, CredId), usize> = BTreeMap::new();
     for kind in kinds::KINDS {
         for member in cache.all(kind.name).filter(|member| cache.is_ready(member)) {
-            let Some(account) = account_of(cache, &member) else { continue };
+            let Some(account) = cache.account_of(&member) else { continue };
             let cred = creds.entry(account.clone()).or_insert_with(|| cred_of(cache, &account));
             let Some(cred) = cred.clone() else { continue };
             let cost = costs.entry(cred.clone()).or_default();
@@ -197,20 +197,6 @@ fn calls_of(unit: &UnitKey, members: usize, listed: Option<usize>) -> u64 {
     let pages = kind.routes.list.map_or(members, |paging| paging.requests(listed.unwrap_or(members)));
     let one_by_one = members < pages && members <= plan::limits::LOOKUPS_MAX;
     (if one_by_one { members } else { pages }) as u64
-}
-
-fn account_of(cache: &Cache, member: &MemberId) -> Option<Key> {
-    let holder = account_kind()?.name;
-    let mut at = member.clone();
-    for _ in 0..CHAIN_MAX {
-        if at.kind == holder {
-            return Some(at.key);
-        }
-        let parent = kinds::kind(at.kind)?.parent()?.kind;
-        let (kind, key) = cache.references(&at).iter().find(|(kind, _)| *kind == parent)?;
-        at = MemberId { kind, key: key.clone() };
-    }
-    None
 }
 
 fn cred_of(cache: &Cache, account: &Key) -> Option<CredId> {

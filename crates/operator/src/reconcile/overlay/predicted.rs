@@ -1,6 +1,6 @@
 //! Collects what a dry run learns besides its planned writes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use plan::MemberId;
 
@@ -16,6 +16,8 @@ pub(crate) struct PredictedState {
     pub(crate) unread: BTreeSet<String>,
     /// The rule resources that Cloudflare should have validated, but could not.
     pub(crate) unvalidated: BTreeSet<MemberId>,
+    /// The deleted resources whose objects stay for another cluster, each with the Event's note.
+    pub(crate) kept: BTreeMap<MemberId, String>,
 }
 
 impl Overlay {

@@ -37,6 +37,8 @@ pub(super) struct StateMetrics {
     drift_asked: Seconds,
     drift_held: Seconds,
     drift_corrections: Family<Kind, Counter>,
+    siblings: Gauge,
+    failing_registries: Gauge,
 }
 
 impl StateMetrics {
@@ -67,6 +69,10 @@ impl StateMetrics {
         registry.register("kflare_drift_interval_held_seconds", held, self.drift_held.clone());
         let corrections = "Changes made outside kflare that it reverted";
         registry.register("kflare_drift_corrections", corrections, self.drift_corrections.clone());
+        let siblings = "Other living clusters with this owner ID";
+        registry.register("kflare_registry_other_clusters", siblings, self.siblings.clone());
+        let failing = "Accounts whose ownership registry cannot be read or written";
+        registry.register("kflare_registry_failing_accounts", failing, self.failing_registries.clone());
         registry.register("kflare_cache_objects", "Objects in the cache", self.cached.clone());
         registry.register(
             "kflare_cache_bytes",
@@ -138,6 +144,12 @@ impl Metrics {
     /// Counts a change to a Cloudflare object that was made outside kflare and has been reverted.
     pub fn drift_corrected(&self, kind: &'static str) {
         self.state.drift_corrections.get_or_create(&Kind { kind }).inc();
+    }
+
+    /// Records the number of this owner's other living clusters, and of the ownership registries that fail.
+    pub fn registry(&self, siblings: usize, failing: usize) {
+        self.state.siblings.set(gauge_value(siblings));
+        self.state.failing_registries.set(gauge_value(failing));
     }
 
     /// Records the size of the cache.

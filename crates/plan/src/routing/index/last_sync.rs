@@ -103,6 +103,16 @@ pub(crate) struct LastRulesSync {
     pub(crate) synced: Option<Arc<[Rule]>>,
     /// The Ingresses that were held then.
     pub(crate) held: BTreeSet<OwnerKey>,
+    /// The rules that were kept then because of the ownership registry.
+    pub(crate) left: Option<LeftRules>,
+}
+
+/// Rules that this cluster no longer wants, but may not remove.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct LeftRules {
+    pub(crate) hosts: BTreeSet<String>,
+    /// The warning that names the cluster that holds them, or the reason why it is unknown whether one does.
+    pub(crate) why: Result<String, String>,
 }
 
 impl LastRulesSync {

@@ -65,6 +65,8 @@ pub struct Index {
     has_namespaces: bool,
     /// The value of `--deletion-guards`.
     pub deletion_guards: bool,
+    /// Whether `--owner-id` is set.
+    pub has_registry: bool,
     /// The details that `kflare plan` shows. Set only in a preview.
     pub(crate) predicted: Option<Predicted>,
     /// In a preview, the rules of the Ingresses as they are without the manifests.
@@ -124,6 +126,7 @@ impl Index {
             last_view: std::sync::Weak::new(),
             is_partial: false,
             deletion_guards: true,
+            has_registry: false,
             predicted: None,
             replaced_rules: None,
             stores: Watched::all().map(|of| (of.kind, Store::default())).collect(),

@@ -77,6 +77,14 @@ pub struct RoutingView {
     pub(crate) left_for_other_controller: BTreeSet<TunnelSource>,
 }
 
+impl RoutingView {
+    /// The hosts of all its Ingresses, including the released ones.
+    pub(crate) fn hosts(&self) -> BTreeSet<&str> {
+        let exposed = self.exposed.iter().filter_map(|one| one.exposed.hosts.as_ref());
+        exposed.chain(self.released.values()).flatten().map(String::as_str).collect()
+    }
+}
+
 impl Index {
     /// Assigns every Ingress to a tunnel. Returns `None` until the caches are synced.
     pub fn view(&self) -> Option<RoutingView> {

@@ -123,9 +123,9 @@ impl Conditions {
         {
             return end(NextCheck::After(at + CATCH_UP_DELAY - cx.now, Class::Retry));
         }
-        if let Some(tunnel) =
-            gateway::tunnel_manifest(object, &index.topology).filter(|_| self.not_created.is_none())
-        {
+        let tunnel = gateway::tunnel_manifest(object, &index.topology)
+            .or_else(|| gateway::restored_tunnel(object, &index.topology));
+        if let Some(tunnel) = tunnel.filter(|_| self.not_created.is_none()) {
             self.creates_tunnel = true;
             return send(acts::create_tunnel(&seen.member, tunnel));
         }

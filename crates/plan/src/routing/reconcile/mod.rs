@@ -24,6 +24,7 @@ mod marker;
 mod observed;
 mod progress;
 mod records;
+mod registration;
 mod remains;
 mod rules;
 mod status;
@@ -39,7 +40,9 @@ use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 
 pub use self::error::ReconcileError;
-pub use self::observed::{Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query};
+pub use self::observed::{
+    Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query, RegistryStage,
+};
 use super::index::tunnels::ManagedTunnel;
 use super::index::view::RoutingView;
 use super::index::{Index, Moment, Resources, TunnelSource, Wakes};
@@ -176,6 +179,7 @@ impl Reconcile {
             Projection::TunnelRules => rules::Rules::begin(&place.name, class, cx).map(boxed),
             Projection::HostRecords => records::Records::begin(&place.name, class, cx).map(boxed),
             Projection::Connector => return None,
+            Projection::Registry => end(NextCheck::Forget),
         };
         let (unit, next) = unit.map_or_else(|step| (None, Some(step)), |unit| (Some(unit), None));
         Some(Self { observed: Answers::new(of.member(place.clone()), class), began: cx.now, unit, next })

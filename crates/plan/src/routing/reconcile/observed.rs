@@ -4,6 +4,7 @@
 //! therefore never mistaken for an absent object.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
@@ -15,6 +16,7 @@ use serde_json::Value;
 use super::{Flow, NextStep, ReconcileError};
 use crate::model::read::ReadTarget;
 use crate::model::snapshot::ReadFault;
+use crate::registry::{self, Registry};
 use crate::routing::acts::{self, Writer};
 use crate::routing::index::TunnelSource;
 use crate::{CredId, MemberId, Outcome, Read, ReadResponse};
@@ -37,6 +39,19 @@ pub enum Query {
     Cloudflare(Endpoint, Box<Read>),
     /// Something in Kubernetes that is not cached.
     Cluster(ClusterQuery),
+    /// The ownership registry of an account, after this request has been met.
+    Registry(String, RegistryStage, Box<registry::Request>),
+}
+
+/// How far a reconcile has got with the ownership registry. Each stage includes the earlier ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RegistryStage {
+    /// It has what the operator last saw.
+    Cached,
+    /// It has read it.
+    Read,
+    /// It has written its entries.
+    Written,
 }
 
 /// A Cloudflare endpoint within the account.
@@ -84,6 +99,8 @@ pub enum Answer {
     Cloudflare(Endpoint, ReadResponse),
     /// The answer to [`Query::Cluster`].
     Cluster(ClusterQuery, Result<Value, ReconcileError>),
+    /// The answer to [`Query::Registry`].
+    Registry(RegistryStage, Arc<Registry>),
 }
 
 /// The account and API token that a reconcile uses.
@@ -105,13 +122,21 @@ pub struct Answers {
     access: Option<Result<Access, ReconcileError>>,
     cloudflare: BTreeMap<Endpoint, ReadResponse>,
     cluster: BTreeMap<ClusterQuery, Result<Value, ReconcileError>>,
+    registry: Option<(RegistryStage, Arc<Registry>)>,
 }
 
 impl Answers {
     /// Starts without answers. Reads are charged to `class` of the API call budget.
     #[must_use]
     pub const fn new(member: MemberId, class: Class) -> Self {
-        Self { member, class, access: None, cloudflare: BTreeMap::new(), cluster: BTreeMap::new() }
+        Self {
+            member,
+            class,
+            access: None,
+            cloudflare: BTreeMap::new(),
+            cluster: BTreeMap::new(),
+            registry: None,
+        }
     }
 
     /// Adds an answer.
@@ -120,6 +145,7 @@ impl Answers {
             Answer::Access(access) => self.access = Some(access),
             Answer::Cloudflare(endpoint, response) => drop(self.cloudflare.insert(endpoint, response)),
             Answer::Cluster(query, value) => drop(self.cluster.insert(query, value)),
+            Answer::Registry(stage, registry) => self.registry = Some((stage, registry)),
         }
     }
 
@@ -137,6 +163,18 @@ impl Answers {
     pub(super) fn cluster(&self, query: ClusterQuery) -> Flow<&Value> {
         let value = self.cluster.get(&query).ok_or(NextStep::Read(Query::Cluster(query)))?;
         Ok(value.as_ref().map_err(Clone::clone)?)
+    }
+
+    /// The newest state of the ownership registry, once the reconcile has reached `stage` by means of `request`.
+    pub(super) fn registry(
+        &self,
+        account: &str,
+        stage: RegistryStage,
+        request: registry::Request,
+    ) -> Flow<&Registry> {
+        let reached = self.registry.as_ref().filter(|(reached, _)| *reached >= stage);
+        let query = || NextStep::Read(Query::Registry(account.to_owned(), stage, Box::new(request)));
+        reached.map(|(_, registry)| &**registry).ok_or_else(query)
     }
 
     /// One object in Cloudflare, or `None` if it does not exist. A tunnel without a configuration has a null one.

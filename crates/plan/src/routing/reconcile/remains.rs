@@ -2,14 +2,13 @@
 //!
 //! No other reconcile tracks such a tunnel's rules and records, so they are read here, and only for a leaving Ingress.
 
-use std::collections::BTreeSet;
-
 use kinds::Resource;
 use kinds::names::DELETION_POLICY;
 use kinds::names::connector::PREDECESSOR;
 use kinds::names::routing::TUNNEL_DOMAIN;
 
 use super::{Answers, Endpoint, Flow, UnitContext, records};
+use crate::routing::Notice;
 use crate::routing::dns::record::{LiveRecord, tunnel_target};
 use crate::routing::dns::zone::is_below;
 use crate::routing::events::RECORDS_OF_ZONE;
@@ -35,6 +34,9 @@ pub(super) fn find(
     if !index.deletion_guards || object.annotation(DELETION_POLICY) == Some("retain") {
         return Ok(None);
     }
+    if let Some(Err(why)) = index.left_rules(&view.hosts()) {
+        return Ok(Some(format!("kflare {why}")));
+    }
     let address = (from.address)(object).unwrap_or_default();
     let has_served =
         |one: &ManagedTunnel| one.tunnel.as_ref().is_some_and(|one| tunnel_target(&one.id) == address);
@@ -49,7 +51,7 @@ pub(super) fn find(
         }));
     };
     let Some(ManagedTunnel {
-        taken: TunnelOwnership::No(_),
+        taken: TunnelOwnership::No(refusal),
         tunnel: Some(tunnel),
         account: Some(account),
         ..
@@ -57,8 +59,10 @@ pub(super) fn find(
     else {
         return Ok(None);
     };
-    let hosts = view.exposed.iter().filter_map(|one| one.exposed.hosts.as_ref());
-    let hosts: BTreeSet<&str> = hosts.chain(view.released.values()).flatten().map(String::as_str).collect();
+    if matches!(refusal, Notice::TunnelOfOwner(_)) {
+        return Ok(None);
+    }
+    let hosts = view.hosts();
     let all = index.view().unwrap_or_default();
     let staying = || all.exposed.iter().flat_map(|one| one.exposed.served());
     let is_its = |rule: &LiveRule<'_>| {

@@ -32,6 +32,8 @@ pub(super) struct Status {
     /// Whether removing the finalizer releases an Ingress that stays in the cluster.
     pub(super) is_released: bool,
     pub(super) notices: Vec<Notice>,
+    /// The Warning to publish once the finalizer is removed, if rules stay for another cluster.
+    pub(super) kept: Option<Notice>,
     /// The change counter of the Ingress's last change, if its rules and records are in sync with that change.
     pub(super) settled: Option<u64>,
 }
@@ -88,6 +90,7 @@ impl Unit for Status {
                 before.map_or((1, None), |before| (before.count.saturating_add(1), before.notice));
             reported.address = leads.then_some(AddressWrites { value: tunnel, count, last: cx.now, notice });
         }
+        cx.effects.events.extend(self.kept.take().map(|notice| (object.clone(), event(&notice))));
         if self.is_released {
             (reported.is_ours, reported.address) = (Some(false), None);
             // Later reconciles ignore a released Ingress.
@@ -163,7 +166,11 @@ impl Status {
             return Ok(NextCheck::Resync);
         }
         let (why, next) = match remains::find(from, object, view, seen, cx) {
-            Ok(None) => return Ok(NextCheck::Resync),
+            Ok(None) => {
+                self.kept =
+                    cx.index.left_rules(&view.hosts()).and_then(|why| why.clone().ok()).map(Notice::Kept);
+                return Ok(NextCheck::Resync);
+            }
             Ok(Some(why)) => (why, NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),
             Err(NextStep::Done(Err(error))) => {
                 // The zone may have been deleted.

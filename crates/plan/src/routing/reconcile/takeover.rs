@@ -3,8 +3,6 @@
 //! The record is the annotation `kflare.dev/tunnel-taken`, which holds the tunnel's ID. It is on kflare's Lease for the
 //! default tunnel, and otherwise on the Tunnel. Only that annotation yields the [`OwnedTunnel`] that a write needs.
 
-use std::collections::BTreeSet;
-
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::TUNNEL_TAKEN;
@@ -48,9 +46,10 @@ pub(super) fn yield_to_resource(
 }
 
 /// Returns the proof that kflare owns the tunnel. Otherwise takes the tunnel if its `rules` are only a catch-all rule,
-/// adoption is enabled, STRRL's connector in this cluster runs it, or its DNS records show that Ingresses used it.
+/// adoption is enabled, STRRL's connector in this cluster runs it, or the registry or its DNS records show that Ingresses
+/// used it.
 pub(super) fn owned(
-    (source, id): (&TunnelSource, &str),
+    (source, id, is_registered): (&TunnelSource, &str, bool),
     rules: &[Value],
     view: &RoutingView,
     seen: &Answers,
@@ -73,13 +72,13 @@ pub(super) fn owned(
     let last = rules.last().filter(|_| foreign.is_empty()).filter(is_in_use);
     if foreign.is_empty() && last.is_none()
         || cx.index.config.adopts_configuration
+        || is_registered
         || *source == TunnelSource::Default && is_strrl(seen.cluster(ClusterQuery::StrrlTunnel)?)
     {
         return send(record(source, Some(id), seen, cx)?);
     }
     // An ownership TXT record does not say which cluster wrote it, so it is not enough while another one may be serving.
-    let exposed = view.exposed.iter().filter_map(|one| one.exposed.hosts.as_ref());
-    let named: BTreeSet<&str> = exposed.chain(view.released.values()).flatten().map(String::as_str).collect();
+    let named = view.hosts();
     let is_unnamed = |rule: &&Value| text(rule, "hostname").is_some_and(|host| !named.contains(host));
     let unnamed: Vec<&Value> = foreign.iter().copied().filter(is_unnamed).chain(last).collect();
     let refusal = Notice::ForeignRules(summary(&foreign));

@@ -177,19 +177,32 @@ pub(crate) fn unwatched(
             by_namespace.entry(namespace.unwrap_or_default()).or_default().insert(id(&rule), true);
         }
     }
-    let placeholder = |(namespace, mut rules): (&str, KnownRules)| {
-        let key = DEFAULT_SOURCE.key(Key::new(namespace, "*"));
-        let owner = Owner { is_canary: false, created: Timestamp::MAX, key };
-        let hosts = Some(rules.keys().filter_map(|(host, ..)| host.clone()).collect());
-        rules.extend(served.clone());
-        Exposed {
-            hosts,
-            outside: ExternalTargets::Names(BTreeSet::new()),
-            known_rules: Some(Arc::new(rules)),
-            ..Exposed::unknown(owner, OwnerState::Held(HoldReason::Unwatched))
-        }
-    };
-    by_namespace.into_iter().map(placeholder).map(Arc::new).collect()
+    let of_namespace = |(namespace, rules)| placeholder(Key::new(namespace, "*"), rules, served);
+    by_namespace.into_iter().map(of_namespace).collect()
+}
+
+/// The name of the placeholder for the rules of other clusters. No Kubernetes object can have it.
+pub const OF_OTHER_CLUSTERS: &str = "of another cluster";
+
+/// Returns a placeholder that keeps the rules of other clusters.
+pub(crate) fn of_other_clusters(rules: &[LiveRule<'_>]) -> Arc<Exposed> {
+    placeholder(
+        Key::new("", OF_OTHER_CLUSTERS),
+        rules.iter().map(|rule| (id(rule), true)).collect(),
+        &KnownRules::new(),
+    )
+}
+
+fn placeholder(key: Key, mut rules: KnownRules, served: &KnownRules) -> Arc<Exposed> {
+    let owner = Owner { is_canary: false, created: Timestamp::MAX, key: DEFAULT_SOURCE.key(key) };
+    let hosts = Some(rules.keys().filter_map(|(host, ..)| host.clone()).collect());
+    rules.extend(served.clone());
+    Arc::new(Exposed {
+        hosts,
+        outside: ExternalTargets::Names(BTreeSet::new()),
+        known_rules: Some(Arc::new(rules)),
+        ..Exposed::unknown(owner, OwnerState::Held(HoldReason::Unwatched))
+    })
 }
 
 /// The warning to log when a placeholder first appears.

@@ -232,7 +232,7 @@ pub(crate) fn kept(
         // backend. So such a match does not take over a rule that the held Ingress itself would write.
         let stands_for_it = |one: &Exposed| names_it(one) && (!writes_it(holder) || writes_it(one));
         let is_anothers = others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
-        if is_anothers {
+        if is_anothers && holder.owner.key.name != attribution::OF_OTHER_CLUSTERS {
             kept.rules.extend(handed_over(rule, all, staying));
             continue;
         }

@@ -68,7 +68,7 @@ pub struct Assembled {
     /// The hosts of rules that are kept for a held Ingress or a handover.
     pub kept_hosts: BTreeSet<String>,
     /// The Ingresses that have nothing to serve.
-    empty: BTreeSet<OwnerKey>,
+    pub(crate) empty: BTreeSet<OwnerKey>,
 }
 
 /// The planned change to the configuration of a tunnel.

@@ -19,8 +19,8 @@ use crate::model::step::{ApplyTask, Planned, Step};
 use crate::model::{hosts, policy, secret_input};
 use crate::ownership::creating::{await_create, duplicates, take_back_create_intent};
 use crate::ownership::fingerprint::fingerprint_of_create;
-use crate::ownership::issued_secret;
 use crate::ownership::patches::{claim, clear_create_intent, prepare};
+use crate::ownership::{issued_secret, registration};
 use crate::shape::{singleton, upload};
 use crate::{Hold, Member, Observed, Proof, Write, limits};
 
@@ -54,6 +54,9 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     }
     if let Some(own) = recorded(task, candidates) {
         return Ok(claim(member, desired, own));
+    }
+    if let Some(step) = registration::reclaim(task, candidates).filter(|_| !is_named(member)) {
+        return Ok(step);
     }
     let over = |intent: &CreateIntent| only_refused || began.is_some_and(|began| intent.is_over(began));
     let mut standing = singleton::adoption_candidates(member, desired, candidates);

@@ -19,6 +19,7 @@ use crate::model::context;
 use crate::model::create_intent::CreateIntent;
 use crate::model::read::unexpected_response;
 use crate::model::request::{full_key, loose_key, reading_context};
+use crate::ownership::registration;
 use crate::shape::reading::shared_read_failed;
 use crate::{Act, Member, Observed, Outcome, Read, ReadResponse, Snapshot, Write};
 
@@ -175,7 +176,10 @@ impl List {
         let intent = CreateIntent::of(&member.object).map(|intent| intent.key);
         let exact = matching.iter().any(|item| {
             let key = full_key(member, item, &context.parents);
-            key == desired.key || Some(&key) == intent.as_ref()
+            let is_held = || {
+                registration::held_by_owner(member, member.kind.id_of(item)?).map(|(is_named, _)| is_named)
+            };
+            key == desired.key || Some(&key) == intent.as_ref() || is_held() == Some(true)
         });
         if !matching.is_empty() && (exact || one_page) {
             member.found = Observed::Seen(matching, began);

@@ -20,7 +20,7 @@ use crate::model::request::{is_id_of, reading_context, request};
 use crate::model::snapshot::{DeletionState, ReadFault};
 use crate::model::step::{DeleteTask, Step};
 use crate::shape::inventory::{self, ObjectList};
-use crate::{Hold, Member, Observed, ReadResponse, Snapshot, limits};
+use crate::{Hold, Member, Observed, ReadResponse, Snapshot, limits, registry};
 
 /// One thing that is deleted together with an object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -158,7 +158,10 @@ impl Search<'_> {
                 for object in self.list(&list.inheriting(context.headers.iter().copied())) {
                     if kind.covers(&object) {
                         self.add(kind, &object);
-                    } else if (kind.hooks.ignores)(&object) {
+                    } else if (kind.hooks.ignores)(&object)
+                        && !(kind.hooks.dns_name)(&object)
+                            .is_some_and(|(name, _)| registry::is_reserved(name))
+                    {
                         implied.push((kind, object));
                     }
                 }

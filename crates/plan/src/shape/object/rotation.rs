@@ -17,7 +17,7 @@ use crate::model::progress::OneTimeSecret;
 use crate::model::request::{request, unusable_id};
 use crate::model::step::{ApplyTask, Step};
 use crate::ownership::claim::proof_of;
-use crate::ownership::{issued_secret, only_copy};
+use crate::ownership::{issued_secret, only_copy, registration};
 use crate::{Event, FieldDiff, Hold, Member, Write, limits};
 
 /// The field under which plans and logs show a rotation.
@@ -80,7 +80,9 @@ fn is_lost(member: &Member, stored: Stored) -> bool {
         || CreateIntent::of(object).is_some()
         || !had_another && kind.issued.is_some_and(|row| object.status.get(row.status).is_some());
     let is_adopted = member.external_id().is_none_or(|external| policy::adopted_object(object, external));
-    stored != Stored::Current && had_it && !is_adopted
+    // The other cluster may have the current credential, and the two would replace each other's in turn.
+    let is_shared = || member.external_id().is_some_and(|external| registration::is_shared(member, external));
+    stored != Stored::Current && had_it && !is_adopted && !is_shared()
 }
 
 /// Returns the next step for the credential of a member that is not observed.

@@ -15,16 +15,23 @@ use crate::model::step::Step;
 use crate::model::{applied_list, context};
 use crate::ownership::claim::conflict;
 use crate::ownership::patches::adopt;
+use crate::ownership::registration;
 use crate::{Hold, Member, MemberId, Snapshot};
 
-/// Returns the rule that the member has adopted, or else the one that it asks to adopt.
+/// Returns the rule that the member has adopted, or else the one that it asks to adopt or had in another cluster.
 fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {
     // The annotation alone never makes a deletion delete a rule.
-    let may_adopt = |_: &&str| !member.object.is_deleting() && context::for_apply(member).is_ok();
-    let asked = member.object.annotation(names::ADOPT_ID).filter(may_adopt);
+    let may_adopt = || !member.object.is_deleting() && context::for_apply(member).is_ok();
+    let asked = member.object.annotation(names::ADOPT_ID).filter(|_| may_adopt());
+    let was_adopted = |rule: &&Value| {
+        asked.is_none()
+            && registration::held_by_owner(member, text(rule, "id")) == Some((true, false))
+            && applied_list::may_take(member, rule)
+    };
     policy::adopted_rules(&member.object)
         .chain(asked)
         .find_map(|id| rules.iter().find(|rule| rule["id"] == id && applied_list::may_take(member, rule)))
+        .or_else(|| rules.iter().find(was_adopted).filter(|_| may_adopt()))
 }
 
 /// Gives each of these members, which have no rule with their own ref, the rule that it names, and records the owners in

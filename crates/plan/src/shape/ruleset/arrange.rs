@@ -95,7 +95,7 @@ fn place(target: Target<'_>, member: &Member, step: &mut Step, position: Value, 
                 );
             }
         }
-        Step::Kubernetes(..) | Step::Ended | Step::Reading => {}
+        Step::Kubernetes(..) | Step::Registry(_) | Step::Ended | Step::Reading => {}
     }
 }
 
@@ -122,11 +122,17 @@ fn state(snapshot: &Snapshot, id: &MemberId, member: &Member, step: &Step) -> St
             State::Fixed
         }
         Step::Cloudflare(..) => State::Written,
-        Step::Done | Step::Kubernetes(..) if was_written && !object.spec[POSITION].is_null() => State::Placed,
-        Step::Done | Step::Kubernetes(..) if object.status[APPLIED_PRIORITY] == spec_priority(member) => {
+        Step::Done | Step::Kubernetes(..) | Step::Registry(_)
+            if was_written && !object.spec[POSITION].is_null() =>
+        {
+            State::Placed
+        }
+        Step::Done | Step::Kubernetes(..) | Step::Registry(_)
+            if object.status[APPLIED_PRIORITY] == spec_priority(member) =>
+        {
             State::Unchanged
         }
-        Step::Done | Step::Kubernetes(..) => State::Edited,
+        Step::Done | Step::Kubernetes(..) | Step::Registry(_) => State::Edited,
         Step::Held(hold)
             if hold.reason == Reason::TerminalError
                 && snapshot.memory.quarantine.get(id) == Some(&object.metadata.generation)

@@ -16,7 +16,7 @@ use crate::{NextCheck, OwnerKey};
 impl Records {
     /// Stores the result and queues the affected Ingresses and tunnels.
     pub(super) fn finish(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
-        let (Planned { plans, postponed, has_unknown_tunnels }, zone) =
+        let (Planned { plans, postponed, has_unknown_tunnels, undeleted }, zone) =
             (self.planned.take().unwrap_or_default(), &self.facts.zone);
         if self.batches.star_refused && !std::mem::replace(&mut self.last(cx.index).hashes_wildcards, true) {
             // Some writes may have been applied, so start over with a fresh list.
@@ -49,8 +49,10 @@ impl Records {
             let with =
                 |is_it: fn(&HostOutcome) -> bool| plans.iter().filter(move |plan| is_it(&plan.outcome));
             let let_go = with(|outcome| matches!(outcome, HostOutcome::LetGo { .. }));
-            last.not_removed =
-                let_go.filter_map(|plan| Some((plan.host.clone(), rejection(plan)?))).collect();
+            last.not_removed = let_go
+                .filter_map(|plan| Some((plan.host.clone(), rejection(plan)?)))
+                .chain(undeleted)
+                .collect();
             last.untouched =
                 with(|outcome| *outcome == HostOutcome::Frozen).map(|plan| plan.host.clone()).collect();
             last.untouched.extend(self.elsewhere.clone());

@@ -17,6 +17,7 @@ use kinds::limits::{dns_batch, dns_comment};
 use kinds::names::routing::RECORD_KIND;
 
 use super::batches::{Batches, deletes};
+use super::registration::ZoneHosts;
 use super::takeover::is_connected;
 use super::{Answers, Endpoint, Flow, NextStep, ReconcileError, Unit, UnitContext, end, send};
 use crate::limits::{
@@ -76,6 +77,8 @@ struct Planned {
     postponed: Vec<LeavingHost>,
     /// Whether some tunnels were not looked up because of `UNKNOWN_TUNNELS_MAX`.
     has_unknown_tunnels: bool,
+    /// The hosts whose records stay until the ownership registry can be read, each with the error.
+    undeleted: BTreeMap<String, String>,
 }
 
 impl Unit for Records {
@@ -315,8 +318,12 @@ impl Records {
         }
         let unknown: BTreeSet<String> = unknown.collect();
         let mut plans = plan_zone(&ZoneScope { deleted_tunnels: &deleted, ..scope }, live);
-        plans
-            .retain(|plan| index.config.domains.includes(&plan.host) && !self.elsewhere.contains(&plan.host));
+        plans.retain(|plan| index.config.domains.includes(&plan.host));
+        let (account, zone, desired, tunnels) =
+            (&self.account, &self.facts.zone.id, &self.desired, &self.tunnels);
+        let undeleted = ZoneHosts { account, zone, desired, tunnels, index, resources: cx.resources }
+            .guard(&mut plans, seen)?;
+        plans.retain(|plan| !self.elsewhere.contains(&plan.host));
         let mut orphans = orphans(&scope, live);
         orphans.retain(|name| self.desired.is_complete && index.config.domains.includes(name));
         let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
@@ -350,7 +357,7 @@ impl Records {
             postponed.retain(|leaving| leaving.may_cut_traffic(&routes) && !released.contains(&leaving.host));
             plans.retain(|plan| !postponed.iter().any(|leaving| leaving.host == plan.host));
         }
-        Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty() })
+        Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty(), undeleted })
     }
 
     /// Drops the plans that would move a host from a connected tunnel to one without a cloudflared.

@@ -193,6 +193,23 @@ fn is_of_kflare(gateway: &Resource) -> bool {
     gateway.metadata.finalizers.iter().any(|name| name.starts_with(CONTROLLER_PREFIX))
 }
 
+fn owner_reference(gateway: &Resource) -> Value {
+    let kinds::resource::Meta { name, uid, .. } = &gateway.metadata;
+    json!({ "apiVersion": GATEWAY.api_version, "kind": GATEWAY.kind, "name": name, "uid": uid, "controller": true })
+}
+
+/// The patch that ties a Gateway's Tunnel to it again after both were restored from a backup, so that it is deleted with it.
+pub(crate) fn restored_tunnel(gateway: &Resource, topology: &Topology) -> Option<Value> {
+    let (uid, tunnel) =
+        (&gateway.metadata.uid, topology.parameters.as_ref()?.get(&(PARAMETERS_KIND, gateway.key()))?);
+    let is_restored = tunnel.labels.get(TUNNEL_LABEL)? != uid
+        && matches!(parameters(serving_class(gateway, topology)?, topology), Ok(Parameters::Account(_)))
+        && tunnel.deletion_timestamp.is_none()
+        && !gateway.is_deleting()
+        && !is_frozen(|key| gateway.annotation(key));
+    is_restored.then(|| json!({ "metadata": { "labels": { TUNNEL_LABEL: uid }, "ownerReferences": [owner_reference(gateway)] } }))
+}
+
 /// The Tunnel to create for a Gateway whose class references a CloudflareAccount, unless it exists.
 #[must_use]
 pub fn tunnel_manifest(gateway: &Resource, topology: &Topology) -> Option<Value> {
@@ -212,7 +229,7 @@ pub fn tunnel_manifest(gateway: &Resource, topology: &Topology) -> Option<Value>
     labels.retain(|_, _| topology.scope.has_selector);
     labels.insert(TUNNEL_LABEL.to_owned(), uid.clone());
     let Key { namespace, name } = gateway.key();
-    let owner = json!({ "apiVersion": GATEWAY.api_version, "kind": GATEWAY.kind, "name": name, "uid": uid, "controller": true });
+    let owner = owner_reference(gateway);
     Some(json!({
         "apiVersion": names::API_VERSION,
         "kind": PARAMETERS_KIND,

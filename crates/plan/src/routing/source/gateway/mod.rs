@@ -31,6 +31,7 @@ use kinds::names::gateway::CONTROLLER;
 use kinds::table::Scope;
 use serde_json::Value;
 
+pub(crate) use self::class::restored_tunnel;
 pub use self::class::tunnel_manifest;
 pub(crate) use self::effect::{Effect, effect, selects_namespaces};
 pub(crate) use self::status::certificates;

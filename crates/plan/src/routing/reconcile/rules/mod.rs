@@ -2,6 +2,8 @@
 //!
 //! Cloudflare does not say which rule it rejects, so a rejected list is followed by shorter ones.
 
+mod served_hosts;
+
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,6 +14,7 @@ use kinds::cloudflared::Configuration;
 use kinds::names::TUNNEL_TAKEN;
 use serde_json::{Value, json};
 
+use super::registration::TunnelRegistry;
 use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end, may_land, send, takeover};
 use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
 use crate::model::unit::Projection;
@@ -19,8 +22,8 @@ use crate::routing::acts::OwnedTunnel;
 use crate::routing::backend::UNAVAILABLE;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::exposure::{HoldReason, OwnerState};
-use crate::routing::host_ownership::{self, HostOwnership};
-use crate::routing::index::last_sync::{LastRulesSync, TunnelOwnership};
+use crate::routing::host_ownership;
+use crate::routing::index::last_sync::{LastRulesSync, LeftRules, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
@@ -38,6 +41,10 @@ pub(super) struct Rules {
     view: Arc<RoutingView>,
     /// The Ingresses that the rules are assembled from.
     exposed: Vec<Arc<Exposed>>,
+    /// Whether `exposed`, `routes` and `staying` reflect the live rules.
+    is_attributed: bool,
+    /// The rules that stay for other clusters. Their placeholder is the last of `exposed`.
+    left: Option<LeftRules>,
     /// The live configuration and its version.
     live: (Lookup<Value>, i64),
     /// The live routes with their owners.
@@ -80,10 +87,17 @@ impl Unit for Rules {
             self.read(seen, cx)?;
             self.learn_served_hosts(cx)?;
         }
-        let owned =
-            takeover::owned((&self.source, &self.tunnel.id), self.live_rules(), &self.view, seen, cx)?;
+        let registry = TunnelRegistry::of(&self.source, &self.tunnel.id, seen, cx)?;
+        let is_registered =
+            registry.as_ref().map_or(Ok(false), |it| it.ensure_free(self.live_rules(), cx))?;
+        let tunnel = (&self.source, &*self.tunnel.id, is_registered);
+        let owned = takeover::owned(tunnel, self.live_rules(), &self.view, seen, cx)?;
+        if !std::mem::replace(&mut self.is_attributed, true) {
+            self.compare_with_last(seen, cx);
+            self.attribute(cx);
+        }
         if self.write.is_none() {
-            self.plan(seen, cx)?;
+            self.plan(registry.as_ref(), seen, cx)?;
         }
         let Some(write) = &mut self.write else { return Ok(self.next) };
         if !matches!(self.fallback, Fallback::Remaining(..)) {
@@ -165,6 +179,8 @@ impl Rules {
             source,
             tunnel,
             view,
+            is_attributed: false,
+            left: None,
             live: (Lookup::Unread, 0),
             routes: Routes::new(),
             staying: RetainedRules::new(),
@@ -238,32 +254,6 @@ impl Rules {
         Ok(())
     }
 
-    /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.
-    fn learn_served_hosts(&mut self, UnitContext { index, wakes, .. }: &mut UnitContext<'_>) -> Flow<()> {
-        if index.config.host_ownership != HostOwnership::Namespace {
-            return Ok(());
-        }
-        if self.last(index).is_some_and(|last| last.served_hosts.is_none()) {
-            let view = index.view_without_host_ownership().unwrap_or_default();
-            let all = view.exposed.iter().map(|one| &*one.exposed);
-            let served =
-                host_ownership::served_by_rules(self.live_rules(), all, &index.config.cluster_domain);
-            if let Some(last) = self.last(index) {
-                last.served_hosts = Some(served);
-            }
-            index.wake_rules(wakes);
-            return end(NextCheck::Wait);
-        }
-        // A tunnel that cannot be read is not waited for, so that it does not block the others.
-        let is_unread = |one: &ManagedTunnel| {
-            one.rules.served_hosts.is_none()
-                && one.failure.is_none()
-                && one.rules.failure.is_none()
-                && !one.was_never_ours()
-        };
-        if index.served.values().any(is_unread) { end(NextCheck::Wait) } else { Ok(()) }
-    }
-
     fn stop_if_deleted(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         if !seen.is_deleted(&self.source, &self.tunnel.id)? {
             return Ok(());
@@ -283,8 +273,8 @@ impl Rules {
         ended
     }
 
-    /// Assembles the rules of all Ingresses plus those retained for handovers. A preview retains none.
-    fn plan(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+    /// Notices another writer, and finds the rules to retain for handovers. A preview retains none.
+    fn compare_with_last(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) {
         let is_own_write = cx.index.unanswered.contains_key(&seen.member);
         if !cx.index.is_preview()
             && let Some(last) = self.last(cx.index)
@@ -309,13 +299,27 @@ impl Rules {
             (self.staying, self.next) =
                 (staying, left.map_or(self.next, |left| NextCheck::After(left, Class::Drift)));
         }
-        self.attribute(cx);
-        let whole = assemble(
-            &self.exposed,
-            &self.keepable_rules(cx.index),
-            &self.staying,
-            &cx.index.config.cluster_domain,
-        );
+    }
+
+    /// Assembles the rules of all Ingresses, plus those retained for handovers and for other clusters.
+    fn plan(
+        &mut self,
+        registry: Option<&TunnelRegistry<'_>>,
+        seen: &Answers,
+        cx: &mut UnitContext<'_>,
+    ) -> Flow<()> {
+        let (live, domain) = (self.keepable_rules(cx.index), &cx.index.config.cluster_domain);
+        let mut whole = assemble(&self.exposed, &live, &self.staying, domain);
+        let keep = |it: &TunnelRegistry<'_>| {
+            it.keep_rules(&whole.rules, &live, change(&self.live.0, &whole.rules) != Change::Nothing)
+        };
+        if let Some((placeholder, left)) = registry.map(keep).transpose()?.flatten() {
+            let all = [&self.exposed[..], &[placeholder]].concat();
+            // The registry protects the records of these rules. This cluster is done with their hosts.
+            whole =
+                Assembled { kept_hosts: whole.kept_hosts, ..assemble(&all, &live, &self.staying, domain) };
+            (self.exposed, self.left) = (all, Some(left));
+        }
         let is_new = |one: &Arc<Exposed>| one.standing == OwnerState::Held(HoldReason::MissingFinalizer);
         let is_unused = self.live_rules().is_empty() && self.view.released.is_empty();
         if is_unused && !self.exposed.is_empty() && self.exposed.iter().all(is_new) && !cx.index.is_preview()
@@ -433,7 +437,8 @@ impl Rules {
     /// this one.
     fn in_sync(&self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let routes = (!cx.index.is_preview()).then(|| routes(&assembled.rules));
-        let is_by_namespace = cx.index.config.host_ownership == HostOwnership::Namespace;
+        let served_hosts = self.served_hosts(cx.index);
+        let left = self.left.as_ref();
         let Some(last) = self.last(cx.index) else { return end(self.next) };
         let (outdone, is_first) = (assembled.outdone(), last.at.is_none());
         let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
@@ -446,6 +451,7 @@ impl Rules {
             notices.entry(key).or_default().push(notice);
         }
         let news = super::progress::changed(&last.notices, &notices);
+        let kept = left.filter(|_| last.left.as_ref() != left).and_then(|left| left.why.clone().ok());
         *last = LastRulesSync {
             at: Some(self.view.at),
             kept_hosts: assembled.kept_hosts,
@@ -454,12 +460,14 @@ impl Rules {
             outdone,
             failure: None,
             is_locked_out: false,
-            served_hosts: is_by_namespace.then(|| host_ownership::served_by(&self.exposed)),
+            served_hosts,
+            left: left.cloned(),
             version: self.live.1,
             held: self.exposed.iter().filter(|one| one.is_held()).map(|one| one.owner.key.clone()).collect(),
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)
         };
+        cx.effects.warnings.extend(kept);
         let UnitContext { index, wakes, .. } = cx;
         // If a delayed removal was cancelled and is later planned again, its delay starts over.
         index.pending_removals.delay(&seen.member, None, cx.now);

@@ -1,0 +1,55 @@
+//! The flags of the ownership registry.
+
+use clap::Args;
+use kinds::Key;
+use kinds::hooks::domain_name;
+use operator::registry::RegistryConfig;
+use plan::limits::REGISTRY_NAME_MAX;
+use plan::registry::{Identity, is_valid_name};
+
+const OWNERSHIP: &str = "Ownership registry";
+
+/// The flags that let ownership outlive a cluster.
+#[derive(Args, Debug)]
+pub struct RegistryArguments {
+    /// Record in DNS which objects this owner holds, such as production
+    ///
+    /// A cluster that is rebuilt with the same ID gets its objects back, and no cluster deletes what another holds. Use
+    /// the same ID in clusters that replace each other, and different IDs in production and staging.
+    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "OWNER_ID", value_name = "ID", requires = "registry_zone", value_parser = |text: &str| name(text, REGISTRY_NAME_MAX))]
+    pub owner_id: Option<String>,
+
+    /// Zone that stores the registry's TXT records, such as example.com
+    ///
+    /// All clusters that share an account must name the same zone. The token needs Zone: Read and DNS: Edit on it.
+    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "REGISTRY_ZONE", value_name = "ZONE", value_parser = zone)]
+    pub registry_zone: Option<String>,
+
+    /// Name of this cluster in the registry and in messages
+    ///
+    /// Defaults to the day on which the operator's namespace was created. A suffix makes it unique.
+    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "CLUSTER_NAME", value_name = "NAME", value_parser = |text: &str| name(text, REGISTRY_NAME_MAX - Identity::SUFFIX - 1))]
+    pub cluster_name: Option<String>,
+}
+
+impl RegistryArguments {
+    /// Returns the settings, if a zone is named. Their owner is empty without `--owner-id`.
+    pub(crate) fn config(&self, lease: Key) -> Option<RegistryConfig> {
+        let (owner, name) = (self.owner_id.clone().unwrap_or_default(), self.cluster_name.clone());
+        Some(RegistryConfig { owner, zone: self.registry_zone.clone()?, name, lease })
+    }
+}
+
+fn name(text: &str, most: usize) -> Result<String, String> {
+    let text = text.trim();
+    match text.len() <= most && is_valid_name(text) {
+        true => Ok(text.to_owned()),
+        false => Err(format!(
+            "use 1 to {most} letters, digits, dots, hyphens and underscores, and begin with a letter or digit"
+        )),
+    }
+}
+
+pub(crate) fn zone(text: &str) -> Result<String, String> {
+    domain_name::parse(text.trim()).map_err(|error| format!("the name {error}"))
+}

@@ -1,0 +1,122 @@
+//! The benchmark targets for the ownership registry: what it adds at rest and to creating records, and what reclaiming costs.
+
+use std::time::Duration;
+
+use super::counts::Counts;
+use super::environment::{Environment, Server};
+use super::table::Row;
+use super::{BenchError, workload};
+use crate::simulation::{is_of_registry, is_ready};
+use crate::world::{ACCOUNT_ID, ClusterSpec, Flags, Options, World};
+
+/// The names of these rows.
+pub(super) const ROWS: [&str; 3] = ["registry-idle", "registry-create", "registry-reclaim"];
+
+const RECORDS: usize = 10_000;
+/// The memory that the registry may add to creating them, in KiB.
+const MEMORY_MAX: u64 = 5 * 1024;
+const DRIFT: Duration = Duration::from_mins(10);
+/// The drift checks that are counted. They end before the first renewal.
+const CHECKS: u32 = 30;
+
+fn flags(has_owner: bool) -> Flags {
+    let mut flags = Flags::default();
+    ClusterSpec { owner: has_owner.then(|| "bench".to_owned()), ..ClusterSpec::named("first") }
+        .configure(&mut flags);
+    flags
+}
+
+fn row(at: usize, what: String, counts: String, target: &str, met: bool) -> Row {
+    Row {
+        name: ROWS[at],
+        what,
+        counts,
+        cost: String::new(),
+        target: target.to_owned(),
+        before: "",
+        met,
+        in_time: true,
+    }
+}
+
+pub(super) async fn create() -> Result<Row, BenchError> {
+    let mut found = [(0, 0); 2];
+    for (has_owner, found) in [false, true].into_iter().zip(&mut found) {
+        let mut place = Environment::new(Server::Sandbox).await?.enterprise();
+        place.flags = flags(has_owner);
+        workload::with_zones(&place, workload::the_zone()).await?;
+        let sample = workload::create(&place, workload::the_records(RECORDS)).await?;
+        *found = (sample.counts.writes, sample.usage.unwrap_or_default().peak);
+    }
+    let [(writes, peak), (with_owner, peak_with_owner)] = found;
+    let more = peak_with_owner.saturating_sub(peak);
+    let counts = format!("{with_owner} writes instead of {writes}, {more} KiB more");
+    Ok(row(
+        1,
+        format!("{RECORDS} new records with an owner ID"),
+        counts,
+        "<= 2x writes, <= 5 MiB more",
+        with_owner <= 2 * writes && more <= MEMORY_MAX,
+    ))
+}
+
+/// Returns a world in which so many records are Ready. It needs virtual time.
+async fn world(has_owner: bool, records: usize) -> Result<World, BenchError> {
+    let mut world = World::new(Options {
+        drift_interval: Some(DRIFT),
+        operator: flags(has_owner),
+        ..Options::default()
+    })?;
+    world.cloudflare.set_enterprise(ACCOUNT_ID);
+    world.restore([workload::the_zone(), workload::the_records(records)].concat())?;
+    world.start();
+    world.recover().await;
+    Ok(world)
+}
+
+pub(super) async fn in_virtual_time() -> Result<[Row; 2], BenchError> {
+    let mut counts = [Counts::default(); 2];
+    for (has_owner, counts) in [false, true].into_iter().zip(&mut counts) {
+        let mut world = world(has_owner, 1).await?;
+        world.cloudflare.log().reset();
+        world.advance(DRIFT * CHECKS).await;
+        *counts = Counts::cloudflare(&world.cloudflare.log().counts());
+    }
+    // The intervals have jitter, so the counts are rounded.
+    let more = (counts[1].reads.saturating_sub(counts[0].reads) + u64::from(CHECKS / 2)) / u64::from(CHECKS);
+    let shown = format!("{more} more reads, {} writes", counts[1].writes);
+    let idle = row(
+        0,
+        "drift check with an owner ID".to_owned(),
+        shown,
+        "<= 1 more read, 0 writes",
+        more <= 1 && counts[1].writes == 0,
+    );
+
+    let mut world = world(true, RECORDS).await?;
+    world.crash();
+    let changes = world.cloudflare.history().len();
+    world.enter(&ClusterSpec { is_stopped: true, ..ClusterSpec::named("rebuilt") })?;
+    world.restore([workload::the_zone(), workload::the_records(RECORDS)].concat())?;
+    world.start();
+    let writes = world.recover().await.writes.cloudflare;
+    let of_objects = world
+        .cloudflare
+        .history()
+        .into_iter()
+        .skip(changes)
+        .filter(|it| !it.after.as_ref().is_some_and(is_of_registry))
+        .count();
+    let ready = world.kubernetes.list("DNSRecord").iter().filter(|it| is_ready(it)).count();
+    let shown = format!("{ready} Ready, {writes} writes, {of_objects} objects changed");
+    Ok([
+        idle,
+        row(
+            2,
+            format!("reclaim {RECORDS} records"),
+            shown,
+            "only the registry is written",
+            ready == RECORDS && of_objects == 0,
+        ),
+    ])
+}

@@ -1,0 +1,141 @@
+//! The phases after a generated scenario with two clusters. Both must stop writing. Then one is torn down, which must not
+//! harm the other. Then that is lost, and a cluster with its manifests must get everything back.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::names;
+use sandbox::cloudflare::OUT_OF_BAND;
+use sandbox::kubernetes::Status;
+use serde_json::{Value, json};
+
+use super::checker::{self, KnownLimits};
+use super::generate::SECOND_CLUSTER;
+use super::history::{History, named_ids};
+use super::idle::CALM;
+use super::object::{annotation, is_ready, key, ready, text};
+use super::phases::{calm, delete_all, heal, look, patch_all, routing};
+use crate::scenario::forget;
+use crate::world::{ClusterSpec, FIRST_CLUSTER, World};
+
+pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Status> {
+    let mut both = [FIRST_CLUSTER, SECOND_CLUSTER].map(ClusterSpec::named);
+    both.rotate_left(usize::from(seed.is_multiple_of(2)));
+    let [leaving, staying] = &both;
+    for prepare in [|world: &mut World| heal(world, true), look] {
+        for cluster in &both {
+            world.enter(cluster)?;
+            prepare(world);
+        }
+        calm(world).await;
+    }
+    // Two clusters of one owner that want different things overwrite each other.
+    let is_peaceful = world.clusters().all(|it| owner(it) != owner(world) || wishes(it) == wishes(world));
+    let mut problems = Vec::from_iter(if is_peaceful { written_at_rest(world).await } else { None });
+    // While it is stopped, it cannot repair what the other one breaks.
+    world.crash();
+    let before = faults(world);
+    world.enter(leaving)?;
+    patch_all(world, |_| {
+        Some(json!({ "metadata": { "annotations": { names::DELETION_POLICY: "delete" } } }))
+    });
+    delete_all(world);
+    calm(world).await;
+    world.crash();
+    world.enter(staying)?;
+    let new = (&faults(world) - &before).into_iter().filter(|_| is_peaceful);
+    problems.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
+    world.start();
+    look(world);
+    calm(world).await;
+    world.crash();
+    problems.extend(checker::promises(world));
+    // It may have left the registry already. Otherwise it may name another object for a resource than this cluster does.
+    let _ = Box::pin(forget(world, &leaving.name)).await;
+    let (held, manifests) = (held(world), world.backup().into_iter().filter_map(as_in_git).collect());
+    world.enter(&ClusterSpec { is_stopped: true, ..ClusterSpec::named("rebuilt") })?;
+    world.restore(manifests)?;
+    world.start();
+    calm(world).await;
+    let now = self::held(world);
+    for ((kind, id), (namespace, name)) in held.iter().filter(|(object, _)| !now.contains_key(object)) {
+        let found = world.kubernetes.get(kind, Some(namespace), name).unwrap_or_default();
+        problems.push(format!("the rebuilt {kind} {namespace}/{name} lacks {id}: {:?}", ready(&found)));
+    }
+    Ok(problems)
+}
+
+fn owner(cluster: &World) -> Option<&str> {
+    cluster.options().operator.registry.as_ref().map(|it| &*it.owner)
+}
+
+/// The manifests of a cluster, and which of them are Ready.
+fn wishes(cluster: &World) -> Vec<Value> {
+    let inputs = ["ConfigMap", "Service", "IngressClass"].map(|kind| cluster.kubernetes.list(kind)).concat();
+    let wish = |it: Value| {
+        let mut annotations = it["metadata"]["annotations"].as_object().cloned().unwrap_or_default();
+        annotations.retain(|key, _| !key.starts_with("kubectl.") && !is_state(key));
+        json!([it["kind"], key(&it), it["spec"], it["data"], annotations, is_ready(&it)])
+    };
+    cluster
+        .resources()
+        .into_iter()
+        .map(|(_, it)| it)
+        .chain(routing(cluster))
+        .chain(inputs)
+        .map(wish)
+        .collect()
+}
+
+async fn written_at_rest(world: &mut World) -> Option<String> {
+    let since = world.clock.now();
+    world.advance(CALM).await;
+    let change = History::of(world).changes.into_iter().find(|it| it.at > since && it.who != OUT_OF_BAND)?;
+    Some(format!(
+        "two clusters at rest changed {:?} from {:?} to {:?}",
+        change.object,
+        change.before.map(|it| it.to_string()),
+        change.after.map(|it| it.to_string())
+    ))
+}
+
+/// What is not as the current cluster says.
+fn faults(world: &World) -> BTreeSet<String> {
+    let limits = &mut KnownLimits::default();
+    checker::lies(world, limits).into_iter().chain(checker::unserved(world, limits)).collect()
+}
+
+/// The objects of the resources that are Ready, or that lack only a secret that Cloudflare shows once.
+fn held(world: &World) -> BTreeMap<(&'static str, String), (String, String)> {
+    let is_held =
+        |it: &Value| is_ready(it) || it["kind"] == "AccessServiceToken" && ready(it).2.contains("only once");
+    let all = world
+        .resources()
+        .into_iter()
+        .filter(|(_, it)| is_held(it) && annotation(it, names::MANAGEMENT_POLICY) != "observe");
+    all.filter_map(|(kind, it)| Some(((kind, (*named_ids(kind, &it).first()?).to_owned()), key(&it))))
+        .collect()
+}
+
+fn is_state(annotation: &str) -> bool {
+    [names::ADOPTED, names::CREATING, names::DELETING, names::TUNNEL_TAKEN, names::RECONCILE_AT]
+        .contains(&annotation)
+}
+
+/// Removes from an object what kflare wrote, and drops an object that it generated.
+fn as_in_git(mut object: Value) -> Option<Value> {
+    let label = kinds::kind(text(&object, "/kind")).and_then(kinds::Kind::adoption_label);
+    // A wrong `adopt-id` or adoption policy has no effect on a resource that has an object, but a new resource would obey it.
+    let is_wrong =
+        !named_ids(text(&object, "/kind"), &object).contains(&annotation(&object, names::ADOPT_ID));
+    let is_invalid = !annotation(&object, names::ADOPTION_POLICY).starts_with("adopt");
+    let is_dropped = |key: &str| {
+        is_state(key) || is_wrong && key == names::ADOPT_ID || is_invalid && key == names::ADOPTION_POLICY
+    };
+    // Of two resources for one zone's settings, the older one wins.
+    let is_spare = ready(&object).1 == "AlreadyConfigured";
+    let metadata = &mut object["metadata"];
+    metadata["finalizers"].take();
+    metadata["labels"].as_object_mut().into_iter().for_each(|all| all.retain(|key, _| Some(&**key) != label));
+    metadata["annotations"].as_object_mut().into_iter().for_each(|all| all.retain(|key, _| !is_dropped(key)));
+    (metadata["ownerReferences"].is_null() && !is_spare && object["kind"] != "Lease").then_some(object)
+}

@@ -1,0 +1,50 @@
+//! Tracks which hosts a tunnel serves for which namespace, for `--host-ownership=namespace`.
+
+use super::Rules;
+use crate::NextCheck;
+use crate::routing::host_ownership::{self, HostOwnership, Served};
+use crate::routing::index::Index;
+use crate::routing::index::tunnels::ManagedTunnel;
+use crate::routing::reconcile::{Flow, UnitContext, end};
+
+impl Rules {
+    /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.
+    pub(super) fn learn_served_hosts(
+        &mut self,
+        UnitContext { index, wakes, .. }: &mut UnitContext<'_>,
+    ) -> Flow<()> {
+        if index.config.host_ownership != HostOwnership::Namespace {
+            return Ok(());
+        }
+        if self.last(index).is_some_and(|last| last.served_hosts.is_none()) {
+            let view = index.view_without_host_ownership().unwrap_or_default();
+            let all = view.exposed.iter().map(|one| &*one.exposed);
+            let (live, domain) = (self.live_rules(), &index.config.cluster_domain);
+            let mut served = host_ownership::served_by_rules(live, all, domain);
+            served.extend(host_ownership::reserved(live, domain).filter(|_| index.has_registry));
+            if let Some(last) = self.last(index) {
+                last.served_hosts = Some(served);
+            }
+            index.wake_rules(wakes);
+            return end(NextCheck::Wait);
+        }
+        // A tunnel that cannot be read is not waited for, so that it does not block the others.
+        let is_unread = |one: &ManagedTunnel| {
+            one.rules.served_hosts.is_none()
+                && one.failure.is_none()
+                && one.rules.failure.is_none()
+                && !one.was_never_ours()
+        };
+        if index.served.values().any(is_unread) { end(NextCheck::Wait) } else { Ok(()) }
+    }
+
+    /// Returns the hosts of rules that are in sync, including those that stay for another cluster.
+    pub(super) fn served_hosts(&self, index: &Index) -> Option<Served> {
+        let (left, own) = (self.left.as_ref(), self.exposed.len() - usize::from(self.left.is_some()));
+        (index.config.host_ownership == HostOwnership::Namespace).then(|| {
+            let reserved = host_ownership::reserved(self.live_rules(), &index.config.cluster_domain);
+            let reserved = reserved.filter(|(host, _)| left.is_some_and(|left| left.hosts.contains(host)));
+            reserved.chain(host_ownership::served_by(&self.exposed[..own])).collect()
+        })
+    }
+}
