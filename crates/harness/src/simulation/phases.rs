@@ -172,11 +172,11 @@ pub(super) fn delete_all(world: &World) {
 }
 
 /// True when only the deletion policy `retain` can let a resource go.
-fn is_stuck(world: &World, object: &Value) -> bool {
+pub(super) fn is_stuck(world: &World, object: &Value) -> bool {
     checker::lost_its_zone(world, object) || checker::is_undeletable(world, object)
 }
 
-fn hanging(world: &World, is_right: impl Fn(&Value) -> bool) -> Vec<String> {
+pub(super) fn hanging(world: &World, is_right: impl Fn(&Value) -> bool) -> Vec<String> {
     let left = world.resources().into_iter().filter(|(_, object)| !is_right(object));
     left.map(|(kind, object)| {
         let (_, reason, message) = ready(&object);

@@ -12,8 +12,8 @@ use super::checker::{self, KnownLimits};
 use super::generate::SECOND_CLUSTER;
 use super::history::{History, named_ids};
 use super::idle::CALM;
-use super::object::{annotation, is_ready, key, ready, text};
-use super::phases::{calm, delete_all, heal, look, patch_all, routing};
+use super::object::{annotation, is_going, is_ready, key, ready, text};
+use super::phases::{calm, delete_all, hanging, heal, is_stuck, look, patch_all, routing};
 use crate::scenario::forget;
 use crate::world::{ClusterSpec, FIRST_CLUSTER, World};
 
@@ -40,9 +40,14 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     });
     delete_all(world);
     calm(world).await;
+    // What Cloudflare refuses to delete keeps its parents too.
+    if world.resources().iter().all(|(_, it)| ready(it).1 == "InUse" && !is_stuck(world, it)) {
+        problems.extend(hanging(world, |_| false));
+    }
     world.crash();
     world.enter(staying)?;
-    let new = (&faults(world) - &before).into_iter().filter(|_| is_peaceful);
+    // A stopped operator cannot take a tunnel that has become free.
+    let new = (&faults(world) - &before).into_iter().filter(|it| is_peaceful && !it.contains("not taken"));
     problems.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
     world.start();
     look(world);
@@ -51,6 +56,10 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     problems.extend(checker::promises(world));
     // It may have left the registry already. Otherwise it may name another object for a resource than this cluster does.
     let _ = Box::pin(forget(world, &leaving.name)).await;
+    // A parent whose deletion waits is no longer in Git.
+    if world.resources().iter().any(|(_, it)| is_going(it)) {
+        return Ok(problems);
+    }
     let (held, manifests) = (held(world), world.backup().into_iter().filter_map(as_in_git).collect());
     world.enter(&ClusterSpec { is_stopped: true, ..ClusterSpec::named("rebuilt") })?;
     world.restore(manifests)?;

@@ -205,7 +205,11 @@ pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
         );
         Err(Hold::new(Reason::RegistryUnavailable, message))
     };
-    if let Some(why) = registry.doubt() {
+    // A delete that got no response may have removed the registry with its zone.
+    let is_repeated = member.kind.is_shared()
+        && member.object.annotation(names::DELETING).is_some()
+        && member.object.spec_str("/name").is_some_and(|name| name.eq_ignore_ascii_case(&registry.zone));
+    if let Some(why) = registry.doubt().filter(|_| !is_repeated) {
         return unavailable(why);
     }
     if keeper(member).is_none() {

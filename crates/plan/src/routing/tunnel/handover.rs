@@ -192,7 +192,9 @@ pub fn routes(rules: &[Rule]) -> Routes {
     let route = |rule: &Rule| {
         let (Source::Declared(owner) | Source::Kept(owner)) = &rule.source else { return None };
         let route = Route { service: rule.service.clone(), owner: Some(owner.clone()) };
+        // This cluster neither waits for the rules of another one, nor hands them over.
         Some(((rule.host.clone()?, rule.path.clone()), route))
+            .filter(|_| owner.name != super::attribution::OF_OTHER_CLUSTERS)
     };
     rules.iter().filter_map(route).collect()
 }
