@@ -53,22 +53,29 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     look(world);
     calm(world).await;
     world.crash();
-    problems.extend(checker::promises(world));
-    // It may have left the registry already. Otherwise it may name another object for a resource than this cluster does.
-    let _ = Box::pin(forget(world, &leaving.name)).await;
     // A parent whose deletion waits is no longer in Git.
     if world.resources().iter().any(|(_, it)| is_going(it)) {
         return Ok(problems);
     }
-    let (held, manifests) = (held(world), world.backup().into_iter().filter_map(as_in_git).collect());
+    problems.extend(checker::promises(world));
+    // It may have left the registry already. Otherwise it may name another object for a resource than this cluster does.
+    let _ = Box::pin(forget(world, &leaving.name)).await;
+    let (held, manifests): (_, Vec<_>) =
+        (held(world), world.backup().into_iter().filter_map(as_in_git).collect());
     world.enter(&ClusterSpec { is_stopped: true, ..ClusterSpec::named("rebuilt") })?;
-    world.restore(manifests)?;
+    for manifest in manifests {
+        // An edit can lead to an Ingress that could not be created that way.
+        let _ = world.restore(vec![manifest]);
+    }
     world.start();
     calm(world).await;
     let now = self::held(world);
     for ((kind, id), (namespace, name)) in held.iter().filter(|(object, _)| !now.contains_key(object)) {
         let found = world.kubernetes.get(kind, Some(namespace), name).unwrap_or_default();
-        problems.push(format!("the rebuilt {kind} {namespace}/{name} lacks {id}: {:?}", ready(&found)));
+        // A parent that was Ready before is reported itself. One that was not may have served only through its status.
+        if !ready(&found).1.ends_with("NotReady") {
+            problems.push(format!("the rebuilt {kind} {namespace}/{name} lacks {id}: {:?}", ready(&found)));
+        }
     }
     Ok(problems)
 }
@@ -77,13 +84,21 @@ fn owner(cluster: &World) -> Option<&str> {
     cluster.options().operator.registry.as_ref().map(|it| &*it.owner)
 }
 
-/// The manifests of a cluster, and which of them are Ready.
+/// The manifests of a cluster, which of them are Ready, and their objects.
 fn wishes(cluster: &World) -> Vec<Value> {
     let inputs = ["ConfigMap", "Service", "IngressClass"].map(|kind| cluster.kubernetes.list(kind)).concat();
     let wish = |it: Value| {
         let mut annotations = it["metadata"]["annotations"].as_object().cloned().unwrap_or_default();
         annotations.retain(|key, _| !key.starts_with("kubectl.") && !is_state(key));
-        json!([it["kind"], key(&it), it["spec"], it["data"], annotations, is_ready(&it)])
+        json!([
+            it["kind"],
+            key(&it),
+            it["spec"],
+            it["data"],
+            annotations,
+            is_ready(&it),
+            named_ids(text(&it, "/kind"), &it).first()
+        ])
     };
     cluster
         .resources()

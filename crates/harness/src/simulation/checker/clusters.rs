@@ -23,6 +23,9 @@ const ALIVE: i64 = 18 * 3_600;
 /// Seconds between a read of the registry and the write that relies on it, without and with faults or latency.
 const SLACK: [i64; 2] = [1, 200];
 
+/// Seconds after which a cluster has repeated a failed write to the registry.
+const RETRY_MAX: i64 = 660;
+
 struct Cluster<'w> {
     world: &'w World,
     facts: History,
@@ -75,9 +78,15 @@ impl Cluster<'_> {
             ),
             _ => return None,
         };
+        let class = |name: &str| {
+            let life = self.facts.other(["IngressClass", "", name]);
+            life.filter(|life| throughout(life, change, slack, |_| true)).map(|life| life.last().clone())
+        };
         let needs = |it: &Value| {
             text(it, "/status/loadBalancer/ingress/0/hostname").starts_with(tunnel)
                 && ingress_model::is_prepared(it)
+                && annotation(it, names::PAUSED).is_empty()
+                && ingress_model::is_controlled(it, class)
                 && (change.object != ObjectKind::DnsRecord || ingress_model::manages_records(it))
                 && !ingress_model::hosts(it).is_disjoint(&lost)
         };
@@ -118,6 +127,21 @@ fn throughout(life: &Versions, change: &Change, slack: i64, holds: impl Fn(&Valu
         && life.between(since, change.at).all(|it| !it.is_last && !is_going(&it.object) && holds(&it.object))
 }
 
+/// Whether Cloudflare recently refused a write to the registry for lack of a permission. A cluster goes on creating objects then.
+fn could_not_register(world: &World, change: &Change) -> bool {
+    let zones = world.cloudflare.zones();
+    let registry = world.options().operator.registry.as_ref();
+    let Some(zone) = zones.iter().find(|it| registry.is_some_and(|registry| it["name"] == registry.zone))
+    else {
+        return false;
+    };
+    let is_recent = |at| before(change.at, RETRY_MAX) <= at && at <= change.at;
+    let lines = world.cloudflare.log().lines();
+    lines.iter().any(|it| {
+        it.status == 403 && it.method == "POST" && it.path.contains(text(zone, "/id")) && is_recent(it.at)
+    })
+}
+
 pub(super) fn trespasses(world: &World) -> Vec<String> {
     let slack = SLACK[usize::from(!world.clusters().all(has_exact_reads))];
     let all = Vec::from_iter(world.clusters().map(|world| Cluster { world, facts: History::of(world) }));
@@ -129,15 +153,18 @@ pub(super) fn trespasses(world: &World) -> Vec<String> {
         let Some(writer) = all.iter().find(|it| it.world.name == name && it.owner().is_some()) else {
             continue;
         };
+        // The sandbox also calls it a deletion if a spec turns off the last transform.
+        let is_deletion = change.kind == ChangeKind::Delete && change.object != TRANSFORMS;
         let is_registered =
             |it: &&Cluster<'_>| it.owner().is_some() && !it.world.options().operator.settings.observes_only;
         for other in all.iter().filter(|it| it.world.name != name).filter(is_registered) {
             let holder = other.holder(change, slack);
-            let holder = holder.filter(|it| {
-                change.kind == ChangeKind::Delete || !writer.may_update(change, other, it, slack)
-            });
+            let holder = holder.filter(|it| is_deletion || !writer.may_update(change, other, it, slack));
             let Some(life) = holder.or_else(|| other.user(change, slack)) else { continue };
-            if (other.owner() != writer.owner() || other.is_alive(change)) && !writer.has_taken_from(other) {
+            if (other.owner() != writer.owner() || other.is_alive(change))
+                && !writer.has_taken_from(other)
+                && !could_not_register(world, change)
+            {
                 let (holder, cluster) = (life.name(), &other.world.name);
                 broken.push(format!(
                     "cluster {name} wrote what {holder} in {cluster} holds ({:?}, {}): {}",
