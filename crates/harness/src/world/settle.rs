@@ -63,7 +63,11 @@ impl World {
     pub async fn recover(&mut self) -> Settled {
         let before = self.writes();
         loop {
-            self.each_cluster(|it| it.has_fallen.then(|| it.start()).unwrap_or_default());
+            self.each_cluster(|it| {
+                if it.has_fallen {
+                    it.start();
+                }
+            });
             self.settle().await;
             self.advance(RECOVER).await;
             let Settled { quiet, .. } = self.settle().await;

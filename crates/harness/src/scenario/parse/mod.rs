@@ -80,7 +80,7 @@ impl Script {
                 Some(Line::Virtual(why)) => script.only_virtual = Some(why),
                 Some(Line::Unswept(why)) => script.unswept = Some(why),
                 Some(Line::World(text, setup)) if script.steps.is_empty() => {
-                    script.setup = setup;
+                    script.setup = *setup;
                     script.world = Some((line, text));
                 }
                 Some(Line::World(..)) => return Err(at(Problem::LateWorld)),
@@ -94,7 +94,7 @@ impl Script {
 enum Line {
     Virtual(String),
     Unswept(String),
-    World(String, Setup),
+    World(String, Box<Setup>),
     Step(String, Command),
 }
 
@@ -130,7 +130,7 @@ fn line_of(text: &str) -> Result<Option<Line>, Problem> {
         return Ok(Some(Line::Unswept(why.join(" "))));
     }
     if verb == "world" {
-        return Ok(Some(Line::World(shown, world::setup(&mut words)?)));
+        return Ok(Some(Line::World(shown, Box::new(world::setup(&mut words)?))));
     }
     let command = command(verb, &mut words)?;
     words.end()?;

@@ -155,6 +155,19 @@ impl<'a> TunnelRegistry<'a> {
     }
 }
 
+/// Puts the rules that stay for other clusters back in their `live` order, which their expressions alone do not determine.
+pub(super) fn restore_order(rules: &mut [Rule], live: &[Value]) {
+    let live = live.iter().map(LiveRule::read).enumerate();
+    let positions = BTreeMap::from_iter(live.map(|(at, rule)| ((rule.host, rule.path), at)));
+    let is_theirs = |rule: &Rule| rule.owner().is_some_and(|key| key.name == attribution::OF_OTHER_CLUSTERS);
+    for of_host in rules.chunk_by_mut(|one, other| one.host == other.host) {
+        let mut theirs = Vec::from_iter(of_host.iter().filter(|rule| is_theirs(rule)).cloned());
+        theirs
+            .sort_by_cached_key(|rule| positions.get(&(rule.host.as_deref(), rule.path.as_deref())).copied());
+        of_host.iter_mut().filter(|rule| is_theirs(rule)).zip(theirs).for_each(|(slot, rule)| *slot = rule);
+    }
+}
+
 /// The hosts of one zone, as its reconcile has planned them.
 pub(super) struct ZoneHosts<'a> {
     pub(super) account: &'a str,

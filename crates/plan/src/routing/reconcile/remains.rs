@@ -9,6 +9,7 @@ use kinds::names::routing::TUNNEL_DOMAIN;
 
 use super::{Answers, Endpoint, Flow, UnitContext, records};
 use crate::routing::Notice;
+use crate::routing::dns::desired::TunnelName;
 use crate::routing::dns::record::{LiveRecord, tunnel_target};
 use crate::routing::dns::zone::is_below;
 use crate::routing::events::RECORDS_OF_ZONE;
@@ -21,6 +22,13 @@ use crate::routing::tunnel::rules::{live_rules, summary};
 
 /// The ways to remove a rule or record of a tunnel that kflare has not taken.
 const ADVICE: &str = "delete it in Cloudflare, or set --adopt-tunnel-configuration if all of the tunnel's rules are this cluster's";
+
+/// Returns a tunnel that kflare has refused to take, with its account. Another owner's tunnel has nothing of this cluster.
+fn refused(served: &ManagedTunnel) -> Option<(&TunnelName, &String)> {
+    let is_refused =
+        matches!(&served.taken, TunnelOwnership::No(why) if !matches!(why, Notice::TunnelOfOwner(_)));
+    served.tunnel.as_ref().zip(served.account.as_ref()).filter(|_| is_refused)
+}
 
 /// Returns the reason why the finalizer must stay, if there is one. `view` holds only this Ingress.
 pub(super) fn find(
@@ -50,18 +58,7 @@ pub(super) fn find(
             format!("Tunnel {tunnel} may still serve this {}; include it in --watch-namespaces and --watch-selector", key.kind)
         }));
     };
-    let Some(ManagedTunnel {
-        taken: TunnelOwnership::No(refusal),
-        tunnel: Some(tunnel),
-        account: Some(account),
-        ..
-    }) = index.of(source)
-    else {
-        return Ok(None);
-    };
-    if matches!(refusal, Notice::TunnelOfOwner(_)) {
-        return Ok(None);
-    }
+    let Some((tunnel, account)) = index.of(source).and_then(refused) else { return Ok(None) };
     let hosts = view.hosts();
     let all = index.view().unwrap_or_default();
     let staying = || all.exposed.iter().flat_map(|one| one.exposed.served());

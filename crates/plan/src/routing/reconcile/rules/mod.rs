@@ -14,7 +14,7 @@ use kinds::cloudflared::Configuration;
 use kinds::names::TUNNEL_TAKEN;
 use serde_json::{Value, json};
 
-use super::registration::TunnelRegistry;
+use super::registration::{TunnelRegistry, restore_order};
 use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end, may_land, send, takeover};
 use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
 use crate::model::unit::Projection;
@@ -318,6 +318,7 @@ impl Rules {
             // The registry protects the records of these rules. This cluster is done with their hosts.
             whole =
                 Assembled { kept_hosts: whole.kept_hosts, ..assemble(&all, &live, &self.staying, domain) };
+            restore_order(&mut whole.rules, &live);
             (self.exposed, self.left) = (all, Some(left));
         }
         let is_new = |one: &Arc<Exposed>| one.standing == OwnerState::Held(HoldReason::MissingFinalizer);
