@@ -127,6 +127,11 @@ class Defaults(unittest.TestCase):
         rotated = Release(*values("tunnel"), "--set", "cloudflare.apiToken=another")
         self.assertNotEqual(rotated.deployment["spec"]["template"], release.deployment["spec"]["template"])
 
+    def test_protect_data_only_adds_its_variable(self) -> None:
+        before, release = quick(), quick("--set", "protectData=true")
+        self.assertEqual(release.env, {**before.env, "KFLARE_PROTECT_DATA": "true"})
+        self.assertNotIn("PROTECT_DATA", before.text)
+
     def test_several_replicas_get_a_budget_and_are_spread(self) -> None:
         release = Release("--set", "replicaCount=2")
         selector = release.deployment["spec"]["selector"]
@@ -415,6 +420,18 @@ class Scope(unittest.TestCase):
         self.assertIn(Grant("", "watch", "ingresses", ""), release.grants())
         self.assertIn("IngressClass/cloudflare", quick(*values("strrl"), *FROM_STRRL, "--set", "observeOnly=true").objects)
 
+    def test_without_a_cluster_an_observer_drops_nothing(self) -> None:
+        serving = (*values("tunnel"), "--set", "gatewayAPI.enabled=true,serviceMonitor.create=true,cloudflared.replicaCount=2")
+        for case in ("customResources=true", "customResources=false,keepTunnelObjects=true"):
+            before, observer = quick(*serving, "--set", case), quick(*serving, "--set", f"{case},observeOnly=true")
+            self.assertEqual(before.objects.keys() - observer.objects.keys(), set(), case)
+        observer = quick(*serving, "--set", "observeOnly=true")
+        for kind in ("IngressClass", "GatewayClass"):
+            annotations = observer.objects[f"{kind}/cloudflare-tunnel"]["metadata"]["annotations"]
+            self.assertEqual(annotations["argocd.argoproj.io/sync-options"], "Delete=false,Prune=false")
+        beside = quick(*serving, "--set", "observeOnly=true,keepTunnelObjects=false")
+        self.assertEqual([name for name in beside.objects if "/edge-kflare" not in name], [])
+
     def test_a_scoped_release_uninstalls_only_in_its_namespaces(self) -> None:
         release = quick(*values("tunnel"), "--set", "prepareUninstall=true,extraArgs={--watch-namespaces=a}")
         variables = {each["name"]: each.get("value") for each in release.pod["initContainers"][0]["env"]}
@@ -438,7 +455,7 @@ class GatewayAPI(unittest.TestCase):
         second = quick("--set-json", "gatewayAPI=" + json.dumps({"enabled": True, "controllerName": "kflare.dev/b", "parametersRef": account}))
         expected = {"controllerName": second.env["GATEWAY_CONTROLLER_NAME"], "parametersRef": {"group": "kflare.dev", **account}}
         self.assertEqual(second.objects["GatewayClass/cloudflare-tunnel"]["spec"], expected)
-        for setting in ("gatewayAPI.gatewayClassName=", "observeOnly=true"):
+        for setting in ("gatewayAPI.gatewayClassName=", "observeOnly=true,keepTunnelObjects=false"):
             self.assertEqual(quick(*self.ENABLED, "--set", setting).of_kind("GatewayClass"), [])
 
     def test_its_rights_follow_the_plain_manifest_and_the_scope(self) -> None:

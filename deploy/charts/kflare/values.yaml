@@ -97,8 +97,13 @@ customResources: auto
 # `ingressClass.controllerValue`.
 # @schema {"enum": ["auto", true, false]}
 serveIngresses: auto
-# -- Report differences, but never write to Cloudflare or to Ingresses, Gateways and routes. The chart then creates no class.
+# -- Report differences, but never write to Cloudflare or to Ingresses, Gateways and routes.
 observeOnly: false
+# -- With `observeOnly`, include the classes and cloudflared's Service, budget and ServiceMonitor. Set it to false beside another
+# controller that has objects of these names. `auto` keeps those that the release already has. Argo CD and `helm template` cannot
+# see them, so there `auto` equals `customResources`.
+# @schema {"enum": ["auto", true, false]}
+keepTunnelObjects: auto
 # -- Time between checks for changes made in Cloudflare. Empty or 0 turns them off.
 # @schema duration
 driftCheckInterval: 1h
@@ -107,6 +112,8 @@ driftCheckInterval: 1h
 defaultDeletionPolicy: delete
 # -- Make a deletion wait if it would destroy more than the resource's own object.
 deletionGuards: true
+# -- Make a deletion wait if it would destroy data, keys or an identity that applying the manifest again would not bring back.
+protectData: false
 # -- Adopt existing objects that already equal their spec. Set it while you rebuild a cluster that had no `ownerID`.
 adoptIdentical: false
 # -- Time limit for one reconcile. 0 means none.

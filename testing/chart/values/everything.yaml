@@ -8,6 +8,7 @@ cloudflareAccount: {create: true, name: everything}
 ownerID: production
 registryZone: example.com
 clusterName: blue
+protectData: true
 image: {repository: registry.example.com/kflare, digest: "sha256:0000000000000000000000000000000000000000000000000000000000000000"}
 imagePullSecrets: [{name: registry}]
 replicaCount: 2

@@ -34,9 +34,11 @@ gatewayAPI:
 customResources: auto
 serveIngresses: auto
 observeOnly: false
+keepTunnelObjects: auto
 driftCheckInterval: 1h
 defaultDeletionPolicy: delete
 deletionGuards: true
+protectData: false
 adoptIdentical: false
 reconcileTimeout: 5m
 renameGracePeriod: 30s

@@ -82,12 +82,18 @@ What a release watches and may change. Adds to .Values.resolved:
 
 {{/*
 Takes (list ROOT API_VERSION KIND NAMESPACE NAME), an object of the default tunnel. Returns text if the release includes it.
-An observer only keeps what it already has, because the tool that it runs beside uses the same names.
+An observer only keeps what it already has, because the tool that it runs beside uses the same names. Without a cluster, as in
+Argo CD, that is unknown, and what is left out gets pruned. An Ingress-only observer is then taken to run beside a tool.
+For any other the text is `assumed`, and its classes are never pruned, in case they are that tool's after all.
 */}}
 {{- define "kflare.includesTunnelObject" -}}
 {{- $root := first . -}}
 {{- if or (not $root.Values.observeOnly) $root.Values.resolved.strrl -}}
   true
+{{- else if ne (toString $root.Values.keepTunnelObjects) "auto" -}}
+  {{- if $root.Values.keepTunnelObjects }}true{{ end -}}
+{{- else if not (lookup "v1" "Namespace" "" "default") -}}
+  {{- if $root.Values.customResources }}assumed{{ end -}}
 {{- else -}}
   {{- $owner := lookup (index . 1) (index . 2) (index . 3) (last .) | dig "metadata" "annotations" dict -}}
   {{- if and (eq (get $owner "meta.helm.sh/release-name") $root.Release.Name) (eq (get $owner "meta.helm.sh/release-namespace") $root.Release.Namespace) -}}

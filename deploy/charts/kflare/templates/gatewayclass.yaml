@@ -6,7 +6,7 @@
 {{- if and (not (.Capabilities.APIVersions.Has $api)) (lookup "v1" "Namespace" "" "default") -}}
   {{- fail "gatewayAPI.enabled needs the CRDs of Gateway API v1, which this chart does not install. Install them first (see docs/gateway.md), or set gatewayAPI.gatewayClassName to \"\" and create the class later." -}}
 {{- end -}}
-{{- if include "kflare.includesTunnelObject" (list . $api "GatewayClass" "" $g.gatewayClassName) -}}
+{{- if $included := include "kflare.includesTunnelObject" (list . $api "GatewayClass" "" $g.gatewayClassName) -}}
 {{- $current := lookup $api "GatewayClass" "" $g.gatewayClassName | dig "spec" "controllerName" $g.controllerName -}}
 {{- if ne $current $g.controllerName -}}
   {{- fail (printf "GatewayClass %s has the controllerName %s, which cannot be changed to %s. Delete the class, or set another gatewayAPI.gatewayClassName." $g.gatewayClassName $current $g.controllerName) -}}
@@ -17,9 +17,14 @@ metadata:
   name: {{ quote $g.gatewayClassName }}
   labels:
     {{- include "kflare.labels" . | nindent 4 }}
-  {{- if .Values.requireAccess }}
+  {{- if or .Values.requireAccess (eq $included "assumed") }}
   annotations:
+    {{- if eq $included "assumed" }}
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    {{- end }}
+    {{- if .Values.requireAccess }}
     kflare.dev/require-access: "true"
+    {{- end }}
   {{- end }}
 spec:
   controllerName: {{ quote $g.controllerName }}

@@ -21,7 +21,7 @@ data:
   cloudflare-account-id: {{ toString $c.accountId | b64enc | quote }}
   cloudflare-tunnel-name: {{ toString $c.tunnelName | b64enc | quote }}
 {{- end }}
-{{- if and .Values.resolved.tunnel .Values.ingressClass.create (include "kflare.includesTunnelObject" (list . "networking.k8s.io/v1" "IngressClass" "" .Values.ingressClass.name)) }}
+{{- if $included := and .Values.resolved.tunnel .Values.ingressClass.create (include "kflare.includesTunnelObject" (list . "networking.k8s.io/v1" "IngressClass" "" .Values.ingressClass.name)) }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: IngressClass
@@ -31,6 +31,9 @@ metadata:
     {{- include "kflare.labels" . | nindent 4 }}
   annotations:
     ingressclass.kubernetes.io/is-default-class: {{ quote .Values.ingressClass.isDefaultClass }}
+    {{- if eq $included "assumed" }}
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    {{- end }}
     {{- if .Values.requireAccess }}
     kflare.dev/require-access: "true"
     {{- end }}
