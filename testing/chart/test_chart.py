@@ -129,7 +129,7 @@ class Defaults(unittest.TestCase):
 
     def test_protect_data_only_adds_its_variable(self) -> None:
         before, release = quick(), quick("--set", "protectData=true")
-        self.assertEqual(release.env, {**before.env, "KFLARE_PROTECT_DATA": "true"})
+        self.assertEqual(release.env, {**before.env, "PROTECT_DATA": "true"})
         self.assertNotIn("PROTECT_DATA", before.text)
 
     def test_several_replicas_get_a_budget_and_are_spread(self) -> None:

@@ -30,7 +30,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "CLUSTER_NAME" $v.clusterName
     "DEFAULT_DELETION_POLICY" $v.defaultDeletionPolicy
     "DELETION_GUARDS" (ternary "" "false" $v.deletionGuards)
-    "KFLARE_PROTECT_DATA" $v.protectData
+    "PROTECT_DATA" $v.protectData
     "ADOPT_IDENTICAL" $v.adoptIdentical
     "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval)
     "RECONCILE_TIMEOUT" (toString $v.reconcileTimeout)
