@@ -1,5 +1,5 @@
 # Starts a real control plane, and `kflare run` as one of its ServiceAccounts. Source it after .ci/sandbox.bash.
-# shellcheck shell=bash disable=SC2154 # .ci/sandbox.bash sets scratch and cloudflare_url.
+# shellcheck shell=bash disable=SC2154 # .ci/sandbox.bash sets scratch, cloudflare_url and control_url.
 
 # Seconds to wait for any one state. Most arrive within 2 and the slowest within 140, so this only ends a hang.
 DEADLINE=300
@@ -9,6 +9,30 @@ cluster_files=$scratch
 eventually() { within "$DEADLINE" "$@"; }
 k() { "$KUBECTL" "$@"; }
 quietly() { k "$@" >/dev/null || fail "kubectl $*"; }
+
+passed=0
+holds() {
+    printf 'ok  %3d s  %s\n' "$SECONDS" "$1"
+    passed=$((passed + 1))
+}
+field_is() { [ "$(k get "${@:3}" -o "jsonpath=$1")" = "$2" ]; } # JSONPATH VALUE OBJECT...
+is_gone() {
+    local names
+    names=$(k get --ignore-not-found -o name "$@") && [ -z "$names" ]
+}
+ready() { eventually "Ready: $*" k wait --for=condition=Ready --timeout=0 "$@"; }
+
+control() { curl --silent --show-error --fail --request "$1" "$control_url/$2" "${@:3}"; }
+cloudflare_has() { control GET objects | grep -F -- "$1"; }
+product_has() { control GET "objects/$1" | "$(.ci/tool jq)" --exit-status "any(.json | contains($2))"; } # PRODUCT JSON
+
+# Starts a sandbox without an operator, and sets `token` to that of the sample account.
+start_cloudflare() {
+    start_sandbox --no-operator -o json -f deploy/samples/cloudflare_account.yaml
+    token=$(k get secret -n kflare-system cloudflare-token -o go-template='{{index .data "CF_API_TOKEN" | base64decode}}')
+}
+# manifests FILE...: prints them as one stream, with the sandbox's token in place of the sample's.
+manifests() { sed --separate -e '1i ---' -e "s/replace-with-an-API-token-of-your-account/$token/" "$@"; }
 
 # The requests of kflare's ServiceAccount in the audit log, after its first LINES lines.
 audited() { tail -n "+$((${1:-0} + 1))" "$audit" | grep -F '"username":"system:serviceaccount:kflare-system:kflare"'; }

@@ -18,6 +18,11 @@ prepare_new_user() {
     # The simulated edge looks for the Service in the sandbox's own Kubernetes.
     quietly --kubeconfig "$scratch/kubeconfig" create service clusterip blog --tcp 80
     edge_url=$(grep -m 1 '"serving"' "$scratch/sandbox.log" | "$(.ci/tool jq)" --raw-output .edge)
+    use_manuals_programs
+}
+
+# Lets `follow` find the programs and files that the manual's commands name.
+use_manuals_programs() {
     HELM=${HELM:-$(.ci/tool helm)}
     mkdir "$scratch/bin"
     ln -s "$(realpath "$(command -v "$HELM")")" "$scratch/bin/helm"
