@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 58c80551750cbb524eb372f6dc13728f7ef5939833ef3698e4cd5ce6ca317c79) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 3b18472ad4d8ebcfff4ec2fdaba1206303c076b21082d0f5868ad4bbbb08d6fa) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1
@@ -19,6 +19,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -41,6 +45,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -61,6 +69,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -83,6 +95,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -103,6 +119,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -125,6 +145,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -145,6 +169,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -167,6 +195,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -187,6 +219,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -209,6 +245,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -229,6 +269,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -251,6 +295,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -271,6 +319,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -293,6 +345,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -313,6 +369,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -335,6 +395,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -355,6 +419,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -377,6 +445,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -397,6 +469,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -419,6 +495,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -439,6 +519,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -461,6 +545,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -481,6 +569,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -503,6 +595,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -523,6 +619,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -545,6 +645,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -565,6 +669,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -587,6 +695,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -607,6 +719,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -629,6 +745,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -649,6 +769,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -671,6 +795,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -691,6 +819,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -713,6 +845,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -733,6 +869,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -755,6 +895,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -775,6 +919,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -797,6 +945,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -817,6 +969,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -839,6 +995,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -859,6 +1019,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
@@ -881,6 +1045,10 @@ data:
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
     end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
     end
@@ -901,6 +1069,10 @@ data:
     end
     if not ready or status.observedGeneration ~= obj.metadata.generation then
       return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
     end
     if stalled and stalled.status == "True" then
       return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }

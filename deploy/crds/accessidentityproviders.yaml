@@ -1,10 +1,10 @@
-# Generated from kinds/access_identity_provider.toml (sha256 2f012b1635b11949104370b2110223906b76d73086686d938fdbf13760022a0f) by kindgen, do not edit.
+# Generated from kinds/access_identity_provider.toml (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml (sha256 2f012b1635b11949104370b2110223906b76d73086686d938fdbf13760022a0f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessidentityproviders.kflare.dev
 spec:

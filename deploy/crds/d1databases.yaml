@@ -1,10 +1,10 @@
-# Generated from kinds/d1_database.toml (sha256 85efa80aeaaf60592b80ed93c361c47bb97770fd63bc1d3ebdab2cf1a8e6b0ea) by kindgen, do not edit.
+# Generated from kinds/d1_database.toml (sha256 640ca6d1c51180ed4e0bef24bbba2528c90b665b9f2be984fbd7b8d0f58faf1e) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 85efa80aeaaf60592b80ed93c361c47bb97770fd63bc1d3ebdab2cf1a8e6b0ea) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 640ca6d1c51180ed4e0bef24bbba2528c90b665b9f2be984fbd7b8d0f58faf1e) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: d1databases.kflare.dev
 spec:
@@ -101,9 +101,6 @@ spec:
                 - apac
                 - oc
                 type: string
-                x-kubernetes-validations:
-                - message: "primaryLocationHint: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
-                  rule: self == oldSelf
               readReplication:
                 description: Whether Cloudflare keeps read replicas in other regions. Setting it adds one API call to each drift check.
                 enum:
@@ -117,8 +114,6 @@ spec:
             x-kubernetes-validations:
             - message: "jurisdiction: is immutable; delete and recreate the resource to add or remove it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
               rule: has(self.jurisdiction) == has(oldSelf.jurisdiction)
-            - message: "primaryLocationHint: is immutable; delete and recreate the resource to add or remove it. That deletes its object in Cloudflare, which destroys its data: every table and row in the database. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
-              rule: has(self.primaryLocationHint) == has(oldSelf.primaryLocationHint)
           status:
             default:
               observedGeneration: -1

@@ -1,10 +1,10 @@
-# Generated from kinds/kv_namespace.toml (sha256 435c3d9faf8b1e5932424592f5fc82eeaf98abcba7964d184dc53e622e6558ae) by kindgen, do not edit.
+# Generated from kinds/kv_namespace.toml (sha256 fe0e57c8a24b8d53f0ea5f071eae6b7e1d120dd6a71c0bed1d71b0a6bf56108c) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 435c3d9faf8b1e5932424592f5fc82eeaf98abcba7964d184dc53e622e6558ae) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 fe0e57c8a24b8d53f0ea5f071eae6b7e1d120dd6a71c0bed1d71b0a6bf56108c) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: kvnamespaces.kflare.dev
 spec:

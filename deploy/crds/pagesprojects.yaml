@@ -1,10 +1,10 @@
-# Generated from kinds/pages_project.toml (sha256 cca67e48d7499fb7492137f4bbb62638eeb9664691c67f57a56defa8a9c645ee) by kindgen, do not edit.
+# Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 cca67e48d7499fb7492137f4bbb62638eeb9664691c67f57a56defa8a9c645ee) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: pagesprojects.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/queue.toml (sha256 482f04538190af05ba4065496a9ce4057140121beabcc994afc64720e3b67496) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 482f04538190af05ba4065496a9ce4057140121beabcc994afc64720e3b67496) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: queues.kflare.dev
 spec:

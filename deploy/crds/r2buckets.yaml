@@ -1,10 +1,10 @@
-# Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2buckets.kflare.dev
 spec:
@@ -297,9 +297,6 @@ spec:
                 - wnam
                 - oc
                 type: string
-                x-kubernetes-validations:
-                - message: "locationHint: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
-                  rule: self == oldSelf
               name:
                 description: "Name of the bucket, unique in the account and jurisdiction: 3 to 63 lowercase letters, digits and hyphens."
                 maxLength: 63
@@ -321,9 +318,6 @@ spec:
             - accountRef
             - name
             type: object
-            x-kubernetes-validations:
-            - message: "locationHint: is immutable; delete and recreate the resource to add or remove it. That deletes its object in Cloudflare, which destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
-              rule: has(self.locationHint) == has(oldSelf.locationHint)
           status:
             default:
               observedGeneration: -1

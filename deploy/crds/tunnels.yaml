@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel.toml (sha256 1e8969d85b04926a00927e199352696689e5a23e77f3ca2d56dfc9f6c8f4dcb6) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 3fb636c2c244aabe97e05c9df7f3bf8903bc6f6d33d518daffa7edcab6cfdce2) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 1e8969d85b04926a00927e199352696689e5a23e77f3ca2d56dfc9f6c8f4dcb6) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 3fb636c2c244aabe97e05c9df7f3bf8903bc6f6d33d518daffa7edcab6cfdce2) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnels.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/turnstile_widget.toml (sha256 2e9b336c7d0ae76c87d3034f757d041811b673abe39f3ea3447c724540d085f1) by kindgen, do not edit.
+# Generated from kinds/turnstile_widget.toml (sha256 1b6d0f5d5432157ad50a3719372c540b4c500634a6319cb32fde82969476d1df) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256 2e9b336c7d0ae76c87d3034f757d041811b673abe39f3ea3447c724540d085f1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256 1b6d0f5d5432157ad50a3719372c540b4c500634a6319cb32fde82969476d1df) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: turnstilewidgets.kflare.dev
 spec:

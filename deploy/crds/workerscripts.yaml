@@ -1,10 +1,10 @@
-# Generated from kinds/worker_script.toml (sha256 15ea9872bd6c9028269726fe903177cdab3d353becc1accc0d2ebb501e2b9fb8) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 e76bbdec4f92a24c402478460c88dc8ac2aa8d552e6016e39bb1f1d82d8c4f8a) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 15ea9872bd6c9028269726fe903177cdab3d353becc1accc0d2ebb501e2b9fb8) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 e76bbdec4f92a24c402478460c88dc8ac2aa8d552e6016e39bb1f1d82d8c4f8a) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/zone.toml (sha256 1166af034a32c6ac175010b8cb40e15ec46544e7dd8ef4fcf83ad63bf97e8725) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 940501bc2e4a86d63af37317780e4e4ff9ddebda1358c45b92dd39f7c004e81d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 1166af034a32c6ac175010b8cb40e15ec46544e7dd8ef4fcf83ad63bf97e8725) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 940501bc2e4a86d63af37317780e4e4ff9ddebda1358c45b92dd39f7c004e81d) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zones.kflare.dev
 spec:

@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      a70e4e99287fb1ca0b8de6f5305daf4df092a37f5d654f1223bd373b90cda3a9) by kindgen,
+      43d0a357fae6e069d42aea6583deff7fcd20024862d26388d6b9fdba6fdd6385) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2340,7 +2340,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 2f012b1635b11949104370b2110223906b76d73086686d938fdbf13760022a0f) by
+      (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4822,7 +4822,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256
-      e21e9d121a15bec58cec257c715c1f03ee5c7893be69f796c4f8e2dc7d1bd00d) by kindgen,
+      021492b2f04aefe087f7be1db9d27d3699a0665dfa4c098ad7e762d0af1ed2cc) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8452,7 +8452,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 85efa80aeaaf60592b80ed93c361c47bb97770fd63bc1d3ebdab2cf1a8e6b0ea)
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 640ca6d1c51180ed4e0bef24bbba2528c90b665b9f2be984fbd7b8d0f58faf1e)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8571,13 +8571,6 @@ spec:
                 - apac
                 - oc
                 type: string
-                x-kubernetes-validations:
-                - message: 'primaryLocationHint: is immutable; delete and recreate
-                    the resource to change it. That deletes its object in Cloudflare,
-                    which destroys its data: every table and row in the database.
-                    To keep the object, first set the annotation kflare.dev/deletion-policy:
-                    retain'
-                  rule: self == oldSelf
               readReplication:
                 description: Whether Cloudflare keeps read replicas in other regions.
                   Setting it adds one API call to each drift check.
@@ -8595,11 +8588,6 @@ spec:
                 destroys its data: every table and row in the database. To keep the
                 object, first set the annotation kflare.dev/deletion-policy: retain'
               rule: has(self.jurisdiction) == has(oldSelf.jurisdiction)
-            - message: 'primaryLocationHint: is immutable; delete and recreate the
-                resource to add or remove it. That deletes its object in Cloudflare,
-                which destroys its data: every table and row in the database. To keep
-                the object, first set the annotation kflare.dev/deletion-policy: retain'
-              rule: has(self.primaryLocationHint) == has(oldSelf.primaryLocationHint)
           status:
             default:
               observedGeneration: -1
@@ -9105,7 +9093,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/email_routing_address.toml (sha256
-      91d38a935acfd3c6dec9807687d13b493ad6fd24127f05a6b2768b47424845fc) by kindgen,
+      572d0b61e20cbe68a9677d4a3bc7cd0ab51c4304512e0f826d859949344aaae1) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10106,7 +10094,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 435c3d9faf8b1e5932424592f5fc82eeaf98abcba7964d184dc53e622e6558ae)
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 fe0e57c8a24b8d53f0ea5f071eae6b7e1d120dd6a71c0bed1d71b0a6bf56108c)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12001,7 +11989,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 cca67e48d7499fb7492137f4bbb62638eeb9664691c67f57a56defa8a9c645ee)
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12752,7 +12740,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 482f04538190af05ba4065496a9ce4057140121beabcc994afc64720e3b67496)
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12959,7 +12947,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2)
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13288,13 +13276,6 @@ spec:
                 - wnam
                 - oc
                 type: string
-                x-kubernetes-validations:
-                - message: 'locationHint: is immutable; delete and recreate the resource
-                    to change it. That deletes its object in Cloudflare, which destroys
-                    its data, so Cloudflare allows it only for an empty bucket; kflare
-                    never empties one. To keep the object, first set the annotation
-                    kflare.dev/deletion-policy: retain'
-                  rule: self == oldSelf
               name:
                 description: 'Name of the bucket, unique in the account and jurisdiction:
                   3 to 63 lowercase letters, digits and hyphens.'
@@ -13322,13 +13303,6 @@ spec:
             - accountRef
             - name
             type: object
-            x-kubernetes-validations:
-            - message: 'locationHint: is immutable; delete and recreate the resource
-                to add or remove it. That deletes its object in Cloudflare, which
-                destroys its data, so Cloudflare allows it only for an empty bucket;
-                kflare never empties one. To keep the object, first set the annotation
-                kflare.dev/deletion-policy: retain'
-              rule: has(self.locationHint) == has(oldSelf.locationHint)
           status:
             default:
               observedGeneration: -1
@@ -15102,7 +15076,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 1e8969d85b04926a00927e199352696689e5a23e77f3ca2d56dfc9f6c8f4dcb6)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 3fb636c2c244aabe97e05c9df7f3bf8903bc6f6d33d518daffa7edcab6cfdce2)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15327,7 +15301,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256
-      2e9b336c7d0ae76c87d3034f757d041811b673abe39f3ea3447c724540d085f1) by kindgen,
+      1b6d0f5d5432157ad50a3719372c540b4c500634a6319cb32fde82969476d1df) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -16528,7 +16502,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 15ea9872bd6c9028269726fe903177cdab3d353becc1accc0d2ebb501e2b9fb8)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 e76bbdec4f92a24c402478460c88dc8ac2aa8d552e6016e39bb1f1d82d8c4f8a)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17251,7 +17225,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 1166af034a32c6ac175010b8cb40e15ec46544e7dd8ef4fcf83ad63bf97e8725)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 940501bc2e4a86d63af37317780e4e4ff9ddebda1358c45b92dd39f7c004e81d)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

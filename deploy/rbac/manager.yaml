@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 58c80551750cbb524eb372f6dc13728f7ef5939833ef3698e4cd5ce6ca317c79) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 3b18472ad4d8ebcfff4ec2fdaba1206303c076b21082d0f5868ad4bbbb08d6fa) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

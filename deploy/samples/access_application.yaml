@@ -1,4 +1,4 @@
-# Generated from kinds/access_application.toml (sha256 a70e4e99287fb1ca0b8de6f5305daf4df092a37f5d654f1223bd373b90cda3a9) by kindgen, do not edit.
+# Generated from kinds/access_application.toml (sha256 43d0a357fae6e069d42aea6583deff7fcd20024862d26388d6b9fdba6fdd6385) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessApplication
 metadata:

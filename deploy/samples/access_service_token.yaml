@@ -1,4 +1,4 @@
-# Generated from kinds/access_service_token.toml (sha256 e21e9d121a15bec58cec257c715c1f03ee5c7893be69f796c4f8e2dc7d1bd00d) by kindgen, do not edit.
+# Generated from kinds/access_service_token.toml (sha256 021492b2f04aefe087f7be1db9d27d3699a0665dfa4c098ad7e762d0af1ed2cc) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessServiceToken
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/d1_database.toml (sha256 85efa80aeaaf60592b80ed93c361c47bb97770fd63bc1d3ebdab2cf1a8e6b0ea) by kindgen, do not edit.
+# Generated from kinds/d1_database.toml (sha256 640ca6d1c51180ed4e0bef24bbba2528c90b665b9f2be984fbd7b8d0f58faf1e) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: D1Database
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/email_routing_address.toml (sha256 91d38a935acfd3c6dec9807687d13b493ad6fd24127f05a6b2768b47424845fc) by kindgen, do not edit.
+# Generated from kinds/email_routing_address.toml (sha256 572d0b61e20cbe68a9677d4a3bc7cd0ab51c4304512e0f826d859949344aaae1) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: EmailRoutingAddress
 metadata:

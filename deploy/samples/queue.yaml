@@ -1,4 +1,4 @@
-# Generated from kinds/queue.toml (sha256 482f04538190af05ba4065496a9ce4057140121beabcc994afc64720e3b67496) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Queue
 metadata:

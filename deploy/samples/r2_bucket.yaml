@@ -1,4 +1,4 @@
-# Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: R2Bucket
 metadata:

@@ -1,9 +1,12 @@
-# Generated from kinds/worker_script.toml (sha256 15ea9872bd6c9028269726fe903177cdab3d353becc1accc0d2ebb501e2b9fb8) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 e76bbdec4f92a24c402478460c88dc8ac2aa8d552e6016e39bb1f1d82d8c4f8a) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: counter
   namespace: default
+  annotations:
+    # Flux would take the script's template literals for its own variables.
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   index.js: |
     import banner from "./banner.txt";

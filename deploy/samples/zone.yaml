@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 1166af034a32c6ac175010b8cb40e15ec46544e7dd8ef4fcf83ad63bf97e8725) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 940501bc2e4a86d63af37317780e4e4ff9ddebda1358c45b92dd39f7c004e81d) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

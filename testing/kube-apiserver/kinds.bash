@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 58c80551750cbb524eb372f6dc13728f7ef5939833ef3698e4cd5ce6ca317c79) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 3b18472ad4d8ebcfff4ec2fdaba1206303c076b21082d0f5868ad4bbbb08d6fa) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,workerscripts,zones
@@ -43,7 +43,7 @@ invalid_edits() {
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.256"}]}}' 'must be an IP address'
     rejects kvnamespace/sessions '{"spec":{"title":""}}' 'spec.title'
     rejects queue/jobs '{"spec":{"name":"other"}}' 'is immutable'
-    rejects r2bucket/media '{"spec":{"locationHint":null}}' 'locationHint'
+    rejects r2bucket/media '{"spec":{"jurisdiction":"eu"}}' 'jurisdiction'
     rejects r2bucket/media '{"spec":{"lifecycle":[{"id":"logs","enabled":true,"conditions":{"prefx":"logs/"}}]}}' 'conditions.prefix'
     rejects r2bucket/media '{"spec":{"lifecycle":[{"id":"logs","enabled":true,"conditions":{"prefix":"logs/"},"deleteObjectsTransition":{"condition":{"type":"Age","maxAge":30}}}]}}' 'multiply days by 86400'
     rejects pagesproject/handbook '{"spec":{"preview":{"bindings":[{"name":"A"}]}}}' 'exactly one of plainText'

@@ -75,3 +75,9 @@ impl From<Value> for Exported {
         Self { spec, inputs: Inputs::new() }
     }
 }
+
+/// Returns the name of the Secret that the user creates for an exported upload.
+#[must_use]
+pub fn secret_name(resource: &str) -> String {
+    format!("{resource}-secrets")
+}

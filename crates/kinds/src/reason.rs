@@ -201,7 +201,8 @@ reasons! {
     /// The message has the cause.
     ApplicationRejected => Look,
     /// An update would destroy a part of the object that the spec cannot restore, such as a policy that exists only within
-    /// an Access application. Add it to the spec, or delete it in Cloudflare.
+    /// an Access application. Add it to the spec, or delete it in Cloudflare. Or a rollback of the CRDs has removed fields
+    /// from the spec: upgrade them, and apply the manifest again.
     UpdateBlocked => Look,
     /// The ConfigMap in `spec.scriptConfigMapRef` does not exist. Create it in the resource's namespace.
     ScriptConfigMapNotFound => Wait,

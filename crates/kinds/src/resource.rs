@@ -157,11 +157,13 @@ impl Resource {
     /// The `Ready` condition.
     #[must_use]
     pub fn condition(&self) -> Option<&Value> {
-        self.status
-            .get("conditions")?
-            .as_array()?
-            .iter()
-            .find(|condition| condition.get("type").and_then(Value::as_str) == Some(names::READY))
+        self.condition_of(names::READY)
+    }
+
+    /// The condition of this type.
+    #[must_use]
+    pub fn condition_of(&self, name: &str) -> Option<&Value> {
+        self.status.get("conditions")?.as_array()?.iter().find(|condition| condition["type"] == name)
     }
 
     /// `status.observedGeneration`: the generation that the status describes.

@@ -225,3 +225,7 @@ pub const REGISTRY_NAME_MAX: usize = 48;
 
 /// The entries in one record of the registry. With the longest names, they stay within the 2,048 characters of a TXT record.
 pub(crate) const REGISTRY_ENTRIES_PER_RECORD: usize = 72;
+
+/// How long a conflict counts as healthy for Argo CD. A sync sees that within seconds, and a conflict that no prune
+/// ends must not stay hidden.
+pub const AWAITING_PRUNE_MAX: Duration = Duration::from_secs(600);

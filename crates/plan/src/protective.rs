@@ -153,12 +153,17 @@ pub fn on_namespace(name: &str, labels: &BTreeMap<String, String>) -> impl Itera
     })
 }
 
-/// Returns all that kflare keeps of a Namespace: its labels, and among them its protective annotations.
+/// Returns all that kflare keeps of a Namespace: its labels, and among them its UID and its protective annotations.
 #[must_use]
 pub fn namespace_labels(namespace: Meta) -> BTreeMap<String, String> {
+    let uid =
+        (!namespace.uid.is_empty()).then(|| (crate::model::namespace_owner::UID.to_owned(), namespace.uid));
     let annotations = namespace.annotations.into_iter();
     let kept = annotations.filter(|(key, value)| !recognized(("annotation", key, value), None).is_empty());
-    kept.map(|(key, value)| (format!("{ANNOTATION}{key}"), value)).chain(namespace.labels).collect()
+    kept.map(|(key, value)| (format!("{ANNOTATION}{key}"), value))
+        .chain(namespace.labels)
+        .chain(uid)
+        .collect()
 }
 
 pub(crate) fn entries(metadata: &Meta) -> impl Iterator<Item = (&'static str, &str, &str)> {

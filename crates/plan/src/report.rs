@@ -22,8 +22,8 @@ use crate::model::hold::next_poll_delay;
 use crate::model::message::{at_seconds, shortened};
 use crate::model::progress::End;
 use crate::model::step::{MemberStep, Step};
-use crate::model::{context, lag, policy};
-use crate::ownership::synced::{SYNCED_HASH, synced_hash};
+use crate::model::{context, gitops, lag, policy};
+use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
 use crate::ownership::{claim, issued_secret, protection, registration, successor};
 use crate::{Event, Hold, Member, MemberId, Observed, Snapshot, limits, shape};
 
@@ -158,9 +158,11 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
     let is_applied =
         hold.is_none() && member.kind.lifecycle == Lifecycle::Managed && !policy::is_observed(member);
-    if is_applied && (status.get(SYNCED_HASH).is_some() || status != old.status) {
+    if is_applied && (status != old.status || status.get(SYNCED_HASH).is_some() && !was_in_sync(member)) {
         status[SYNCED_HASH] = json!(synced_hash(member));
     }
+    let has_deadline =
+        status["conditions"].as_array().into_iter().flatten().any(|it| it["type"] == names::AWAITING_PRUNE);
     Report {
         event,
         notice: attempt_warning(member, &status)
@@ -169,7 +171,10 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
             .or_else(|| successor::event(member)),
         reason: Some(reason),
         token_rejected: hold.is_some_and(|hold| hold.token_rejected),
-        next: next(member, hold, now),
+        next: match next(member, hold, now) {
+            NextCheck::Resync if has_deadline => NextCheck::After(limits::AWAITING_PRUNE_MAX, Class::Drift),
+            next => next,
+        },
         status: (status != old.status).then_some(status),
     }
 }
@@ -238,7 +243,9 @@ fn record_conditions(
         Some(hold) if hold.reason == Reason::Paused => {
             (old.ready().unwrap_or("Unknown"), hold.reason, hold.message.clone())
         }
-        Some(hold) => ("False", member.kind.reported(hold.reason), hold.message.clone()),
+        Some(hold) => {
+            ("False", member.kind.reported(hold.reason), gitops::advise(&old.metadata, hold.message.clone()))
+        }
     };
     for note in policy::attempts(member).map(|attempt| attempt.to_string()) {
         if !message.contains(&note) {
@@ -261,8 +268,10 @@ fn record_conditions(
         })
     };
     let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
-    let stalled = is_stalled.then(|| condition(names::STALLED, "True"));
-    set_conditions(status, condition(names::READY, ready), stalled);
+    let awaits_prune = hold.is_some_and(|hold| hold.may_clear) && gitops::may_await_prune(old, now);
+    let others = [(names::STALLED, is_stalled), (names::AWAITING_PRUNE, awaits_prune)];
+    let others = others.map(|(name, applies)| (name, applies.then(|| condition(name, "True"))));
+    set_conditions(status, condition(names::READY, ready), others);
     let old_message = old.condition().and_then(|old| old["message"].as_str());
     let is_new_remark =
         remark.as_ref().zip(old_message).is_some_and(|(remark, old)| old != message && !old.contains(remark));
@@ -348,8 +357,8 @@ fn transition_time(old: &Resource, name: &str, state: &str, now: Timestamp) -> V
     same.and_then(|same| same.get("lastTransitionTime").cloned()).unwrap_or_else(|| json!(at_seconds(now)))
 }
 
-/// Sets `Ready`, and sets or removes `Stalled`. The conditions of other writers are left unchanged.
-fn set_conditions(status: &mut Value, ready: Value, stalled: Option<Value>) {
+/// Sets `Ready`, and sets or removes kflare's other conditions. Those of other writers are left unchanged.
+fn set_conditions(status: &mut Value, ready: Value, others: [(&str, Option<Value>); 2]) {
     let mut list = match status["conditions"].take() {
         Value::Array(list) => list,
         _ => Vec::new(),
@@ -358,10 +367,12 @@ fn set_conditions(status: &mut Value, ready: Value, stalled: Option<Value>) {
         Some(old) => *old = ready,
         None => list.insert(0, ready),
     }
-    match (list.iter().position(|other| other["type"] == names::STALLED), stalled) {
-        (Some(old), Some(stalled)) => list[old] = stalled,
-        (Some(old), None) => drop(list.remove(old)),
-        (None, stalled) => list.extend(stalled),
+    for (name, condition) in others {
+        match (list.iter().position(|other| other["type"] == name), condition) {
+            (Some(old), Some(condition)) => list[old] = condition,
+            (Some(old), None) => drop(list.remove(old)),
+            (None, condition) => list.extend(condition),
+        }
     }
     status["conditions"] = Value::Array(list);
 }

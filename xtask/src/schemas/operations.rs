@@ -59,7 +59,16 @@ const NOT_ASKED: &[&str] = &[
     "POST /accounts/{}/workers/scripts/{}/versions",
     "POST /accounts/{}/workers/scripts/{}/deployments",
     "PUT /accounts/{}/workflows/{}",
+    "GET /zones/{}/access/apps",
+    "POST /zones/{}/access/apps",
+    "GET /zones/{}/access/apps/{}",
+    "PUT /zones/{}/access/apps/{}",
+    "DELETE /zones/{}/access/apps/{}",
+    "POST /zones/{}/email/routing/enable",
+    "POST /zones/{}/email/routing/disable",
+    "POST /accounts/{}/rules/lists/{}/items",
     // kflare never replaces a ruleset, because that would replace the rules of others.
     "PUT /zones/{}/rulesets/phases/{}/entrypoint",
     "PUT /zones/{}/rulesets/{}",
+    "PUT /accounts/{}/rulesets/phases/{}/entrypoint",
 ];

@@ -19,7 +19,7 @@ mod token;
 mod traffic;
 mod workloads;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -31,6 +31,8 @@ use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::telemetry::log;
 use operator::{Config, Transport};
+use plan::model::message::listed;
+use plan::model::policy::{Deletion, would_be_protected};
 use plan::routing::source::Selection;
 use plan::routing::source::gateway::GATEWAY;
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
@@ -185,6 +187,7 @@ impl Check {
             self.registry(report, resources.values().any(has_object) || routes.iter().any(is_served)).await;
         }
         self.connectors(report).await;
+        self.data_protection(report, &resources);
         causes::of_resources(report, snapshot, &resources);
         if !(ingresses.is_empty() && served.published.is_empty())
             && self.was_read(report, "Events", &[EVENT])
@@ -194,6 +197,26 @@ impl Check {
         }
         for (of, owners) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
             causes::of_owners(report, of, &owners, &snapshot.events);
+        }
+    }
+
+    /// Recommends `--protect-data` if a prune would destroy something for good.
+    fn data_protection(&self, report: &mut Report, resources: &Resources) {
+        let Installation { config, deployment, .. } = self.operator();
+        let is_at_risk = |(kind, it): &&(&Kind, Resource)| would_be_protected(kind, it);
+        let kinds =
+            BTreeSet::from_iter(resources.values().filter(is_at_risk).map(|(kind, _)| kind.name.to_owned()));
+        let deletes = config.default_deletion == Deletion::Delete && !config.settings.observes_only;
+        if deletes && !config.settings.protects_data && !kinds.is_empty() {
+            let advice = format!(
+                "set --protect-data (chart: protectData), so that deleting a resource by mistake destroys no data or keys ({})",
+                listed(&Vec::from_iter(kinds))
+            );
+            report.add(
+                if deployment.is_some() { Verdict::Warning } else { Verdict::Skipped },
+                "Data protection",
+                advice,
+            );
         }
     }
 

@@ -51,7 +51,11 @@ pub(super) fn all(
     for object in inventory.objects.iter().filter(|_| inventory.lines.is_none()) {
         *keys.entry(scoped_key(object)).or_default() += 1;
     }
-    let mut converter = Converter { arguments, verifier, schemas, keys, targets: inventory.targets() };
+    let uploads = inventory.objects.iter().filter(|it| it.kind().content_routes().is_some());
+    let secrets =
+        uploads.map(|it| kinds::export::secret_name(&it.name)).chain([SECRET_NAME.to_owned()]).collect();
+    let mut converter =
+        Converter { arguments, verifier, schemas, keys, targets: inventory.targets(), secrets };
     let (mut documents, total) = (Vec::new(), inventory.objects.len());
     for (done, at) in targets_first(inventory).into_iter().enumerate() {
         progress.set_message(|| format!("checking manifests: {done} of {total}"));
@@ -129,6 +133,8 @@ struct Converter<'c> {
     /// The number of objects with each key.
     keys: BTreeMap<ScopedKey, usize>,
     targets: BTreeMap<(&'static str, String), usize>,
+    /// The names of the Secrets that are taken.
+    secrets: BTreeSet<String>,
 }
 
 impl Converter<'_> {
@@ -140,6 +146,14 @@ impl Converter<'_> {
         let kind = object.kind();
         let Some(Exported { mut spec, inputs }) = self.spec(inventory, object)? else { return Ok(None) };
         strip_defaults(&mut spec, &self.schemas[kind.name]);
+        if let Some(issued) = kind.issued {
+            // Resources of different kinds can have the same name, which is the default for their Secrets.
+            let mut name = object.name.clone();
+            while !self.secrets.insert(name.clone()) {
+                name = format!("{name}-{}", kind.singular);
+                spec[issued.field] = json!({ "name": name });
+            }
+        }
         let metadata = self.metadata(&object.name, kind.scope);
         let mut manifest = json!({ "apiVersion": names::API_VERSION, "kind": kind.name, "metadata": metadata, "spec": spec });
         let mut annotations = self.annotations(inventory, object);

@@ -4,7 +4,7 @@ use clap::builder::BoolishValueParser;
 use clap::{ArgAction, Args};
 use plan::model::settings::Settings;
 
-/// The flags `--deletion-guards` and `--adopt-identical`.
+/// The flags `--deletion-guards`, `--protect-data` and `--adopt-identical`.
 #[derive(Args, Debug)]
 pub struct OwnershipArguments {
     /// Make a deletion wait if it would destroy more than the resource's own object
@@ -13,6 +13,13 @@ pub struct OwnershipArguments {
     /// annotation kflare.dev/deletion-policy: delete ends the wait for one resource.
     #[arg(long, hide_short_help = true, env = "DELETION_GUARDS", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "true", default_missing_value = "true", value_parser = BoolishValueParser::new())]
     pub deletion_guards: bool,
+
+    /// Make a deletion wait if applying the manifest again would not undo it
+    ///
+    /// This covers stored data, such as a database's tables, and keys and IDs that others rely on. The annotation
+    /// kflare.dev/deletion-policy ends the wait for one resource. It also turns on --deletion-guards.
+    #[arg(long, hide_short_help = true, env = "PROTECT_DATA", value_name = "BOOL", action = ArgAction::Set, num_args = 0..=1, default_value = "false", default_missing_value = "true", value_parser = BoolishValueParser::new())]
+    pub protect_data: bool,
 
     /// Adopt existing objects that already equal their spec, without an annotation
     ///
@@ -26,7 +33,8 @@ impl OwnershipArguments {
     /// Returns the default settings with these flags applied.
     pub(crate) fn settings(&self) -> Settings {
         Settings {
-            skips_deletion_guards: !self.deletion_guards,
+            skips_deletion_guards: !(self.deletion_guards || self.protect_data),
+            protects_data: self.protect_data,
             adopts_identical: self.adopt_identical,
             ..Settings::default()
         }

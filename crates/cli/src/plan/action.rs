@@ -89,6 +89,8 @@ pub(super) fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &O
         Write::DeleteEntryPoint(id) => Action::DeleteEntryPoint(id.clone()),
         // Covered by the write that it prepares.
         Write::BeforeDelete(..) | Write::CheckSecret => return,
+        // Only the garbage collector reads these.
+        Write::SetSecretOwners => return,
         Write::Issue => Action::Issue(patched(act)),
         Write::Withdraw => Action::Withdraw(patched(act)),
         Write::Protect => protection(act),

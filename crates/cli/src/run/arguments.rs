@@ -103,7 +103,7 @@ pub struct RunArguments {
     /// Time that a deleted resource's Cloudflare object waits for a successor
     ///
     /// If a resource with another name and the same spec is created in this time, it takes over the object. A successor
-    /// that already exists needs no wait.
+    /// that already exists needs no wait. A deleted Ingress or HTTPRoute is served for this long too.
     #[arg(long, hide_short_help = true, env = "RENAME_GRACE_PERIOD", value_name = "DURATION", default_value = "0", value_parser = duration::parse)]
     pub rename_grace_period: Duration,
 

@@ -37,7 +37,7 @@ pub(super) fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Link {
             None,
         ),
         TunnelSource::Tunnel(key) => (
-            Location::Tunnel { tunnel: key.clone(), uid: String::new(), id: String::new() },
+            Location::Tunnel { tunnel: key.clone(), uid: String::new(), namespace: None, id: String::new() },
             snapshot.get(PARAMETERS_KIND, key),
         ),
     };

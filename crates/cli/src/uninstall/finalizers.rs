@@ -8,12 +8,14 @@ use anyhow::{Context, bail};
 use k8s_openapi::api::core::v1::Secret;
 use kinds::resource::Meta;
 use kinds::{Key, Resource, names};
-use kube::api::{ApiResource, Patch, PatchParams};
-use kube::{Api, Client};
+use kube::api::{ApiResource, ListParams, Patch, PatchParams};
+use kube::{Api, Client, ResourceExt};
 use operator::Config;
 use operator::cache::object::{self, Object};
-use operator::ingress::{Watched, watched_resource};
+use operator::ingress::{Watched, connector_resource, watched_resource};
 use operator::watch::scope::{self, Scope};
+use plan::connector::Target;
+use plan::model::namespace_owner;
 use plan::routing::source::Selection;
 use plan::routing::source::gateway::GATEWAY;
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
@@ -138,6 +140,31 @@ impl Finalizers<'_> {
             }
             _ => self.coverage == Coverage::AllTunnels,
         }
+    }
+
+    /// Takes the Namespace out of the owners of what these resources generated, so that Kubernetes deletes it with them. A
+    /// resource that is already being deleted may be about to be applied again, so its cloudflared stays.
+    pub(super) async fn restore_garbage_collection(&self, found: &[Held]) -> anyhow::Result<()> {
+        let issues = |it: &&Held| kinds::kind(&it.of.kind).is_some_and(|kind| kind.issued.is_some());
+        let owners =
+            Vec::from_iter(found.iter().filter(issues).filter(|it| it.metadata.deletion_timestamp.is_none()));
+        for namespace in BTreeSet::from_iter(owners.iter().map(|it| &it.metadata.namespace)) {
+            for target in Target::ALL {
+                let api: Api<Object> =
+                    Api::namespaced_with(self.client.clone(), namespace, &connector_resource(target));
+                for object in api.list_metadata(&ListParams::default()).await? {
+                    let (name, mut references) = (object.name_any(), object.owner_references().to_vec());
+                    let is_generated =
+                        references.iter().any(|it| owners.iter().any(|held| held.metadata.uid == it.uid));
+                    references.retain(|it| it.kind != namespace_owner::KIND);
+                    if is_generated && references.len() < object.owner_references().len() {
+                        let patch = Patch::Merge(json!({ "metadata": { "ownerReferences": references } }));
+                        api.patch_metadata(&name, &PatchParams::default(), &patch).await?;
+                    }
+                }
+            }
+        }
+        Ok(())
     }
 
     /// Removes the finalizers, until a new read finds none.

@@ -126,6 +126,10 @@ async fn remove_finalizers(arguments: &UninstallArguments) -> anyhow::Result<()>
     if !arguments.yes && !confirmed(QUESTION)? {
         bail!("uninstall cancelled; nothing was removed");
     }
+    if let Err(error) = finalizers.restore_garbage_collection(&found).await {
+        let error = terminal::harmless(&error.to_string()).into_owned();
+        print(&format!("Warning: cloudflared and generated Secrets may outlive their resources: {error}\n"))?;
+    }
     finalizers.remove(found).await?;
     print("The finalizers were removed. An operator that starts again restores them.\n")
 }

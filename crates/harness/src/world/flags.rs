@@ -62,6 +62,7 @@ impl Flags {
         let flags = [
             ("observe-only", settings.observes_only.to_string()),
             ("deletion-guards", (!settings.skips_deletion_guards).to_string()),
+            ("protect-data", settings.protects_data.to_string()),
             ("adopt-identical", settings.adopts_identical.to_string()),
             ("rename-grace-period", millis(settings.rename_grace)),
             ("token-check-interval", millis(settings.token_check_interval)),

@@ -11,6 +11,10 @@ end
 if not ready or status.observedGeneration ~= obj.metadata.generation then
   return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
 end
+-- Argo CD may prune the resource that is in the way only once this one is healthy.
+if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+  return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+end
 if stalled and stalled.status == "True" then
   return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
 end

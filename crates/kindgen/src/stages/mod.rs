@@ -5,6 +5,7 @@ mod api_server;
 mod argocd;
 mod chart;
 mod crd;
+mod kustomize;
 mod rbac;
 mod reasons;
 mod reference;
@@ -42,6 +43,7 @@ pub const STAGES: &[Stage] = &[
     Stage { name: "rbac", run: rbac::files },
     Stage { name: "chart", run: chart::files },
     Stage { name: "argocd", run: argocd::files },
+    Stage { name: "kustomize", run: kustomize::files },
     Stage { name: "sample", run: sample::files },
     Stage { name: "reference", run: reference::files },
     Stage { name: "reasons", run: reasons::files },

@@ -124,7 +124,9 @@ fn spec_row(text: &mut String, above: &str, field: &Field) {
     if field.immutable {
         meaning.push_str(" Immutable.");
     }
-    if field.write_only {
+    if field.outcome.is_some() {
+        meaning.push_str(" It counts only at creation. A later edit is reported, and moves nothing.");
+    } else if field.write_only {
         meaning.push_str(" Cloudflare never returns this value, so kflare cannot detect drift in it.");
     }
     if field.unset == Some(Unset::Keep) {
@@ -277,6 +279,12 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
     }
     if let Some(warning) = &kind.table.deletion_warning {
         let _ = writeln!(text, "Deleting the object in Cloudflare {warning}.");
+    }
+    if let Some(loses) = &kind.table.loses {
+        let _ = writeln!(
+            text,
+            "With [`--protect-data`](../ownership.md#protect-data), the deletion waits if it would destroy {loses}."
+        );
     }
     if let Some(secret) = &kind.table.secret {
         let _ = writeln!(text, "The Secret named in `{}` cannot be deleted while in use.", secret.field);

@@ -79,6 +79,8 @@ pub struct Field {
     /// Cloudflare never shows it again, so it is not compared.
     #[serde(default)]
     pub write_only: bool,
+    /// For a hint that counts only at creation: JSON pointer to what Cloudflare made of it.
+    pub outcome: Option<String>,
     /// Least value.
     pub min: Option<i64>,
     /// Greatest value.

@@ -72,6 +72,10 @@ pub struct Table {
     /// Whether the object holds data that its spec cannot restore.
     #[serde(default)]
     pub holds_data: bool,
+    /// What `--protect-data` keeps a deletion from destroying.
+    pub loses: Option<String>,
+    /// JSON pointer to a count that is 0 if the object has nothing to lose.
+    pub contents: Option<String>,
     /// Whether the parent's deletion waits even if the token may not list these objects.
     #[serde(default)]
     pub must_be_read: bool,

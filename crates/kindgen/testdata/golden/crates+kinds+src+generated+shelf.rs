@@ -58,6 +58,8 @@ pub(crate) static KIND: Kind = Kind {
     errors: &[],
     deletion_warning: None,
     holds_data: false,
+    loses: None,
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {

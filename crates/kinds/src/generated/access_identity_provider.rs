@@ -1,4 +1,4 @@
-// Generated from kinds/access_identity_provider.toml (sha256 2f012b1635b11949104370b2110223906b76d73086686d938fdbf13760022a0f) by kindgen, do not edit.
+// Generated from kinds/access_identity_provider.toml (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by kindgen, do not edit.
 //! The metadata of AccessIdentityProvider.
 
 use crate::Reason;
@@ -81,6 +81,8 @@ pub(crate) static KIND: Kind = Kind {
     }],
     deletion_warning: Some("ends all logins through it, and discards its client secret and SCIM settings"),
     holds_data: false,
+    loses: Some("the provider's ID, client secret and SCIM settings"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -111,6 +113,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -125,6 +128,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -139,6 +143,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "clientID", wire: "/client_id", form: Form::Verbatim },

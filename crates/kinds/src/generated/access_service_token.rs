@@ -1,4 +1,4 @@
-// Generated from kinds/access_service_token.toml (sha256 e21e9d121a15bec58cec257c715c1f03ee5c7893be69f796c4f8e2dc7d1bd00d) by kindgen, do not edit.
+// Generated from kinds/access_service_token.toml (sha256 021492b2f04aefe087f7be1db9d27d3699a0665dfa4c098ad7e762d0af1ed2cc) by kindgen, do not edit.
 //! The metadata of AccessServiceToken.
 
 use crate::Reason;
@@ -110,6 +110,8 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("invalidates its client ID and secret, which locks out every client that uses them"),
     holds_data: false,
+    loses: Some("the client ID and secret that clients use"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -131,6 +133,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -145,6 +148,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -159,6 +163,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },

@@ -80,6 +80,8 @@ pub(crate) static KIND: Kind = Kind {
     }],
     deletion_warning: None,
     holds_data: false,
+    loses: None,
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -101,6 +103,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::AbsentIf("\"\""),
         },
@@ -115,6 +118,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -129,6 +133,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -143,6 +148,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -157,6 +163,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -171,6 +178,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -185,6 +193,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -199,6 +208,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -213,6 +223,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -227,6 +238,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -241,6 +253,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -258,6 +271,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -276,6 +290,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -293,6 +308,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -310,6 +326,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -328,6 +345,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -345,6 +363,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -362,6 +381,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -380,6 +400,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -397,6 +418,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -414,6 +436,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -432,6 +455,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },
@@ -450,6 +474,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "operation", wire: "/operation", form: Form::Verbatim },

@@ -1,4 +1,4 @@
-// Generated from kinds/d1_database.toml (sha256 85efa80aeaaf60592b80ed93c361c47bb97770fd63bc1d3ebdab2cf1a8e6b0ea) by kindgen, do not edit.
+// Generated from kinds/d1_database.toml (sha256 640ca6d1c51180ed4e0bef24bbba2528c90b665b9f2be984fbd7b8d0f58faf1e) by kindgen, do not edit.
 //! The metadata of D1Database.
 
 use crate::Reason;
@@ -73,6 +73,8 @@ pub(crate) static KIND: Kind = Kind {
     }],
     deletion_warning: Some("destroys its data: every table and row in the database"),
     holds_data: true,
+    loses: Some("the database's tables"),
+    contents: Some("/num_tables"),
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -94,6 +96,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -108,6 +111,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -116,12 +120,13 @@ pub(crate) static KIND: Kind = Kind {
             wire: "/primary_location_hint",
             unset: WhenUnset::Kept,
             initial: None,
-            immutable: true,
+            immutable: false,
             own_call: None,
             sent: Sent::Create,
             wire_in: None,
             update_header: None,
             write_only: true,
+            outcome: Some("/running_in_region"),
             listed: true,
             form: Form::Verbatim,
         },
@@ -136,6 +141,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: false,
             form: Form::Verbatim,
         },

@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing_address.toml (sha256 91d38a935acfd3c6dec9807687d13b493ad6fd24127f05a6b2768b47424845fc) by kindgen, do not edit.
+// Generated from kinds/email_routing_address.toml (sha256 572d0b61e20cbe68a9677d4a3bc7cd0ab51c4304512e0f826d859949344aaae1) by kindgen, do not edit.
 //! The metadata of EmailRoutingAddress.
 
 use crate::Reason;
@@ -73,6 +73,8 @@ pub(crate) static KIND: Kind = Kind {
     }],
     deletion_warning: Some("stops all forwarding to it, and its owner would have to confirm it again"),
     holds_data: true,
+    loses: Some("the confirmation by the address's owner"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -93,6 +95,7 @@ pub(crate) static KIND: Kind = Kind {
         wire_in: None,
         update_header: None,
         write_only: false,
+        outcome: None,
         listed: true,
         form: Form::Verbatim,
     }],

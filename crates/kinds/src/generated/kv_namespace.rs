@@ -1,4 +1,4 @@
-// Generated from kinds/kv_namespace.toml (sha256 435c3d9faf8b1e5932424592f5fc82eeaf98abcba7964d184dc53e622e6558ae) by kindgen, do not edit.
+// Generated from kinds/kv_namespace.toml (sha256 fe0e57c8a24b8d53f0ea5f071eae6b7e1d120dd6a71c0bed1d71b0a6bf56108c) by kindgen, do not edit.
 //! The metadata of KVNamespace.
 
 use crate::Reason;
@@ -73,6 +73,8 @@ pub(crate) static KIND: Kind = Kind {
     }],
     deletion_warning: Some("destroys its data: every key and value in the namespace"),
     holds_data: true,
+    loses: Some("the namespace's keys and values"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -93,6 +95,7 @@ pub(crate) static KIND: Kind = Kind {
         wire_in: None,
         update_header: None,
         write_only: false,
+        outcome: None,
         listed: true,
         form: Form::Verbatim,
     }],

@@ -84,6 +84,8 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("takes the site off the hostname, and leaves its CNAME record"),
     holds_data: false,
+    loses: None,
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -104,6 +106,7 @@ pub(crate) static KIND: Kind = Kind {
         wire_in: None,
         update_header: None,
         write_only: false,
+        outcome: None,
         listed: true,
         form: Form::Verbatim,
     }],

@@ -1,4 +1,4 @@
-// Generated from kinds/pages_project.toml (sha256 cca67e48d7499fb7492137f4bbb62638eeb9664691c67f57a56defa8a9c645ee) by kindgen, do not edit.
+// Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3) by kindgen, do not edit.
 //! The metadata of PagesProject.
 
 use crate::Reason;
@@ -236,6 +236,8 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("destroys all its deployments and secrets, and frees its pages.dev name for anyone"),
     holds_data: true,
+    loses: Some("the project's deployments and its pages.dev name"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -257,6 +259,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -271,6 +274,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -285,6 +289,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "buildCommand", wire: "/build_command", form: Form::Verbatim },
@@ -306,6 +311,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "type", wire: "/type", form: Form::Verbatim },
@@ -351,6 +357,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "compatibilityDate", wire: "/compatibility_date", form: Form::Verbatim },
@@ -447,6 +454,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "compatibilityDate", wire: "/compatibility_date", form: Form::Verbatim },

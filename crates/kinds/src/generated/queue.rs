@@ -1,4 +1,4 @@
-// Generated from kinds/queue.toml (sha256 482f04538190af05ba4065496a9ce4057140121beabcc994afc64720e3b67496) by kindgen, do not edit.
+// Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715) by kindgen, do not edit.
 //! The metadata of Queue.
 
 use crate::Reason;
@@ -93,6 +93,8 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("destroys its data: every message that has not been consumed"),
     holds_data: true,
+    loses: Some("the queue's messages"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -114,6 +116,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -128,6 +131,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -142,6 +146,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },

@@ -1,4 +1,4 @@
-// Generated from kinds/r2_bucket.toml (sha256 59c75828278c26a232c8b6dcd8e61086f8df57c62b95110c49b63ae9b5250ba2) by kindgen, do not edit.
+// Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562) by kindgen, do not edit.
 //! The metadata of R2Bucket.
 
 use crate::Reason;
@@ -102,6 +102,8 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one"),
     holds_data: true,
+    loses: None,
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -123,6 +125,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -131,12 +134,13 @@ pub(crate) static KIND: Kind = Kind {
             wire: "/locationHint",
             unset: WhenUnset::Kept,
             initial: None,
-            immutable: true,
+            immutable: false,
             own_call: None,
             sent: Sent::Create,
             wire_in: None,
             update_header: None,
             write_only: true,
+            outcome: Some("/location"),
             listed: true,
             form: Form::Verbatim,
         },
@@ -151,6 +155,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: Some("/storageClass"),
             update_header: Some("cf-r2-storage-class"),
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -181,6 +186,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::List(&[
                 Member { name: "id", wire: "/id", form: Form::Verbatim },
@@ -228,6 +234,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::List(&[
                 Member { name: "id", wire: "/id", form: Form::Verbatim },

@@ -80,6 +80,8 @@ pub(crate) static KIND: Kind = Kind {
     }],
     deletion_warning: None,
     holds_data: false,
+    loses: None,
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -101,6 +103,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::AbsentIf("\"\""),
         },
@@ -115,6 +118,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -129,6 +133,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -143,6 +148,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -157,6 +163,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member { name: "statusCode", wire: "/status_code", form: Form::Verbatim },
@@ -175,6 +182,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member {

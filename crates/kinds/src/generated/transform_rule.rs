@@ -84,6 +84,8 @@ pub(crate) static KIND: Kind = Kind {
     }],
     deletion_warning: None,
     holds_data: false,
+    loses: None,
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -105,6 +107,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::AbsentIf("\"\""),
         },
@@ -119,6 +122,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -133,6 +137,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -147,6 +152,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Object(&[
                 Member {
@@ -178,6 +184,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Keyed {
                 key: "name",

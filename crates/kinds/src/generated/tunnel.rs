@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel.toml (sha256 1e8969d85b04926a00927e199352696689e5a23e77f3ca2d56dfc9f6c8f4dcb6) by kindgen, do not edit.
+// Generated from kinds/tunnel.toml (sha256 3fb636c2c244aabe97e05c9df7f3bf8903bc6f6d33d518daffa7edcab6cfdce2) by kindgen, do not edit.
 //! The metadata of Tunnel.
 
 use crate::Reason;
@@ -96,6 +96,8 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: None,
     holds_data: false,
+    loses: Some("the ID and token that connectors and DNS records use"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -116,6 +118,7 @@ pub(crate) static KIND: Kind = Kind {
         wire_in: None,
         update_header: None,
         write_only: false,
+        outcome: None,
         listed: true,
         form: Form::Verbatim,
     }],

@@ -68,6 +68,8 @@ pub(crate) static KIND: Kind = Kind {
     errors: &[],
     deletion_warning: None,
     holds_data: false,
+    loses: None,
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -88,6 +90,7 @@ pub(crate) static KIND: Kind = Kind {
         wire_in: None,
         update_header: None,
         write_only: false,
+        outcome: None,
         listed: true,
         form: Form::Verbatim,
     }],

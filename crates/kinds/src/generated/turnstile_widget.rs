@@ -1,4 +1,4 @@
-// Generated from kinds/turnstile_widget.toml (sha256 2e9b336c7d0ae76c87d3034f757d041811b673abe39f3ea3447c724540d085f1) by kindgen, do not edit.
+// Generated from kinds/turnstile_widget.toml (sha256 1b6d0f5d5432157ad50a3719372c540b4c500634a6319cb32fde82969476d1df) by kindgen, do not edit.
 //! The metadata of TurnstileWidget.
 
 use crate::Reason;
@@ -74,6 +74,8 @@ pub(crate) static KIND: Kind = Kind {
     errors: &[],
     deletion_warning: Some("invalidates its site key and secret, which breaks every form that uses them"),
     holds_data: false,
+    loses: Some("the site key and secret that forms use"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -95,6 +97,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -109,6 +112,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Set { keep_order: false },
         },
@@ -123,6 +127,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -137,6 +142,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -151,6 +157,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -165,6 +172,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -179,6 +187,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -193,6 +202,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },

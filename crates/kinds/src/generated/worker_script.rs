@@ -1,4 +1,4 @@
-// Generated from kinds/worker_script.toml (sha256 15ea9872bd6c9028269726fe903177cdab3d353becc1accc0d2ebb501e2b9fb8) by kindgen, do not edit.
+// Generated from kinds/worker_script.toml (sha256 e76bbdec4f92a24c402478460c88dc8ac2aa8d552e6016e39bb1f1d82d8c4f8a) by kindgen, do not edit.
 //! The metadata of WorkerScript.
 
 use crate::Reason;
@@ -336,6 +336,8 @@ pub(crate) static KIND: Kind = Kind {
     ],
     deletion_warning: Some("also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare"),
     holds_data: false,
+    loses: None,
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -357,6 +359,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -387,6 +390,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -421,6 +425,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -451,6 +456,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },

@@ -1,4 +1,4 @@
-// Generated from kinds/zone.toml (sha256 1166af034a32c6ac175010b8cb40e15ec46544e7dd8ef4fcf83ad63bf97e8725) by kindgen, do not edit.
+// Generated from kinds/zone.toml (sha256 940501bc2e4a86d63af37317780e4e4ff9ddebda1358c45b92dd39f7c004e81d) by kindgen, do not edit.
 //! The metadata of Zone.
 
 use crate::Reason;
@@ -65,6 +65,8 @@ pub(crate) static KIND: Kind = Kind {
     errors: &[],
     deletion_warning: Some("also deletes everything in the zone, including settings, certificates and products that kflare has no kind for"),
     holds_data: true,
+    loses: Some("the zone's settings, certificates and name servers"),
+    contents: None,
     must_be_read: false,
     list_name: None,
     permissions: Permissions {
@@ -86,6 +88,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -110,6 +113,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },
@@ -124,6 +128,7 @@ pub(crate) static KIND: Kind = Kind {
             wire_in: None,
             update_header: None,
             write_only: false,
+            outcome: None,
             listed: true,
             form: Form::Verbatim,
         },

@@ -120,6 +120,8 @@ pub const READY: &str = "Ready";
 /// The condition type that is present only while a failure needs the user's action. kstatus, which Flux and Helm use,
 /// reports such a resource as failed.
 pub const STALLED: &str = "Stalled";
+/// The condition type of a resource that Argo CD has just applied, while pruning another may still make it Ready.
+pub const AWAITING_PRUNE: &str = "AwaitingPrune";
 /// Default name of the leader election Lease.
 pub const LEASE: &str = "a634e97e.kflare.dev";
 

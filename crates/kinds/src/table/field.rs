@@ -44,6 +44,8 @@ pub struct Field {
     pub update_header: Option<&'static str>,
     /// Whether Cloudflare never returns the field, so that it is not compared.
     pub write_only: bool,
+    /// For a hint that counts only at creation: JSON pointer to what Cloudflare made of it.
+    pub outcome: Option<&'static str>,
     /// Whether a list shows the field. If not, an object whose spec sets it is read on its own.
     pub listed: bool,
     /// The conversion of the value. Kinds other than rules have only [`Form::Verbatim`] and [`Form::Set`].

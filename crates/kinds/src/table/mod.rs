@@ -188,6 +188,10 @@ pub struct Kind {
     pub deletion_warning: Option<&'static str>,
     /// Whether the object holds data that its spec cannot restore.
     pub holds_data: bool,
+    /// What a deletion destroys and the same spec would not bring back. `--protect-data` holds the deletion for it.
+    pub loses: Option<&'static str>,
+    /// JSON pointer to a count that is 0 if the object has nothing to lose. Only a read of the object itself has it.
+    pub contents: Option<&'static str>,
     /// Whether the parent's deletion waits even if the token may not list these objects.
     pub must_be_read: bool,
     /// The spec field under whose value rule expressions use the object, as `$name`.

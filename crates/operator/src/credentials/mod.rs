@@ -17,6 +17,7 @@ use futures::future::{BoxFuture, Shared};
 use kinds::{Key, Resource};
 use kube::{Api, Client};
 use plan::CredId;
+use plan::model::namespace_owner;
 use plan::model::snapshot::{Credential, ExistingSecret, Lookup};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -37,9 +38,10 @@ pub fn flag_token() -> CredId {
 /// The parsed content of a Secret.
 pub struct Content {
     is_immutable: bool,
+    has_namespace_owner: bool,
     /// The Secret's metadata. Spec and status are null.
     pub secret: Resource,
-    /// The UIDs in its owner references.
+    /// The UIDs in its owner references, except its Namespace's.
     pub owners: Vec<String>,
     /// Each data entry parsed as a token, or the parse error.
     pub entries: BTreeMap<String, Result<Secret, TokenError>>,
@@ -164,10 +166,22 @@ async fn fetch(client: &Client, key: &Key) -> SecretRead {
             let is_immutable = secret.immutable == Some(true);
             let entries = secret.data.unwrap_or_default();
             let entries = entries.into_iter().map(|(name, value)| (name, Secret::parse(&value.0))).collect();
-            let owners =
-                secret.metadata.owner_references.iter().flatten().map(|owner| owner.uid.clone()).collect();
+            let (namespaces, others): (Vec<_>, Vec<_>) = secret
+                .metadata
+                .owner_references
+                .iter()
+                .flatten()
+                .partition(|it| it.kind == namespace_owner::KIND);
+            let has_namespace_owner = !namespaces.is_empty();
+            let owners = others.into_iter().map(|owner| owner.uid.clone()).collect();
             let secret = Resource { metadata: object::meta(secret.metadata), ..Resource::default() };
-            SecretRead::Found(Arc::new(Content { secret, owners, entries, is_immutable }))
+            SecretRead::Found(Arc::new(Content {
+                secret,
+                owners,
+                entries,
+                is_immutable,
+                has_namespace_owner,
+            }))
         }
         Ok(None) => SecretRead::Missing,
         // Pass on only the API server's message, because a decoding error could quote Secret data.
@@ -185,6 +199,7 @@ pub fn kept(issued: &kinds::table::IssuedSecret, read: &SecretRead) -> Lookup<Ex
         SecretRead::Found(content) => Lookup::Found(ExistingSecret {
             secret: content.secret.clone(),
             owners: content.owners.clone(),
+            has_namespace_owner: content.has_namespace_owner,
             is_immutable: content.is_immutable,
             value: content.entries.get(issued.key).and_then(|value| value.as_ref().ok()).cloned(),
             id: issued

@@ -24,6 +24,7 @@ pub use plan::routing::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use plan::{MemberId, NextCheck, UnitKey};
 
 pub(crate) use self::connector::objects::api_resource;
+pub use self::connector::objects::api_resource as connector_resource;
 pub use self::connector::watch::ConnectorWatch;
 pub(crate) use self::connector::watch::Fingerprints;
 use self::context::ReconcileContext;

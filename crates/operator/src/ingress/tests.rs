@@ -173,7 +173,7 @@ async fn a_record_of_another_tunnel_takes_nothing() {
     one.status = json!({"tunnelID": "9"});
     let shared = shared(false, &[one], &[(INGRESS_CLASS, class("one", "one"))]);
     let state = shared.lock();
-    let need = state.ingress.as_ref().unwrap().connector_need("9", None, true, &state.cache);
+    let need = state.ingress.as_ref().unwrap().connector_need("9", &[], true, &state.cache);
     assert!(matches!(need, ConnectorNeed::Untaken), "{need:?}");
 }
 

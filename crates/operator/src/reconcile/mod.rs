@@ -162,6 +162,10 @@ impl<'c> Reconcile<'c> {
         for (id, member) in &mut self.snapshot.members {
             if member.object.is_deleting() {
                 member.dependents.extend(state.dependents(id));
+                if let Some((index, successor)) = state.ingress.as_ref().zip(member.successor.as_ref()) {
+                    member.former_dependents +=
+                        index.former_dependents(id, &member.dependents, &successor.key);
+                }
                 member.tenants = state.tenants(id);
                 let others = state.cache.unwatched_users(member.kind, &member.object);
                 member.tenants.extend(others.map(|other| format!("{other} (outside --watch-selector)")));

@@ -120,8 +120,8 @@ fn metadata<'a>(layout: &Layout, name: &str, labels: impl IntoIterator<Item = (&
         labels.into_iter().map(|(name, value)| (name.to_owned(), json!(value))).collect();
     let mut metadata =
         json!({ "name": name, "namespace": layout.namespace, "labels": labels, "annotations": {} });
-    if let Some(owner) = &layout.owner {
-        metadata["ownerReferences"] = json!([owner]);
+    if !layout.owners.is_empty() {
+        metadata["ownerReferences"] = json!(layout.owners);
     }
     metadata
 }

@@ -47,6 +47,8 @@ pub enum Location {
         tunnel: Key,
         /// The Tunnel's `metadata.uid`.
         uid: String,
+        /// The [owner reference](crate::model::namespace_owner) to the Tunnel's Namespace.
+        namespace: Option<Value>,
         /// The Cloudflare tunnel ID.
         id: String,
     },
@@ -102,7 +104,7 @@ pub(super) struct Layout {
     pub(super) selector: Value,
     /// The name that STRRL's ingress controller sets in the Pod template. Omitting it would roll the Pods.
     pub(super) template_name: Option<&'static str>,
-    pub(super) owner: Option<Value>,
+    pub(super) owners: Vec<Value>,
     /// Whether to build the objects as STRRL's ingress controller does, without topology spread or a
     /// PodDisruptionBudget.
     pub(super) plain: bool,
@@ -119,14 +121,21 @@ impl Layout {
                 proof: (key::CONNECTOR_LABEL, key::DEPLOYMENT.to_owned()),
                 selector: json!({ key::APP_LABEL: key::DEPLOYMENT, key::CONNECTOR_LABEL: key::DEPLOYMENT }),
                 template_name: Some(key::DEPLOYMENT),
-                owner: owner.as_ref().map(deployment_reference).transpose()?,
+                owners: owner.iter().map(deployment_reference).collect::<Result<_, _>>()?,
                 plain: true,
             }),
-            Location::Tunnel { tunnel, uid, id } => {
+            Location::Tunnel { tunnel, uid, namespace, id } => {
                 let name = location.deployment().name.to_string();
                 if name.len() > NAME_MAX {
                     return Err(Hold::NameTooLong { name });
                 }
+                let owner = json!({
+                    "apiVersion": names::API_VERSION,
+                    "kind": names::routing::PARAMETERS_KIND,
+                    "name": tunnel.name,
+                    "uid": uid,
+                    "controller": true,
+                });
                 Ok(Self {
                     namespace: tunnel.namespace.to_string(),
                     deployment: name.clone(),
@@ -135,13 +144,7 @@ impl Layout {
                     proof: (names::TUNNEL_LABEL, id.clone()),
                     selector: json!({ names::TUNNEL_LABEL: id }),
                     template_name: None,
-                    owner: Some(json!({
-                        "apiVersion": names::API_VERSION,
-                        "kind": names::routing::PARAMETERS_KIND,
-                        "name": tunnel.name,
-                        "uid": uid,
-                        "controller": true,
-                    })),
+                    owners: [owner].into_iter().chain(namespace.clone()).collect(),
                     plain: false,
                 })
             }
@@ -154,12 +157,15 @@ impl Layout {
     }
 
     /// Returns whether the object was created for this Tunnel's previous Cloudflare tunnel, which no longer exists.
-    /// Such an object is owned by this Tunnel but has another ID in its ownership label.
+    /// Such an object has another ID in its ownership label, and is owned by this Tunnel or only by its Namespace.
     pub(super) fn is_from_previous_tunnel(&self, object: &Value) -> bool {
-        let uid = self.owner.as_ref().filter(|_| !self.plain).map(|owner| &owner["uid"]);
-        let owners = object["metadata"]["ownerReferences"].as_array();
-        let mut owners = owners.into_iter().flatten();
-        let is_owned = owners.any(|owner| owner["controller"] == true && Some(&owner["uid"]) == uid);
+        let uids = || self.owners.iter().filter(|_| !self.plain).map(|owner| &owner["uid"]);
+        let is_owned = match object["metadata"]["ownerReferences"].as_array().map_or(&[][..], Vec::as_slice) {
+            [only] if uids().nth(1) == Some(&only["uid"]) => true,
+            all => {
+                all.iter().any(|owner| owner["controller"] == true && Some(&owner["uid"]) == uids().next())
+            }
+        };
         is_owned && object["metadata"]["labels"][self.proof.0].is_string() && !self.owns(object)
     }
 }

@@ -13,11 +13,20 @@ use crate::model::step::{DeleteTask, Step};
 use crate::model::{lag, policy};
 use crate::ownership::patches::release;
 use crate::ownership::sharing::{self, DeletionOwner};
-use crate::ownership::{only_copy, protection, registration, successor};
-use crate::{Hold, Observed, shape};
+use crate::ownership::{issued_secret, only_copy, protection, registration, successor};
+use crate::{Hold, Observed, Write, shape};
 
 /// Returns the next step for a member that is being deleted.
 pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
+    match object_step(task)? {
+        step @ Step::Kubernetes(Write::Release, _) => {
+            Ok(issued_secret::discard(task.member)?.unwrap_or(step))
+        }
+        step => Ok(step),
+    }
+}
+
+fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     let DeleteTask { snapshot, id, member, .. } = *task;
     if !member.object.has_finalizer() {
         return Ok(Step::Ended);

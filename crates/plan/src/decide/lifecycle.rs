@@ -7,10 +7,10 @@ use kinds::{Reason, names};
 
 use crate::decide::{account, deletion};
 use crate::model::step::{ApplyTask, DeleteTask, Step};
-use crate::model::{context, policy};
+use crate::model::{context, gitops, policy};
 use crate::ownership::creating::take_back_create_intent;
-use crate::ownership::patches::clear_deleting;
-use crate::ownership::{read_only, registration};
+use crate::ownership::patches::{annotate, clear_deleting};
+use crate::ownership::{read_only, registration, synced};
 use crate::{Hold, Member, MemberId, Snapshot, shape};
 
 /// Returns the next step for a member.
@@ -70,5 +70,13 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     (driver.ensure_may_manage)(snapshot, member, &context)?;
     let desired = context::desired(member, &context)?;
     let task = ApplyTask { snapshot, id, member, context: &context, desired, now };
-    registration::guard(&task, (driver.apply)(&task))
+    let step = registration::guard(&task, (driver.apply)(&task))?;
+    match step {
+        _ if policy::is_observed(member) => Ok(step),
+        Step::Cloudflare(..) => synced::ensure_nothing_vanished(member).map(|()| step),
+        Step::Done => {
+            Ok(gitops::prune_last(member.kind, &member.object).map_or(step, |it| annotate(member, it)))
+        }
+        step => Ok(step),
+    }
 }

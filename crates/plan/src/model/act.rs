@@ -190,7 +190,10 @@ pub enum Write {
     Observe(Option<String>),
     /// Gives the object to the resource's successor, by writing the successor's ID label.
     HandOver,
-    /// Removes a creating or deleting annotation that no longer applies, or corrects the former's expiry time.
+    /// Adds the Namespace to the owners of the Secret with the object's token, or gives that Secret to a successor.
+    SetSecretOwners,
+    /// Removes a creating or deleting annotation that no longer applies, corrects the former's expiry time, or
+    /// adds a sync option for Argo CD.
     UpdateAnnotations,
     /// Records the ID of the Cloudflare object that is about to be deleted in the deleting annotation.
     AnnotateDeleting,
@@ -303,13 +306,14 @@ impl Write {
             Self::Claim => "claim",
             Self::Observe(_) => "observe",
             Self::HandOver => "hand over",
+            Self::SetSecretOwners => "set the owners of its Secret",
             Self::UpdateAnnotations => "update annotations",
             Self::AnnotateDeleting => "annotate as deleting",
             Self::Release => "release",
             Self::Protect => "protect",
             Self::Issue => "write its Secret",
             Self::CheckSecret => "complete a dry run of creating its Secret",
-            Self::Withdraw => "delete its previous Secret",
+            Self::Withdraw => "delete its Secret",
             Self::BeforeDelete(..) => "prepare for deletion",
             Self::Create(_) => "create",
             Self::Update(..) => "update",
@@ -323,9 +327,11 @@ impl Write {
     #[must_use]
     pub fn doing(&self) -> String {
         match self {
-            Self::DeleteEntryPoint(_) | Self::Issue | Self::CheckSecret | Self::Withdraw => {
-                self.verb().to_owned()
-            }
+            Self::DeleteEntryPoint(_)
+            | Self::Issue
+            | Self::CheckSecret
+            | Self::Withdraw
+            | Self::SetSecretOwners => self.verb().to_owned(),
             Self::BeforeDelete(_, doing) => (*doing).to_owned(),
             _ => format!("{} the object", self.verb()),
         }

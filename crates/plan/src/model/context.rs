@@ -11,7 +11,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kinds::table::{Parents, Reference, SpecError};
 use kinds::upload::Upload;
-use kinds::{Key, Kind, Reason, Resource};
+use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
 use crate::limits;
@@ -113,6 +113,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     for (reference, place, key) in &given {
         let (place, resource) = named(member, reference, place, key)?;
         let serves = resource.ready() == Some("True")
+            || waits_for_dependents(reference, resource)
             || lacks_only_its_secret(reference, resource)
             || (member.kind.hooks.withdraws)(&member.object.spec) && has_managed(member.kind, &member.object)
             || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
@@ -123,7 +124,8 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
                 "is not Ready: see its Ready condition for the cause"
             };
             let message = format!("{} {} {state}", reference.kind, resource.key());
-            return Err(Hold::new(reference.not_ready, message));
+            let may_clear = resource.condition_of(names::AWAITING_PRUNE).is_some();
+            return Err(Hold { may_clear, ..Hold::new(reference.not_ready, message) });
         }
         ensure_not_taken(member, reference, resource)?;
         parents.insert(place, resource);
@@ -142,6 +144,14 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
 /// Returns the referenced resources that exist, without any check.
 pub(crate) fn found_parents(member: &Member) -> Parents<'_> {
     member.references.iter().filter_map(|(place, it)| Some((&**place, &**it.found()?))).collect()
+}
+
+/// Whether a referenced resource is being deleted but still has its object. The deletion waits for the resources that refer
+/// to it, so they must not wait for it in turn.
+fn waits_for_dependents(reference: &Reference, resource: &Resource) -> bool {
+    let has_object =
+        |kind: &Kind| kind.identity.spec.is_some() || resource.status_str(kind.identity.status).is_some();
+    resource.is_deleting() && resource.has_finalizer() && kinds::kind(reference.kind).is_some_and(has_object)
 }
 
 /// Whether a referenced object works, although its Secret has a problem. That must not hold up a revocation of access.

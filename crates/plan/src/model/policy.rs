@@ -196,6 +196,22 @@ pub(crate) fn is_guarded(member: &Member) -> bool {
         && member.object.annotation(names::DELETION_POLICY) != Some("delete")
 }
 
+/// Whether `--protect-data` makes a difference for a resource. A Gateway's own Tunnel has no manifest to annotate, and
+/// nothing else relies on it.
+#[must_use]
+pub fn would_be_protected(kind: &Kind, resource: &Resource) -> bool {
+    kind.loses.is_some()
+        && resource.annotation(names::DELETION_POLICY).is_none()
+        && !is_adopted(kind, resource)
+        && !resource.metadata.labels.contains_key(names::gateway::TUNNEL_LABEL)
+}
+
+/// Returns what `--protect-data` keeps the member's deletion from destroying.
+pub(crate) fn protected(member: &Member) -> Option<&'static str> {
+    let Member { kind, object, settings, .. } = member;
+    kind.loses.filter(|_| settings.protects_data && object.is_deleting() && would_be_protected(kind, object))
+}
+
 /// Whether Kubernetes deletes the member only because its CRD is being deleted, which says nothing about its object.
 pub(crate) fn is_deleted_with_crd(snapshot: &Snapshot, member: &Member) -> bool {
     let crd = snapshot.deletions.crd_deleted.found();

@@ -10,6 +10,8 @@ pub struct Settings {
     pub observes_only: bool,
     /// Whether `--deletion-guards=false` lets a deletion destroy more than the resource's own object.
     pub skips_deletion_guards: bool,
+    /// Whether a deletion waits if the same spec would not bring back all that it destroys.
+    pub protects_data: bool,
     /// Whether an object that equals its spec is adopted without an adoption policy.
     pub adopts_identical: bool,
     /// How long the object of a deleted resource waits for a successor.

@@ -12,7 +12,7 @@ use cf_api::budget::Class;
 use cf_api::error::{ApiError, TransportFailure};
 use cf_api::token::Secret;
 use jiff::Timestamp;
-use kinds::table::Source;
+use kinds::table::{Field, Source};
 use kinds::upload::{Data, Upload};
 use kinds::{Key, Kind, Resource};
 use serde_json::Value;
@@ -182,8 +182,10 @@ pub struct SecretMetadata {
 pub struct ExistingSecret {
     /// The Secret's metadata. Spec and status are null.
     pub secret: Resource,
-    /// The UIDs in the Secret's owner references.
+    /// The UIDs in the Secret's owner references, except its Namespace's.
     pub owners: Vec<String>,
+    /// Whether its Namespace is an owner, so that the garbage collector leaves it.
+    pub has_namespace_owner: bool,
     /// The value under the key that the kind specifies, if it is a well-formed token.
     pub value: Option<Secret>,
     /// The value under the kind's key for the object's ID.
@@ -373,9 +375,21 @@ impl Member {
         self.desired.get()?.as_ref().ok()?.upload.as_deref()
     }
 
-    /// Returns true if the spec sets a field that lists do not show, so that a listed object cannot be compared.
+    /// Returns true if lists do not show all that matters: a field of the spec, or the contents that a deletion would destroy.
     pub(crate) fn needs_own_read(&self) -> bool {
-        self.kind.fields.iter().any(|field| !field.listed && self.object.spec.get(field.name).is_some())
+        let is_set = |field: &Field| !field.listed && self.object.spec.get(field.name).is_some();
+        self.kind.fields.iter().any(is_set)
+            || self.edited_hints().next().is_some()
+            || self.kind.contents.is_some() && self.settings.protects_data && self.object.is_deleting()
+    }
+
+    /// Returns the hints that may have been edited since the object was created, each with its value.
+    pub(crate) fn edited_hints(&self) -> impl Iterator<Item = (&'static Field, &str)> {
+        let is_edited = self.object.metadata.generation > 1 && !self.object.is_deleting();
+        // A jurisdiction takes precedence, so the object need never have matched its hint.
+        let applies = is_edited && matches!(self.object.spec_str("/jurisdiction"), None | Some("default"));
+        let hints = self.kind.fields.iter().filter(move |field| applies && field.outcome.is_some());
+        hints.filter_map(|field| Some((field, self.object.spec.get(field.name)?.as_str()?)))
     }
 }
 
@@ -435,7 +449,8 @@ pub struct DeletionState {
 /// A resource that can take over an object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Successor {
-    pub(crate) key: Key,
+    /// Its namespace and name.
+    pub key: Key,
     pub(crate) uid: String,
     pub(crate) version: String,
     pub(crate) finalizers: Vec<String>,
@@ -443,6 +458,8 @@ pub struct Successor {
     /// The ID of the object that it has already.
     pub(crate) external: Option<String>,
     pub(crate) has_label: bool,
+    /// The Secret in which it wants the object's token.
+    pub(crate) secret: Option<Key>,
     pub(crate) is_observed: bool,
     /// Whether it may have created an object of its own.
     pub(crate) is_creating: bool,

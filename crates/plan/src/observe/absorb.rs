@@ -28,7 +28,12 @@ pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timesta
 fn kubernetes(snapshot: &mut Snapshot, part: &Part, patch: &Patch, outcome: &Outcome, now: Timestamp) {
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     match outcome {
-        outcome if matches!(part.write, Write::Issue | Write::CheckSecret | Write::Withdraw) => {
+        outcome
+            if matches!(
+                part.write,
+                Write::Issue | Write::CheckSecret | Write::Withdraw | Write::SetSecretOwners
+            ) =>
+        {
             if matches!((&part.write, outcome), (Write::Issue, Outcome::Done(_))) {
                 snapshot.memory.unstored.remove(&part.member);
             }
@@ -75,14 +80,23 @@ fn issued_secret_written(member: &mut Member, part: &Part, patch: &Patch, outcom
         Outcome::Done(_) if part.write == Write::CheckSecret => member.progress.secret.checked = true,
         Outcome::Done(Reply::Kubernetes(object)) if part.write == Write::Issue => {
             let owners = vec![member.object.metadata.uid.clone()];
+            let has_namespace_owner = issued_secret::namespace_owner(member).is_some();
             let kept = ExistingSecret {
                 secret: Resource::clone(object),
                 owners,
+                has_namespace_owner,
                 is_immutable: false,
                 value: patch.value.clone(),
                 id: issued_secret::id(member).map(str::to_owned),
             };
             member.kept.insert(key, Lookup::Found(kept));
+        }
+        Outcome::Done(Reply::Kubernetes(object)) if part.write == Write::SetSecretOwners => {
+            if let Some(Lookup::Found(kept)) = member.kept.get_mut(&key) {
+                let owner = patch.body["metadata"]["ownerReferences"][0]["uid"].as_str();
+                kept.owners = Vec::from_iter(owner.map(str::to_owned));
+                (kept.secret, kept.has_namespace_owner) = (Resource::clone(object), true);
+            }
         }
         Outcome::Done(_) | Outcome::Gone if part.write == Write::Withdraw => {
             member.kept.insert(key, Lookup::Missing);

@@ -157,15 +157,14 @@ pub(crate) fn ensure_no_conflict(snapshot: &Snapshot, id: &MemberId, external: &
 pub(crate) fn conflict(snapshot: &Snapshot, id: &MemberId, other: &MemberId) -> Hold {
     let kind = snapshot.members.get(id).map(|member| member.kind);
     let what = kind.map_or(Traits::PLAIN, Kind::traits).this;
-    let advice = if id.key.namespace == other.key.namespace {
+    let may_clear = id.key.namespace == other.key.namespace;
+    let advice = if may_clear {
         "change or delete one of the two resources".to_owned()
     } else {
         format!("change or delete this resource; {}", policy::how_to_move())
     };
-    Hold::new(
-        kind.map_or(Reason::AlreadyExists, |kind| kind.identity.conflict),
-        format!("{other} already manages {what}; {advice}"),
-    )
+    let reason = kind.map_or(Reason::AlreadyExists, |kind| kind.identity.conflict);
+    Hold { may_clear, ..Hold::new(reason, format!("{other} already manages {what}; {advice}")) }
 }
 
 pub(crate) fn time(text: Option<&str>) -> Option<Timestamp> {

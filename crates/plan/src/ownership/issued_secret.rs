@@ -13,11 +13,11 @@ use serde_json::{Value, json};
 
 use crate::model::act::{HIDDEN, Target, Verb};
 use crate::model::api_error::hold_from_token_read;
-use crate::model::policy;
 use crate::model::read::unexpected_response;
 use crate::model::request::is_placeholder_id;
 use crate::model::snapshot::{ExistingSecret, ReadFault};
 use crate::model::step::Step;
+use crate::model::{namespace_owner, policy};
 use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::only_copy;
 use crate::{Hold, Lookup, Member, Observed, Patch, ReadResponse, Snapshot, Write};
@@ -111,7 +111,7 @@ fn is_current(member: &Member, secret: &ExistingSecret) -> bool {
 /// previous Secret if the name changed.
 pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
     let (Some(row), Some(key)) = (member.kind.issued, wanted(member)) else { return Ok(None) };
-    let is_unknown = member.issued.seen().is_none();
+    let (metadata, is_unknown) = (&member.object.metadata, member.issued.seen().is_none());
     match unmarked(member) {
         Some(secret) if is_current(member, secret) => return former(member, &key),
         Some(_) if is_unknown => {}
@@ -130,13 +130,15 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
     };
     let mut patch = match secret(member, &key)? {
         Some(secret) if is_current(member, secret) && !secret.owners.is_empty() => {
+            if secret.owners.len() == 1 && !secret.has_namespace_owner && namespace_owner(member).is_some() {
+                return Ok(Some(give(member, secret, &metadata.name, &metadata.uid)));
+            }
             return former(member, &key);
         }
         Some(secret) => {
             let mut body = preconditions(secret);
             if secret.owners.is_empty() {
-                body["metadata"]["ownerReferences"] =
-                    whole(member, &row, &key)["metadata"]["ownerReferences"].take();
+                set_owners(&mut body, member, &metadata.name, &metadata.uid);
             }
             body["data"] = json!({row.key: HIDDEN});
             Patch { verb: Verb::Patch, target: Target::Secret, key, body, value: Some(value.clone()) }
@@ -183,26 +185,52 @@ pub(super) fn preconditions(secret: &ExistingSecret) -> Value {
     json!({"metadata": {"uid": metadata.uid, "resourceVersion": metadata.resource_version}})
 }
 
-/// Builds the manifest of a new Secret. Its owner reference lets Kubernetes garbage-collect it with the resource.
+/// Returns the step that must precede the member's release: its Secret passes to a successor that names it too, or is
+/// deleted, because the garbage collector would leave it.
+pub(crate) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
+    for key in member.kept.keys().filter(|_| member.kind.once().is_none()) {
+        let is_left = |it: &&ExistingSecret| it.has_namespace_owner && !it.secret.is_deleting();
+        let Some(own) = secret(member, key)?.filter(is_left).filter(|it| is_ours(member, it)) else {
+            continue;
+        };
+        let heir = member.successor.as_ref().filter(|it| it.secret.as_ref() == Some(key) && !it.is_observed);
+        return Ok(Some(
+            heir.map_or_else(|| withdraw(key.clone(), own), |it| give(member, own, &it.key.name, &it.uid)),
+        ));
+    }
+    Ok(None)
+}
+
+fn give(member: &Member, secret: &ExistingSecret, name: &str, uid: &str) -> Step {
+    let (key, mut body) = (secret.secret.key(), preconditions(secret));
+    set_owners(&mut body, member, name, uid);
+    Step::Kubernetes(Write::SetSecretOwners, Patch::merge(Target::Secret, key, body))
+}
+
+/// Builds the manifest of a new Secret.
 fn whole(member: &Member, row: &IssuedSecret, key: &Key) -> Value {
-    json!({
+    let mut whole = json!({
         "apiVersion": "v1",
         "kind": "Secret",
-        "metadata": {
-            "namespace": key.namespace,
-            "name": key.name,
-            "annotations": {names::issued::GENERATED_FOR: mark(member)},
-            "ownerReferences": [{
-                "apiVersion": names::API_VERSION,
-                "kind": member.kind.name,
-                "name": member.object.metadata.name,
-                "uid": member.object.metadata.uid,
-                "controller": true,
-            }],
-        },
+        "metadata": {"namespace": key.namespace, "name": key.name},
         "type": "Opaque",
         "data": {row.key: HIDDEN},
-    })
+    });
+    set_owners(&mut whole, member, &member.object.metadata.name, &member.object.metadata.uid);
+    whole
+}
+
+/// Gives a Secret to the resource of the member's kind that has this name and UID.
+fn set_owners(secret: &mut Value, member: &Member, name: &str, uid: &str) {
+    let kind = member.kind.name;
+    let resource =
+        json!({"apiVersion": names::API_VERSION, "kind": kind, "name": name, "uid": uid, "controller": true});
+    secret["metadata"]["annotations"][names::issued::GENERATED_FOR] = json!(format!("{kind}/{name}"));
+    secret["metadata"]["ownerReferences"] = [resource].into_iter().chain(namespace_owner(member)).collect();
+}
+
+pub(crate) fn namespace_owner(member: &Member) -> Option<Value> {
+    namespace_owner::reference(&member.object.metadata.namespace, member.namespace.found())
 }
 
 fn is_ours(member: &Member, secret: &ExistingSecret) -> bool {

@@ -157,6 +157,14 @@ pub(crate) fn annotate_deleting(member: &Member, external: &str) -> Step {
     Step::Kubernetes(Write::AnnotateDeleting, patch(member, body))
 }
 
+pub(crate) fn annotate(member: &Member, (name, value): (&str, &str)) -> Step {
+    let body = json!({"metadata": {
+        "resourceVersion": member.object.metadata.resource_version,
+        "annotations": {name: value},
+    }});
+    Step::Kubernetes(Write::UpdateAnnotations, patch(member, body))
+}
+
 pub(crate) fn clear_deleting(member: &Member) -> Step {
     let body = json!({"metadata": {"annotations": {names::DELETING: null}}});
     Step::Kubernetes(Write::UpdateAnnotations, patch(member, body))

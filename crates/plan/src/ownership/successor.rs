@@ -41,6 +41,7 @@ impl Successors {
             created: metadata.creation_timestamp,
             external: member.external_id().map(str::to_owned),
             has_label: member.label().is_some(),
+            secret: member.kind.issued.map(|row| row.wanted(object)),
             is_observed: policy::is_observed(member),
             is_creating: member.kind.hands_over() && CreateIntent::of(object).is_some(),
             is_barred: is_barred(member) == Ok(true)
@@ -208,6 +209,9 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
         || policy::retains_object(member, Deletion::Delete) != Ok(false)
     {
         body["metadata"]["annotations"][names::ADOPTED] = json!("true");
+    }
+    if let Some(tunnel) = member.object.annotation(names::TUNNEL_TAKEN) {
+        body["metadata"]["annotations"][names::TUNNEL_TAKEN] = json!(tunnel);
     }
     if let Some(row) = member.kind.once().and(member.kind.issued) {
         let secret = row.recorded(&member.object).unwrap_or_else(|| row.wanted(&member.object));

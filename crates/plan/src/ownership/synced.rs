@@ -2,18 +2,61 @@
 
 use std::collections::BTreeSet;
 
+use kinds::Reason;
 use serde_json::{Value, json};
 
-use crate::Member;
+use crate::model::difference::is_set;
 use crate::model::secret_input;
 pub(crate) use crate::model::snapshot::SYNCED_HASH;
 use crate::ownership::fingerprint::digest;
+use crate::{Hold, Member};
 
 /// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
 /// referenced resources, secret inputs, and the content of an upload.
 /// While the hash equals the one in the status, any difference in Cloudflare is drift.
+///
+/// The generation and the number of values in the spec follow it. A status field of their own would be lost in the very
+/// rollback that they reveal.
 pub(crate) fn synced_hash(member: &Member) -> String {
-    hash_at(member, member.object.metadata.generation)
+    let generation = member.object.metadata.generation;
+    format!("{}-{generation}-{}", hash_at(member, generation), values(&member.object.spec))
+}
+
+fn values(spec: &Value) -> usize {
+    match spec {
+        Value::Object(members) => members.values().map(values).sum::<usize>() + 1,
+        Value::Array(items) => items.iter().map(values).sum::<usize>() + 1,
+        _ => 1,
+    }
+}
+
+/// Returns the parts of the recorded [`synced_hash`]. Earlier versions recorded only the first.
+fn recorded(member: &Member) -> impl Iterator<Item = &str> {
+    member.object.status[SYNCED_HASH].as_str().into_iter().flat_map(|all| all.split('-'))
+}
+
+/// Fails if the spec has lost fields without an edit, which happens when its CRD is rolled back. A write would clear them
+/// in Cloudflare.
+pub(crate) fn ensure_nothing_vanished(member: &Member) -> Result<(), Hold> {
+    let Member { kind, object, .. } = member;
+    let mut numbers = recorded(member).skip(1).filter_map(|part| part.parse::<usize>().ok());
+    let has_vanished = match numbers.next().zip(numbers.next()) {
+        Some((generation, count)) => {
+            object.metadata.generation.try_into() == Ok(generation) && values(&object.spec) < count
+        }
+        None => {
+            let is_gone = |name: &&str| kind.field(name).is_some() && !is_set(object, name);
+            recorded(member).next().is_some()
+                && was_in_sync(member)
+                && object.applied_fields().iter().any(is_gone)
+        }
+    };
+    if !has_vanished {
+        return Ok(());
+    }
+    let message = "fields have vanished from the spec without an edit, as after a rollback of the CRDs, so nothing is \
+                   written; upgrade the CRDs and apply the manifest again, or edit the spec to go on without them";
+    Err(Hold::new(Reason::UpdateBlocked, message))
 }
 
 fn hash_at(member: &Member, generation: i64) -> String {
@@ -34,8 +77,8 @@ fn hash_at(member: &Member, generation: i64) -> String {
 /// attempt to correct the drift. A status from an earlier version has no hash.
 pub(crate) fn was_in_sync(member: &Member) -> bool {
     let object = &member.object;
-    match object.status.get(SYNCED_HASH) {
-        Some(hash) => *hash == synced_hash(member),
+    match recorded(member).next() {
+        Some(hash) => hash == hash_at(member, object.metadata.generation),
         None => {
             object.ready() == Some("True") && object.observed_generation() == Some(object.metadata.generation)
         }
@@ -44,5 +87,5 @@ pub(crate) fn was_in_sync(member: &Member) -> bool {
 
 /// Whether the spec of a resource that is being deleted was in sync before. Deletion increments the generation by one.
 pub(crate) fn is_applied(member: &Member) -> bool {
-    member.object.status[SYNCED_HASH] == hash_at(member, member.object.metadata.generation - 1)
+    recorded(member).next() == Some(&hash_at(member, member.object.metadata.generation - 1))
 }

@@ -61,7 +61,10 @@ pub(super) struct Access {
 impl Application {
     pub(super) fn of(object: &Resource, account: Option<&str>) -> Self {
         let check = match (object.status_str("/teamName"), object.status_str("/aud")) {
-            _ if object.is_deleting() => Err("is being deleted; recreate it, or name another"),
+            // An application whose deletion waits still shows its login.
+            _ if object.is_deleting() && !object.has_finalizer() => {
+                Err("is being deleted; recreate it, or name another")
+            }
             (Some(team), Some(aud)) => {
                 Ok(TokenCheck { required: true, team_name: team.to_owned(), aud_tag: [aud.to_owned()] })
             }

@@ -161,7 +161,7 @@ kept: {edge: {owner: uid-edge, value: tokenOfEdge1}}
                 Tunnel apps/edge write its Secret (no ownership proof needed)
             stage
               DELETE Secret apps/edge {"metadata":{"resourceVersion":"","uid":"uid-of-secret-edge"}}
-                Tunnel apps/edge delete its previous Secret (owned by the resource with UID uid-edge)
+                Tunnel apps/edge delete its Secret (owned by the resource with UID uid-edge)
             status: Tunnel apps/edge Ready=True Synced: Tunnel is in sync with Cloudflare
             next: Tunnel apps/edge Drift
         "#]],

@@ -15,6 +15,7 @@ import type * as AccountUsage from 'cloudflare/resources/dns/usage/account';
 import type * as ZoneUsage from 'cloudflare/resources/dns/usage/zone';
 import type * as Namespaces from 'cloudflare/resources/durable-objects/namespaces/namespaces';
 import type * as Addresses from 'cloudflare/resources/email-routing/addresses';
+import type * as ListItems from 'cloudflare/resources/rules/lists/items';
 import type * as EmailDNS from 'cloudflare/resources/email-routing/dns';
 import type * as Email from 'cloudflare/resources/email-routing/email-routing';
 import type * as CatchAlls from 'cloudflare/resources/email-routing/rules/catch-alls';
@@ -534,6 +535,15 @@ export interface Operations {
     answer: Ruleset;
   };
   'GET /accounts/{}/rulesets/phases/{}/entrypoint': { answer: Ruleset };
+  'GET /zones/{}/access/apps': { answer: Page<Application> };
+  'POST /zones/{}/access/apps': { answer: Single<Application> };
+  'GET /zones/{}/access/apps/{}': { answer: Single<Application> };
+  'PUT /zones/{}/access/apps/{}': { answer: Single<Application> };
+  'DELETE /zones/{}/access/apps/{}': { answer: Single<Applications.ApplicationDeleteResponse> };
+  'POST /zones/{}/email/routing/enable': { answer: Single<Email.Settings> };
+  'POST /zones/{}/email/routing/disable': { answer: Single<Email.Settings> };
+  'POST /accounts/{}/rules/lists/{}/items': { answer: Single<ListItems.ItemCreateResponse> };
+  'PUT /accounts/{}/rulesets/phases/{}/entrypoint': { answer: Ruleset };
   'GET /accounts/{}/rulesets/{}': { answer: Ruleset };
   'DELETE /accounts/{}/rulesets/{}': { query: DryRun; answer: Single<null> };
   'POST /accounts/{}/rulesets/{}/rules': {

@@ -53,9 +53,14 @@ fn what_is_held_beside_the_manifests_decides_nothing() {
 fn what_the_manifests_bring_upon_others_counts() {
     in_world(Options::default(), async |world| {
         held(world).await;
-        let gone = ask(world, Ask::delete(ZONE)).await.unwrap();
-        let said = text::render(&gone, Style::default());
-        assert!(said.contains("! DNSRecord default/www\n") && code(&gone) == BLOCKED, "{said}");
+        let refused = ZONE.replacen(
+            "metadata: {",
+            "metadata: {annotations: {kflare.dev/management-policy: wrong}, ",
+            1,
+        );
+        let findings = ask(world, Ask::apply(&refused)).await.unwrap();
+        let said = text::render(&findings, Style::default());
+        assert!(said.contains("! DNSRecord default/www\n") && code(&findings) == BLOCKED, "{said}");
     });
 }
 

@@ -222,13 +222,11 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
             &expect![[r#"
                 ! Zone default/example-com  a.yaml:1
                       InUse: waiting for DNSRecord default/kept; the deletion continues once nothing uses this Zone; to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete them
-                ! DNSRecord default/kept
-                      ZoneNotReady: Zone default/example-com is being deleted
                 - DNSRecord default/www  a.yaml:6
                       will delete A www.example.com 192.0.2.1 from Cloudflare
 
-                Plan: 0 to create, 0 to change, 1 to delete, 2 blocked.
-                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 7 reads.
+                Plan: 0 to create, 0 to change, 1 to delete, 1 blocked.
+                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 4 reads.
             "#]],
         );
         let unknown = ask(world, Ask::delete(&record("gone", "type: A, content: 192.0.2.1"))).await.unwrap();

@@ -191,11 +191,11 @@ fn edits_of_sets_show_only_the_entries_that_differ() {
                   deliveryDelay: 5 -> 9
             ~ R2Bucket default/media  a.yaml:37
                   storageClass: "Standard" -> "InfrequentAccess"
-            ~ WorkerScript default/counter  a.yaml:95
+            ~ WorkerScript default/counter  a.yaml:98
                   crons:
                     - {"cron":"0 0 * * *"}
                     + {"cron":"0 6 * * *"}
-            ~ WorkerScript default/hello  a.yaml:130
+            ~ WorkerScript default/hello  a.yaml:133
                   bindings:
                     - {"name":"GREETING","text":"Hello from kflare","type":"plain_text"}
                     + {"name":"GREETING","text":"Hi","type":"plain_text"}
@@ -213,10 +213,8 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
         expect![[r#"
             ! KVNamespace default/sessions  a.yaml:2
                   InUse: waiting for WorkerScript default/counter; the deletion continues once nothing uses this KVNamespace; to keep their objects, annotate them with kflare.dev/deletion-policy: retain before you delete them
-            ! WorkerScript default/counter
-                  KVNamespaceNotReady: KVNamespace default/sessions is being deleted
 
-            Plan: 0 to create, 0 to change, 0 to delete, 2 blocked.
+            Plan: 0 to create, 0 to change, 0 to delete, 1 blocked.
         "#]]
         .assert_eq(&changes(world, Ask::delete(sample("kv_namespace"))).await);
         let findings = ask(world, Ask::delete(&samples())).await.unwrap();
@@ -239,16 +237,16 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
             - R2Bucket default/media  a.yaml:37
                   will delete media from Cloudflare
                   Deleting it destroys its data, so Cloudflare allows it only for an empty bucket; kflare never empties one.
-            - WorkerScript default/counter  a.yaml:94
+            - WorkerScript default/counter  a.yaml:97
                   will delete counter from Cloudflare
                   Deleting it also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare.
-            - WorkerScript default/hello  a.yaml:129
+            - WorkerScript default/hello  a.yaml:132
                   will delete hello from Cloudflare
                   Deleting it also deletes its routes, its custom domains, its Durable Objects and any secrets that were set outside kflare.
-            - Zone default/example-com  a.yaml:145
+            - Zone default/example-com  a.yaml:148
                   will delete example.com from Cloudflare
                   Deleting it also deletes everything in the zone, including settings, certificates and products that kflare has no kind for.
-            - WorkerRoute default/hello  a.yaml:156
+            - WorkerRoute default/hello  a.yaml:159
                   will delete hello.example.com/* from Cloudflare
 
             Note: skipped 2 objects of unrelated kinds: ConfigMap default/counter, Secret default/counter.

@@ -53,7 +53,7 @@ fn the_advice_to_recreate_a_database_warns_of_losing_its_data() {
             "spec": { "name": "a", "accountRef": { "name": "main" } },
         });
         world.kubernetes.apply(database.clone()).unwrap();
-        database["spec"]["primaryLocationHint"] = json!("weur");
+        database["spec"]["jurisdiction"] = json!("eu");
         refusal(&world, &database)
     };
     let told = simulate(refused).unwrap();

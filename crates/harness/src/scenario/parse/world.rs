@@ -44,6 +44,7 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
             Some(("owner", id)) => first.owner = Some(id.to_owned()),
             Some(("registry", zone)) => first.zone = Some(zone.to_owned()),
             Some(("guards", state)) => settings.skips_deletion_guards = !is_on(state)?,
+            Some(("protect-data", state)) => settings.protects_data = is_on(state)?,
             Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
             Some(("grace", time)) => settings.rename_grace = duration(time)?,
             Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
@@ -97,7 +98,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 27] = [
+const WORLD_OPTIONS: [&str; 28] = [
     "empty",
     "stopped",
     "latency=",
@@ -115,6 +116,7 @@ const WORLD_OPTIONS: [&str; 27] = [
     "registry=",
     "grace=",
     "guards=",
+    "protect-data=",
     "adopt-identical=",
     "token-check=",
     "token-warning=",

@@ -33,7 +33,7 @@ pub(super) fn of(kind: &Kind) -> String {
         routes: routes(&table.routes),
         identity: identity(table),
         errors: Code::Slice(table.errors.iter().map(error).collect()),
-        deletion_warning, holds_data, must_be_read, list_name,
+        deletion_warning, holds_data, loses, contents, must_be_read, list_name,
         permissions: permissions(table),
         hosts: Code::option(table.hosts.as_ref().map(|it| literal!(it => Hosts { kind, grants }))),
         parent_read: Code::option(parent_read(table)),
@@ -255,7 +255,7 @@ fn field(table: &Table, field: &Field) -> Option<Code> {
         immutable,
         own_call: Code::option(field.own_call.as_ref().map(|call| own_call(table, call))),
         sent: variant("Sent", field.sent),
-        wire_in, update_header, write_only, listed,
+        wire_in, update_header, write_only, outcome, listed,
         form: if has_form { form::of(field) } else { Code::atom(form::VERBATIM) },
     }))
 }

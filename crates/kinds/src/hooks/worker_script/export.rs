@@ -32,7 +32,7 @@ type Entries = BTreeMap<String, Arc<[u8]>>;
 pub(super) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let download = export.download.ok_or("its code was not downloaded")?;
     let settings = &download.settings;
-    let (config_map, secret) = (format!("{}-code", export.name), format!("{}-secrets", export.name));
+    let (config_map, secret) = (format!("{}-code", export.name), crate::export::secret_name(export.name));
     let (mut spec, files) = match download.files.iter().all(|file| file.bytes.is_empty()) {
         true if wire["has_assets"] == true => (json!({ "format": "assets" }), Entries::new()),
         true => return Err("it has no code and no static assets".to_owned()),

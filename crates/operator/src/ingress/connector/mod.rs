@@ -18,10 +18,11 @@ use plan::connector::{
     remove,
 };
 use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
+use plan::model::namespace_owner;
 use plan::routing::index::{ConnectorNeed, TunnelSource, TunnelToken};
 use plan::routing::reconcile::{Answers, Endpoint, ReconcileError};
 use plan::routing::source::CLASS;
-use plan::{Event, Lookup, NextCheck};
+use plan::{Event, Lookup, MemberId, NextCheck};
 use serde_json::Value;
 
 use self::health::Observed;
@@ -43,8 +44,10 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
         let exists = state
             .connectors
             .has_deployment(&tunnel, index.source_of(&tunnel) == Some(&TunnelSource::Default));
-        let labelled = state.connectors.tunnel_of(&tunnel);
-        (index.connector_need(&tunnel, labelled, exists, &state.cache), index.changes())
+        let is_watched =
+            |key: &Key| !state.cache.is_unwatched(&MemberId { kind: PARAMETERS_KIND, key: key.clone() });
+        let labelled = Vec::from_iter(state.connectors.tunnels_of(&tunnel).into_iter().filter(is_watched));
+        (index.connector_need(&tunnel, &labelled, exists, &state.cache), index.changes())
     };
     if !matches!(need, ConnectorNeed::Run(_)) {
         // Forget the last warning, so that it is published again if the problem returns.
@@ -65,8 +68,14 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
             }
             done
         }
-        ConnectorNeed::End(object) => {
-            end(work, &object.key(), &location(&object.key(), &object, &tunnel), at).await
+        ConnectorNeed::End(key) => {
+            let location = Location::Tunnel {
+                tunnel: key.clone(),
+                uid: String::new(),
+                namespace: None,
+                id: tunnel.to_string(),
+            };
+            end(work, &key, &location, at).await
         }
     }
 }
@@ -119,7 +128,8 @@ async fn end(
     let parts = ConnectorObjects::of_tunnel(work, key);
     for _ in 0..STEPS_MAX {
         match remove(location, &parts.standing(None).await?, CLASS) {
-            Decision::Done => return Ok(NextCheck::Forget),
+            // The tunnel may have a successor's connector too.
+            Decision::Done => return Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift)),
             Decision::Hold(hold) => return Err(ReconcileError::fault(hold.to_string())),
             Decision::Step(step) => parts.send(&step, None).await?,
         }
@@ -167,13 +177,12 @@ fn of_tunnel<'w>(
     let Lookup::Found(object) = found else {
         return Err(ReconcileError::fault(format!("{PARAMETERS_KIND} {key} no longer exists")));
     };
-    let location = location(key, &object, id);
+    let labels = work.context.shared.lock().cache.namespace_labels(&key.namespace);
+    let (uid, namespace) =
+        (object.metadata.uid.clone(), namespace_owner::reference(&key.namespace, labels.found()));
+    let location = Location::Tunnel { tunnel: key.clone(), uid, namespace, id: id.to_owned() };
     let about = kinds::kind(PARAMETERS_KIND).map(|kind| (object::api_resource(kind), object));
     Ok((location, ConnectorObjects::of_tunnel(work, key), None, about))
-}
-
-fn location(key: &Key, tunnel: &Resource, id: &str) -> Location {
-    Location::Tunnel { tunnel: key.clone(), uid: tunnel.metadata.uid.clone(), id: id.to_owned() }
 }
 
 /// Publishes one Event for a blocked connector, and returns an error that schedules a retry.

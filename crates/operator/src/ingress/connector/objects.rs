@@ -162,7 +162,8 @@ pub(crate) async fn deployments(work: &ReconcileContext<'_>) -> Result<Vec<Value
 }
 
 /// The group, version and plural name of a connector object, for use with a dynamic `kube::Api`.
-pub(crate) fn api_resource(target: Target) -> ApiResource {
+#[must_use]
+pub fn api_resource(target: Target) -> ApiResource {
     let (group, plural) = match target {
         Target::Secret => ("", "secrets"),
         Target::Deployment => ("apps", "deployments"),

@@ -238,6 +238,8 @@ pub async fn credentials(
         if let Some(place) = token_place(member).filter(|place| needs_token(member, place)) {
             places.insert(id.clone(), place);
             kept.extend(kept_secrets(member));
+        } else if member.object.is_deleting() && member.kind.once().is_none() {
+            kept.extend(kept_secrets(member));
         }
         if member.kind.secret.is_some() {
             let own = protection::referenced(member).into_iter().chain(protection::recorded(member));
@@ -301,9 +303,12 @@ pub async fn credentials(
 
 /// Returns the Secrets that kflare manages for a member: the desired one and any recorded under an earlier name.
 fn kept_secrets(member: &Member) -> impl Iterator<Item = Key> + use<> {
-    // The garbage collector removes the Secret of a deleted resource, unless it is the only copy.
-    let is_managed =
-        !policy::is_observed(member) && (!member.object.is_deleting() || member.kind.once().is_some());
+    let Member { kind, object, settings, .. } = member;
+    // The Secret goes with its resource, also if the object stays.
+    let is_managed = match object.is_deleting() && kind.once().is_none() {
+        true => !settings.observes_only && settings.allows_secrets_in(&object.metadata.namespace),
+        false => !policy::is_observed(member),
+    };
     issued_secret::wanted(member)
         .into_iter()
         .chain(issued_secret::recorded(member))

@@ -41,7 +41,7 @@ pub(super) fn of_tunnel(name: &str) -> Settings {
 pub(super) fn of_tunnel_with(name: &str, id: &str) -> Settings {
     let tunnel = Key::new("apps".to_owned(), name.to_owned());
     let id = id.to_owned();
-    Settings { location: Location::Tunnel { tunnel, uid: UID.to_owned(), id }, ..flags() }
+    Settings { location: Location::Tunnel { tunnel, uid: UID.to_owned(), namespace: None, id }, ..flags() }
 }
 
 pub(super) fn customized(text: &str) -> Settings {

@@ -31,8 +31,8 @@ pub enum ConnectorNeed {
     Run(TunnelSource),
     /// kflare does not own the tunnel, or has not written its first configuration yet.
     Untaken,
-    /// Delete the connector of this Tunnel.
-    End(Box<Resource>),
+    /// Delete the connector of the Tunnel with this name.
+    End(Key),
     /// Change nothing and check again later, for example because the managed tunnels are not known yet.
     Later,
     /// There is no connector to manage.
@@ -40,17 +40,21 @@ pub enum ConnectorNeed {
 }
 
 impl Index {
-    /// Whether the tunnel with this ID needs a connector. `labelled` is the Tunnel whose connector objects carry that ID,
+    /// Whether the tunnel with this ID needs a connector. `labelled` are the Tunnels whose connector objects carry that ID,
     /// and `exists` is whether the connector has a Deployment.
     #[must_use]
     pub fn connector_need(
         &self,
         id: &str,
-        labelled: Option<Key>,
+        labelled: &[Key],
         exists: bool,
         cache: &dyn Resources,
     ) -> ConnectorNeed {
-        let key = match (self.source_of(id), labelled) {
+        let is_gone = |key: &&Key| self.leads.is_some() && cache.get(PARAMETERS_KIND, key) == Lookup::Missing;
+        if let Some(key) = labelled.iter().filter(is_gone).find(|key| !self.outlives(key, id, cache)) {
+            return ConnectorNeed::End(key.clone());
+        }
+        let key = match (self.source_of(id), labelled.first().cloned()) {
             (Some(TunnelSource::Tunnel(key)), _) if !self.needs_connector(key, cache) => key.clone(),
             (Some(source), _) => {
                 // cloudflared that starts without a configuration may never load a later one.
@@ -66,18 +70,28 @@ impl Index {
             (None, Some(key)) => key,
             (None, None) => return ConnectorNeed::None,
         };
-        // If the Tunnel is already deleted, garbage collection removes its connector.
-        let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { return ConnectorNeed::None };
+        let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { return ConnectorNeed::Later };
         if tunnel_id(&object) != Some(id) || self.needs_connector(&key, cache) {
             return ConnectorNeed::None;
         }
         // Hosts that are moving away still point to this tunnel. Keep the existing objects, but create no new ones.
         let waits = object.is_deleting()
-            && !self.dependents(&MemberId { kind: PARAMETERS_KIND, key }, cache).is_empty();
+            && !self.dependents(&MemberId { kind: PARAMETERS_KIND, key: key.clone() }, cache).is_empty();
         if waits || object.annotation(kinds::names::PAUSED) == Some("true") {
             return ConnectorNeed::Later;
         }
-        ConnectorNeed::End(Box::new(object))
+        ConnectorNeed::End(key)
+    }
+
+    /// Whether the connector of a Tunnel that is gone still carries requests: its routes wait for that Tunnel to be created
+    /// again, or the connector of its successor has no available Pod yet.
+    fn outlives(&self, key: &Key, id: &str, cache: &dyn Resources) -> bool {
+        let claims = cache.claims(PARAMETERS_KIND, &[id]).into_values().flatten();
+        let mut successors = claims.map(|claim| claim.member.key).filter(|it| it.namespace == key.namespace);
+        let served = self.source_of(id).and_then(|source| self.of(source));
+        successors.any(|it| self.needs_connector(&it, cache))
+            && served.is_none_or(|it| it.is_connector_available != Some(true))
+            || self.view().is_none_or(|view| view.class_tunnels.values().any(|named| named == key))
     }
 
     /// Whether a Tunnel needs its connector, which it does if any IngressClass references it, whatever the controller.

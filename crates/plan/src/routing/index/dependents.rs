@@ -57,6 +57,15 @@ impl Index {
         all
     }
 
+    /// Counts the `dependents` of a Tunnel whose class has moved on to its successor.
+    #[must_use]
+    pub fn former_dependents(&self, member: &MemberId, dependents: &[String], successor: &Key) -> usize {
+        let view = self.view().filter(|_| member.kind == PARAMETERS_KIND).unwrap_or_default();
+        let moved = view.class_tunnels.iter().filter(|(_, tunnel)| *tunnel == successor);
+        let moved = BTreeSet::from_iter(moved.map(|(key, _)| key.member().to_string()));
+        dependents.iter().filter(|one| moved.contains(*one)).count()
+    }
+
     /// Whether an Ingress uses or may use a tunnel. An Ingress whose tunnel is unknown counts for every tunnel, except
     /// a Tunnel that is unrelated to its class, its status address and its hosts.
     pub(crate) fn may_use(

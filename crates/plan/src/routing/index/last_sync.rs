@@ -259,6 +259,7 @@ pub(crate) struct Reported {
     pub(crate) queued: Vec<Notice>,
     /// The Ingress's UID. A recreated Ingress starts with no history.
     pub(crate) uid: String,
+    pub(crate) grace: super::grace::Grace,
     /// The published Events that still apply.
     pub(crate) notices: Vec<crate::Event>,
     /// Whether a published Warning has ceased to apply.

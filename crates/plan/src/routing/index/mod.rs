@@ -9,6 +9,7 @@ mod connector;
 mod dependents;
 mod desired;
 mod gateways;
+mod grace;
 mod handover;
 pub(crate) mod last_sync;
 mod resources;
@@ -65,6 +66,8 @@ pub struct Index {
     has_namespaces: bool,
     /// The value of `--deletion-guards`.
     pub deletion_guards: bool,
+    /// The value of `--rename-grace-period`.
+    pub rename_grace: Duration,
     /// Whether `--owner-id` is set.
     pub has_registry: bool,
     /// The details that `kflare plan` shows. Set only in a preview.
@@ -126,6 +129,7 @@ impl Index {
             last_view: std::sync::Weak::new(),
             is_partial: false,
             deletion_guards: true,
+            rename_grace: Duration::ZERO,
             has_registry: false,
             predicted: None,
             replaced_rules: None,

@@ -226,6 +226,8 @@ impl RoutingView {
             return;
         }
         let tunnel = if let Destination::To(source) = &destination { index.of(source) } else { None };
+        let lingering = tunnel.and_then(|_| index.lingering(from, object));
+        let object = lingering.as_ref().unwrap_or(object);
         let account = tunnel.and_then(|tunnel| tunnel.account.as_deref());
         let mut exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
         // Most owners have one path, and a vector starts with room for four.

@@ -10,6 +10,7 @@ use kinds::Resource;
 
 use super::{Answers, ClusterQuery, Flow, NextStep, Unit, UnitContext, end, remains, send};
 use crate::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, NOTE_BYTES_MAX, POLL_INTERVAL_MAX};
+use crate::model::gitops;
 use crate::model::version::Source;
 use crate::routing::acts::{address, finalizer};
 use crate::routing::events::{replaces, resolved};
@@ -143,8 +144,16 @@ impl Status {
                 let has_moved =
                     old.is_none_or(|old| has_records && !index.is_kept_at(old, &hosts, &status.notices));
                 status.finalizer = Some(true);
+                // Argo CD prunes the old Ingress of a rename only once the new one has an address.
+                let is_renamed = gitops::is_from_argo(&object.metadata)
+                    && status.notices.iter().any(
+                        |it| matches!(it, Notice::PathConflict { winner, .. } if winner.namespace == key.namespace),
+                    );
                 status.address = stands.filter(|_| has_moved).and_then(|served| {
-                    Some((served.tunnel.as_ref()?.id.clone(), !served.rules.outdone.contains(key)))
+                    Some((
+                        served.tunnel.as_ref()?.id.clone(),
+                        is_renamed || !served.rules.outdone.contains(key),
+                    ))
                 });
                 status.settled =
                     (has_records && !status.notices.iter().any(Notice::blocks_sync)).then_some(since);
@@ -202,7 +211,11 @@ impl Status {
         }
         let is_unchanged = cx.index.is_unchanged_since_start(key);
         let reported = cx.index.reported.entry(key.clone()).or_default();
-        let mut events: Vec<Event> = notices.iter().map(event).collect();
+        let advised = |event: Event| Event {
+            note: one_line(&gitops::advise(&object.metadata, event.note), NOTE_BYTES_MAX),
+            ..event
+        };
+        let mut events: Vec<Event> = notices.iter().map(event).map(advised).collect();
         reported
             .ended
             .extend(reported.notices.iter().filter(|it| !it.normal && !events.contains(it)).cloned());
@@ -267,7 +280,7 @@ pub(super) fn back_off(
     Ok(if left.is_zero() { NextCheck::Now(Class::User) } else { NextCheck::After(left, Class::Retry) })
 }
 
-/// Returns the owner that is being reconciled. Ends the reconcile if it is gone.
+/// Returns the owner that is being reconciled. Ends the reconcile if it is gone, or in its grace period.
 pub(super) fn owner_of(seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<(&'static RouteSource, Resource)> {
     let from = source_of(seen)?;
     let key = from.key(seen.member.key.clone());
@@ -279,7 +292,10 @@ pub(super) fn owner_of(seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<(&'stat
     if cx.index.reported.get(&key).is_none_or(|reported| reported.uid != object.metadata.uid) {
         cx.index.reported.insert(key, Reported { uid: object.metadata.uid.clone(), ..Reported::default() });
     }
-    Ok((from, object))
+    match cx.index.grace_left(from, &object, cx.now, cx.wakes) {
+        Some(left) => end(NextCheck::After(left, Class::Retry)),
+        None => Ok((from, object)),
+    }
 }
 
 pub(super) fn source_of(seen: &Answers) -> Flow<&'static RouteSource> {

@@ -203,7 +203,10 @@ pub(crate) fn kept(
     let held: Vec<&Exposed> = all.iter().map(Arc::as_ref).filter(|one| one.is_held()).collect();
     let (mut kept, is_denied) = (Retained::default(), denied(all.iter().map(Arc::as_ref), cluster_domain));
     for rule in rules.iter().filter(|rule| !is_denied(rule)) {
-        let holders = held.iter().copied().filter(|one| may_be_of(rule, one, cluster_domain));
+        let holders = held
+            .iter()
+            .copied()
+            .filter(|one| may_be_of(rule, one, cluster_domain) || succeeds(rule, one, all));
         let may_stay =
             holders.clone().next().is_some() || rule.url().is_some_and(|url| staying.contains_key(&url));
         if !may_stay || is_guard(rule, &rules, holders.clone()) || !is_taken(rule) {
@@ -232,7 +235,10 @@ pub(crate) fn kept(
         // backend. So such a match does not take over a rule that the held Ingress itself would write.
         let stands_for_it = |one: &Exposed| names_it(one) && (!writes_it(holder) || writes_it(one));
         let is_anothers = others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
-        if is_anothers && holder.owner.key.name != attribution::OF_OTHER_CLUSTERS {
+        if is_anothers
+            && holder.owner.key.name != attribution::OF_OTHER_CLUSTERS
+            && !succeeds(rule, holder, all)
+        {
             kept.rules.extend(handed_over(rule, all, staying));
             continue;
         }
@@ -251,6 +257,17 @@ pub(crate) fn kept(
     }
     held.iter().for_each(|one| close(&mut kept.rules, one, live));
     kept
+}
+
+/// Whether a new route declares the rule of a deleted one, as in a rename. The rule stays until it has its finalizer.
+fn succeeds(rule: &LiveRule<'_>, new: &Exposed, all: &[Arc<Exposed>]) -> bool {
+    let declares_it = |one: &Exposed| match rule.is_last() {
+        true => one.catch_all.is_some(),
+        false => one.named().iter().any(|exposure| rule.is_by(exposure)),
+    };
+    new.standing == OwnerState::Held(HoldReason::MissingFinalizer)
+        && declares_it(new)
+        && all.iter().any(|old| old.standing == OwnerState::Going && !old.is_elsewhere && declares_it(old))
 }
 
 /// Returns the live rules to keep for Ingresses whose new rules Cloudflare `refused`, except rules that only `others`

@@ -297,15 +297,17 @@ pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
     is_wanted.then(search).flatten().unwrap_or_default()
 }
 
-/// Returns the ID of the member's object if its deletion waits for others that use or want it. They can outlive the
-/// object, so it must be read to see whether anything is left to guard.
+/// Returns the ID of the member's object if its deletion waits for its data, or for others that use or want it. The
+/// object must be read to see whether anything is left to guard.
 pub(crate) fn guarded_for_others<'m>(snapshot: &Snapshot, member: &'m Member) -> Option<&'m str> {
     let is_used = || {
         let losses = losses(snapshot, member);
         !(losses.users.is_empty() && losses.referrers.is_empty())
     };
     member.recorded_id().filter(|external| {
-        (!member.wanted_by.is_empty() || !snapshot.deletions.responses.is_empty() && is_used())
+        (!member.wanted_by.is_empty()
+            || policy::protected(member).is_some()
+            || !snapshot.deletions.responses.is_empty() && is_used())
             && is_guarded(member)
             && member.kind.hands_over()
             && member.tenants.is_empty()
@@ -325,9 +327,8 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
     if !losses.pending.is_empty() {
         return Ok(Some(Step::Reading));
     }
-    let Some(mut hold) = objection(member.kind, &losses).filter(|_| is_guarded(member)) else {
-        return Ok(None);
-    };
+    let objection = objection(member.kind, &losses).filter(|_| is_guarded(member));
+    let Some(mut hold) = objection.or_else(|| protection(member)) else { return Ok(None) };
     let policy = names::DELETION_POLICY;
     hold.message = format!(
         "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare, or with {policy}: delete to \
@@ -339,6 +340,18 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
         hold.retry_after = Some(next_poll_delay(member, now).max(limits::GUARD_PAUSE_PER_READ * reads));
     }
     Err(hold)
+}
+
+/// Returns the hold of `--protect-data`, unless a read has shown that the object is gone or empty.
+fn protection(member: &Member) -> Option<Hold> {
+    let loses = policy::protected(member)?;
+    let is_empty =
+        |live: &Value| member.kind.contents.and_then(|at| live.pointer(at)).is_some_and(|it| it == 0);
+    match &member.live {
+        Observed::Absent(_) => None,
+        Observed::Seen(live, _) if is_empty(live) => None,
+        _ => Some(Hold::new(Reason::InUse, format!("the deletion would destroy {loses} (--protect-data)"))),
+    }
 }
 
 /// Whether a resource manages the object without protecting it, and recreates it once that is possible.

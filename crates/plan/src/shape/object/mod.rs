@@ -38,7 +38,9 @@ pub(super) const DRIVER: Driver = Driver {
     absorb: absorb::absorb,
     claimed: absorb::claimed,
     record: rotation::record,
-    remark: |_, member| renewal::remark(member).or_else(|| rotation::remark(member)),
+    remark: |_, member| {
+        renewal::remark(member).or_else(|| rotation::remark(member)).or_else(|| update::remark(member))
+    },
     recheck: |_| None,
     predict: predict::predict,
     created: |result, _| Some(result),

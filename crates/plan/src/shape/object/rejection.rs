@@ -117,6 +117,7 @@ fn hold_for(member: &Member, part: &Part, error: &ApiError) -> Hold {
         hold.reason = Reason::APIError;
     }
     hold.retry_after = poll_interval_for(part, error).or(hold.retry_after);
+    hold.may_clear = error.exceeds_quota();
     hold
 }
 

@@ -69,6 +69,15 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     Ok(Step::Cloudflare(context.cred.clone(), updates(task, live, external, diffs)?))
 }
 
+/// Returns a warning if a hint that counts only at creation has been edited to something that the object is not.
+pub(super) fn remark(member: &Member) -> Option<String> {
+    member.edited_hints().find_map(|(field, hint)| {
+        let outcome = member.live.seen()?.pointer(field.outcome?)?.as_str()?;
+        (!outcome.eq_ignore_ascii_case(hint))
+            .then(|| format!("spec.{} counts only at creation, so the object stays in {outcome}", field.name))
+    })
+}
+
 /// Returns the requests for `diffs`, or a hold if Cloudflare cannot change a field.
 fn updates(
     task: &ApplyTask<'_>,

@@ -175,7 +175,10 @@ pub(super) fn ensure_due(member: &Member) -> Result<(), Hold> {
     let Some(condition) = object.condition().filter(|_| !member.is_due && is_current) else { return Ok(()) };
     let mut failures = [Reason::TerminalError, Reason::APIError, Reason::RateLimited].into_iter();
     match failures.find(|reason| condition["reason"] == reason.name()) {
-        Some(reason) => Err(Hold::new(reason, text(condition, "message"))),
+        Some(reason) => Err(Hold {
+            may_clear: reason.stalls() && object.condition_of(names::STALLED).is_none(),
+            ..Hold::new(reason, text(condition, "message"))
+        }),
         None => Ok(()),
     }
 }
@@ -202,7 +205,7 @@ fn ensure_exclusive(task: &ApplyTask<'_>) -> Result<(), Hold> {
             names::ADOPT_ID
         ),
     };
-    Err(Hold::new(member.kind.identity.conflict, message))
+    Err(Hold { may_clear: phase.owner(other).is_some(), ..Hold::new(member.kind.identity.conflict, message) })
 }
 
 fn with_ref(desired: &Desired, reference: &str) -> Value {

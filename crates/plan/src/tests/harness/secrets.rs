@@ -41,6 +41,7 @@ impl World {
             Lookup::Found(ExistingSecret {
                 secret,
                 owners,
+                has_namespace_owner: false,
                 id: None,
                 is_immutable: false,
                 value: Secret::parse(kept.value.as_bytes()).ok(),

@@ -85,5 +85,9 @@ fn prepare(_: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()> {
     } else if write.method.is_none() && ["name", "jurisdiction", "running_in_region"].iter().any(is_edited) {
         return Err(INVALID.about("only read_replication can be changed"));
     }
+    // A scenario sets the count in place of a query that creates tables.
+    if let Some(tables) = write.body["num_tables"].as_u64().filter(|_| write.method.is_none()) {
+        json["num_tables"] = tables.into();
+    }
     Ok(())
 }

@@ -282,7 +282,10 @@ fn new_bucket(
 ) -> Outcome<Bucket> {
     let name = body["name"].as_str().filter(|name| name.len() >= NAME_MIN && is_dns_label(name));
     let name = name.ok_or(R2Error::Name)?.to_owned();
-    let hint = one_of(&body["locationHint"], &HINTS, R2Error::Hint)?;
+    // The Terraform provider sends the hint in capitals.
+    let hint =
+        body["locationHint"].as_str().map_or(body["locationHint"].clone(), |it| it.to_lowercase().into());
+    let hint = one_of(&hint, &HINTS, R2Error::Hint)?;
     let storage_class = storage_class(&body["storageClass"])?;
     if find(world, context, &key(jurisdiction, &name)).is_ok() {
         return Err(R2Error::Exists.into());

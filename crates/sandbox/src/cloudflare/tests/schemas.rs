@@ -44,6 +44,7 @@ async fn every_operation_fits_and_every_exception_stands_for_something() {
     let cloudflare = scene.cloudflare.clone();
     cloudflare.set_enterprise(ACCOUNT);
     zones(&scene).await;
+    tour::as_terraform(&scene).await;
     scene.agent = "kflare/0";
     records(&scene).await;
     tunnels(&scene).await;

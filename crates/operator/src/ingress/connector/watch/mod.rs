@@ -112,17 +112,15 @@ impl Fingerprints {
         self.rows.insert((of, key), watched_object(of.target, answer));
     }
 
-    /// Finds the Tunnel for a tunnel ID, from the name of a connector object that is labelled with that ID.
-    pub(crate) fn tunnel_of(&self, id: &str) -> Option<Key> {
-        let names_it = |watched_object: &WatchedObject| watched_object.tunnel.as_deref() == Some(id);
-        let mut rows = self
-            .rows
-            .iter()
-            .filter(|((of, _), watched_object)| of.whose == WatchScope::Tunnels && names_it(watched_object));
-        rows.find_map(|((_, object), _)| {
-            let name = object.name.strip_suffix(key::SUFFIX)?;
-            Some(Key::new(object.namespace.clone(), name))
+    /// Finds the Tunnels for a tunnel ID, from the names of the connector objects that are labelled with that ID.
+    pub(crate) fn tunnels_of(&self, id: &str) -> BTreeSet<Key> {
+        let rows = self.rows.iter();
+        let rows =
+            rows.filter(|((of, _), it)| of.whose == WatchScope::Tunnels && it.tunnel.as_deref() == Some(id));
+        rows.filter_map(|((_, it), _)| {
+            Some(Key::new(it.namespace.clone(), it.name.strip_suffix(key::SUFFIX)?))
         })
+        .collect()
     }
 
     /// Whether the tunnel with this ID may have a connector Deployment. The default one is not labelled with an ID.
@@ -146,18 +144,20 @@ impl Fingerprints {
 }
 
 impl State {
-    /// The connector Deployment that blocks a Tunnel's deletion. Cloudflare does not delete a tunnel with active
-    /// connections.
+    /// The connector object that blocks a Tunnel's deletion. Cloudflare does not delete a tunnel with active connections,
+    /// and the garbage collector leaves these objects.
     pub(crate) fn connector_of(&self, tunnel: &MemberId) -> Option<String> {
         self.ingress.as_ref()?.config.connector.as_ref()?;
         let kind = kinds::kind(PARAMETERS_KIND).filter(|kind| kind.name == tunnel.kind)?;
         let object = self.cache.get(kind.name, &tunnel.key);
         let id = object.found()?.status_str(kind.identity.status)?;
         let name = format!("{}{}", tunnel.key.name, key::SUFFIX);
-        let deployment = Key::new(tunnel.key.namespace.clone(), name);
-        let of = ConnectorWatch { target: Target::Deployment, whose: WatchScope::Tunnels };
-        let seen = self.connectors.rows.get(&(of, deployment.clone()))?;
-        (seen.tunnel.as_deref() == Some(id)).then(|| format!("Deployment {deployment}"))
+        let object = Key::new(tunnel.key.namespace.clone(), name);
+        [Target::Deployment, Target::Budget, Target::Secret].into_iter().find_map(|target| {
+            let of = ConnectorWatch { target, whose: WatchScope::Tunnels };
+            let seen = self.connectors.rows.get(&(of, object.clone()))?;
+            (seen.tunnel.as_deref() == Some(id)).then(|| format!("{} {object}", target.kind()))
+        })
     }
 
     /// Handles a watch event for an object, and queues its connector if the fingerprint changed.
@@ -173,6 +173,10 @@ impl State {
     pub(crate) fn remove_fingerprint(&mut self, of: ConnectorWatch, key: Key) {
         let before = self.connectors.rows.remove(&(of, key.clone()));
         if before.is_some() {
+            let name = key.name.strip_suffix(key::SUFFIX).filter(|_| of.whose == WatchScope::Tunnels);
+            let tunnel = name
+                .map(|name| MemberId { kind: PARAMETERS_KIND, key: Key::new(key.namespace.clone(), name) });
+            self.wake_all(tunnel.into_iter().filter(|it| self.cache.is_going(it)).collect());
             self.wake_for_change(of, key, [before, None]);
         }
     }

@@ -36,6 +36,7 @@ pub use self::class::tunnel_manifest;
 pub(crate) use self::effect::{Effect, effect, selects_namespaces};
 pub(crate) use self::status::certificates;
 use super::{Role, RouteSource, StatusForm, Watched, annotations, misspelled};
+use crate::model::gitops;
 
 /// The kind HTTPRoute.
 pub const HTTP_ROUTE: Watched = Watched {
@@ -115,8 +116,7 @@ pub(crate) const CLASSES: RouteSource = RouteSource {
 };
 
 fn prune(object: &mut Resource) {
-    object.metadata.labels.clear();
-    object.metadata.annotations.retain(|key, _| annotations::is_relevant(key));
+    gitops::prune(&mut object.metadata, annotations::is_relevant);
 }
 
 fn items(list: &Value) -> &[Value] {

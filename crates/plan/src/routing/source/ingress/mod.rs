@@ -15,6 +15,7 @@ use kinds::table::Scope;
 pub use self::builder::expose;
 pub(crate) use self::class::select;
 use super::{Role, RouteSource, StatusForm, Watched, annotations, misspelled};
+use crate::model::gitops;
 
 /// The kind Ingress.
 pub const INGRESS: Watched = Watched {
@@ -64,9 +65,7 @@ pub(crate) const SOURCE: RouteSource = RouteSource {
 
 /// Keeps only the annotations whose presence or value can change the rules, records or Events of an Ingress.
 fn prune(ingress: &mut Resource) {
-    ingress.metadata.labels.clear();
-    ingress
-        .metadata
-        .annotations
-        .retain(|key, _| key == LEGACY_CLASS || annotations::is_relevant(key) || foreign::is_relevant(key));
+    let is_relevant =
+        |key: &str| key == LEGACY_CLASS || annotations::is_relevant(key) || foreign::is_relevant(key);
+    gitops::prune(&mut ingress.metadata, is_relevant);
 }

@@ -1,6 +1,6 @@
 //! Cloudflare Access: what its five collections share, and the account's Zero Trust organization.
 //!
-//! Logins, tags, custom pages and the routes below a zone are not simulated.
+//! Logins, tags and custom pages are not simulated. Below a zone there are only applications, which are the account's.
 
 mod applications;
 mod policies;
@@ -28,7 +28,17 @@ pub(super) const TOKENS: Product =
 // A permission that two products share is registered once.
 pub(super) const GROUPS: Product = Product { permissions: &[], ..product!(policies::GROUPS) };
 pub(super) const POLICIES: Product = Product { permissions: &[], ..product!(policies::POLICIES) };
-pub(super) const APPLICATIONS: Product = product!(applications::APPLICATIONS);
+pub(super) const APPLICATIONS: Product = product!(applications::APPLICATIONS, BELOW_ZONE);
+
+const ZONE_APPLICATIONS: &str = "/zones/{zone_id}/access/apps";
+const ZONE_APPLICATION: &str = "/zones/{zone_id}/access/apps/{app_id}";
+const BELOW_ZONE: [Row; 5] = [
+    route(&APPS, "GET", ZONE_APPLICATIONS, below_zone),
+    route(&APPS, "POST", ZONE_APPLICATIONS, below_zone),
+    route(&APPS, "GET", ZONE_APPLICATION, below_zone),
+    route(&APPS, "PUT", ZONE_APPLICATION, below_zone),
+    route(&APPS, "DELETE", ZONE_APPLICATION, below_zone),
+];
 
 const CATEGORY: &str = "cloudflare_one_and_zero_trust";
 const APPS: PermissionGroup =
@@ -121,6 +131,11 @@ fn serve(it: &Collection, world: &mut World, context: &Context<'_>, call: &Call)
         "DELETE" if it.name != tokens::NAME => reply.with(Extra::Status(202)),
         _ => reply,
     })
+}
+
+fn below_zone(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+    let account = world.zones[context.scope].account_id.clone();
+    serve(applications::APPLICATIONS, world, &Context { scope: &account, ..*context }, call)
 }
 
 /// The response to a write. It is the only one with a secret that the write generated.

@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use super::super::Outcome;
 use super::super::collection::{Collection, Error, Write};
-use super::super::shape::Shape::{Array, Bool, List, NonEmptyText, Text, Word};
+use super::super::shape::Shape::{Array, Bool, List, NonEmptyText, Text, TextThat, Word};
 use super::super::shape::items;
 use super::applications::APPLICATIONS;
 use super::rules::{self, RULE};
-use super::{APPS, COMMON, CONFLICT, DURATION, IDENTITY, OBJECT};
+use super::{APPS, COMMON, CONFLICT, IDENTITY, OBJECT};
 use super::{all, optional, pages, require_room, required, set_times};
 use crate::cloudflare::state::World;
 
@@ -36,7 +36,8 @@ pub(super) const POLICIES: &Collection = &Collection {
         optional("/mfa_config", OBJECT),
         optional("/purpose_justification_prompt", Text),
         optional("/purpose_justification_required", Bool),
-        optional("/session_duration", DURATION),
+        // Version 4 of the Terraform provider sends an empty duration if none is set.
+        optional("/session_duration", TextThat(|it| it.is_empty() || super::tokens::duration(it).is_some())),
     ],
     pages: pages(100),
     select: Collection::PLAIN.select,

@@ -39,6 +39,8 @@ const ROUTES: &[Row] = &[
     route(GROUP, "PATCH", SETTINGS, settings),
     route(GROUP, "POST", DNS, settings),
     route(GROUP, "DELETE", DNS, settings),
+    route(GROUP, "POST", "/zones/{zone_id}/email/routing/enable", settings),
+    route(GROUP, "POST", "/zones/{zone_id}/email/routing/disable", settings),
     route(&rules::GROUP, "GET", CATCH_ALL, serve_catch_all),
     route(&rules::GROUP, "PUT", CATCH_ALL, serve_catch_all),
 ];
@@ -71,10 +73,13 @@ fn defaults(_: &Zone) -> Value {
 }
 
 fn settings(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
-    match call.routed.row.method {
-        "POST" if !call.json()?["name"].is_null() => return Err(INVALID.about("name must be a subdomain")),
-        method @ ("POST" | "DELETE") => switch(world, context, method == "POST")?,
-        "PATCH" => {
+    match call.routed.row.action() {
+        ("POST", "dns") if !call.json()?["name"].is_null() => {
+            return Err(INVALID.about("name must be a subdomain"));
+        }
+        ("DELETE", _) | ("POST", "disable") => switch(world, context, false)?,
+        ("POST", _) => switch(world, context, true)?,
+        ("PATCH", _) => {
             // The SDK says that `enabled` has no effect on this route.
             let mut body = call.json()?.as_object().cloned().unwrap_or_default();
             body.retain(|name, _| OPTIONS.contains(&name.as_str()));

@@ -64,7 +64,8 @@ pub(super) const PRODUCT: Product = Product {
             delete(world, context, call.id(1)).map(|()| Reply::value(&json!({ "id": call.id(1) })))
         }),
         route(GROUP, "GET", ITEMS, list_items),
-        route(GROUP, "PUT", ITEMS, operations::replace_items),
+        route(GROUP, "PUT", ITEMS, operations::write_items),
+        route(GROUP, "POST", ITEMS, operations::write_items),
     ],
     objects: table::objects::<List>,
     put,

@@ -2,7 +2,7 @@
 //!
 //! An operation is pending, then running, then completed or failed. The items change only on completion.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
@@ -43,9 +43,16 @@ pub(in crate::cloudflare::products) struct Operations {
     recounts: VecDeque<(Timestamp, String, String)>,
 }
 
-pub(super) fn replace_items(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+/// A PUT replaces all items. A POST adds to them, and replaces only those with the same key.
+pub(super) fn write_items(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let list = find(world, context, call.id(1))?;
-    let items = list.parse_items(&call.json()?)?;
+    let mut items = list.parse_items(&call.json()?)?;
+    if call.routed.row.method == "POST" {
+        let added = BTreeSet::from_iter(items.iter().map(|item| &item.key));
+        let all = list.items.iter().filter(|old| !added.contains(&old.key)).chain(&*items);
+        items =
+            list.parse_items(&all.map(|it| json!({ list.kind: it.value, "comment": it.comment })).collect())?;
+    }
     let is_busy = world.tables.list_operations.open.iter().any(|(open, _)| open.account == context.scope);
     if is_busy && world.switches.list_operations_exclusive {
         return Err(ListError::Busy.into());

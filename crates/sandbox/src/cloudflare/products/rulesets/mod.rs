@@ -29,6 +29,7 @@ const RULE: &str = "rule";
 const RULESETS_PATH: &str = "/zones/{zone_id}/rulesets";
 const RULESET_PATH: &str = "/zones/{zone_id}/rulesets/{ruleset_id}";
 const ENTRY_POINT_PATH: &str = "/zones/{zone_id}/rulesets/phases/{ruleset_phase}/entrypoint";
+const ACCOUNT_ENTRY_POINT_PATH: &str = "/accounts/{account_id}/rulesets/phases/{ruleset_phase}/entrypoint";
 const RULES_PATH: &str = "/zones/{zone_id}/rulesets/{ruleset_id}/rules";
 const RULE_PATH: &str = "/zones/{zone_id}/rulesets/{ruleset_id}/rules/{rule_id}";
 
@@ -40,11 +41,8 @@ pub(super) const RULESET_PRODUCT: Product = Product {
     routes: &[
         open_route("GET", "/accounts/{account_id}/rulesets", calls::list),
         open_route("POST", "/accounts/{account_id}/rulesets", calls::create),
-        open_route(
-            "GET",
-            "/accounts/{account_id}/rulesets/phases/{ruleset_phase}/entrypoint",
-            calls::get_entry_point,
-        ),
+        open_route("GET", ACCOUNT_ENTRY_POINT_PATH, calls::get_entry_point),
+        open_route("PUT", ACCOUNT_ENTRY_POINT_PATH, calls::put_entry_point),
         open_route("GET", "/accounts/{account_id}/rulesets/{ruleset_id}", calls::get),
         open_route("DELETE", "/accounts/{account_id}/rulesets/{ruleset_id}", calls::delete),
         open_route("GET", RULESETS_PATH, calls::list),

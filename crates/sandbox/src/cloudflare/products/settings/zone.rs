@@ -24,6 +24,8 @@ const DNSSEC: &str = "/zones/{zone_id}/dnssec";
 const DNS: &str = "/zones/{zone_id}/dns_settings";
 const UNIVERSAL: &str = "/zones/{zone_id}/ssl/universal/settings";
 const ROUTES: &[Row] = &[
+    route(GROUP, "GET", "/zones/{zone_id}/settings", all),
+    route(GROUP, "PATCH", "/zones/{zone_id}/settings", all),
     route(GROUP, "GET", SETTING, setting),
     route(GROUP, "PATCH", SETTING, setting),
     Row { permission: Some(Permission::DnsRead), ..open_route("GET", DNSSEC, section) },
@@ -83,13 +85,31 @@ fn setting(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
         let member = if id == "ssl_recommender" { "enabled" } else { "value" };
         SETTINGS.update(world, context, |zone, json| set(zone, json, id, &call.json()?[member]))?;
     }
-    let value = SETTINGS.read(world, context.scope)[id].take();
+    Ok(Reply::value(&shown(id, SETTINGS.read(world, context.scope)[id].take(), editable)))
+}
+
+/// Reads or changes many settings at once. Cloudflare has deprecated this, but version 4 of its Terraform provider needs it.
+fn all(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+    if call.is_write() {
+        let body = call.json()?;
+        let mut items = body["items"].as_array().into_iter().flatten();
+        SETTINGS.update(world, context, |zone, json| {
+            items
+                .try_for_each(|item| set(zone, json, item["id"].as_str().unwrap_or_default(), &item["value"]))
+        })?;
+    }
+    let (zone, mut json) = (&world.zones[context.scope], SETTINGS.read(world, context.scope));
+    let all = catalogue::ALL.iter().map(|(id, ..)| Ok(shown(id, json[id].take(), is_editable(zone, id)?)));
+    Ok(Reply::value(&all.collect::<Outcome<Value>>()?))
+}
+
+fn shown(id: &str, value: Value, editable: bool) -> Value {
     let value = if id == "proxy_read_timeout" { value.to_string().into() } else { value };
-    Ok(Reply::value(&match id {
+    match id {
         "ssl_recommender" => json!({ "id": id, "enabled": value }),
         "aegis" | "origin_h2_max_streams" | "origin_max_http_version" => json!({ "id": id, "value": value }),
         _ => json!({ "id": id, "value": value, "editable": editable, "modified_on": null }),
-    }))
+    }
 }
 
 /// Reads or changes a member of the document that has its own route.

@@ -5,7 +5,9 @@ use std::time::Duration;
 use super::*;
 
 /// The operations that neither the OpenAPI document nor the extracted SDK types describe.
-pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 7] = [
+pub(in crate::cloudflare::tests) const WITHOUT_SCHEMA: [&str; 9] = [
+    "GET /zones/{}/settings",
+    "PATCH /zones/{}/settings",
     "GET /accounts/{}/workers/scripts/{}/bindings",
     "GET /accounts/{}/workers/services/{}",
     "GET /accounts/{}/workers/domains/records",
@@ -89,6 +91,40 @@ pub(in crate::cloudflare::tests) async fn whole_rulesets(scene: &Scene) {
     for listed in scene.get(&scene.rulesets("")).await.ok().as_array().unwrap() {
         scene.get(&scene.rulesets(&format!("/{}", listed["id"].as_str().unwrap()))).await.ok();
     }
+}
+
+/// The routes and values that only version 4 of the Terraform provider uses.
+pub(in crate::cloudflare::tests) async fn as_terraform(scene: &Scene) {
+    let zone = |path: &str| format!("/zones/{}/{path}", scene.zone);
+    let application = json!({ "type": "self_hosted", "domain": "tf.example.com" });
+    life_cycle(scene, &zone("access/apps"), "id", application.clone(), &[("PUT", application)]).await;
+    let policy =
+        json!({ "name": "tf", "decision": "allow", "include": [{ "everyone": {} }], "session_duration": "" });
+    life_cycle(scene, &account("access/policies"), "id", policy, &[]).await;
+    let bucket = json!({ "name": "terraform", "locationHint": "WEUR" });
+    assert_eq!(scene.ask("POST", &account("r2/buckets"), bucket).await.ok()["name"], "terraform");
+    for (route, is_on) in [("disable", false), ("enable", true), ("disable", false)] {
+        let settings = scene.ask("POST", &zone(&format!("email/routing/{route}")), json!({})).await.ok();
+        assert_eq!(settings["enabled"], is_on);
+    }
+    scene
+        .ask("PATCH", &zone("settings"), json!({ "items": [{ "id": "ssl", "value": "strict" }] }))
+        .await
+        .ok();
+    let settings = scene.get(&zone("settings")).await.ok();
+    assert!(settings.as_array().unwrap().iter().any(|it| it["id"] == "ssl" && it["value"] == "strict"));
+    let entry_point = account("rulesets/phases/http_request_redirect/entrypoint");
+    let ruleset = scene.ask("PUT", &entry_point, json!({ "rules": [] })).await.id();
+    scene.delete(&account(&format!("rulesets/{ruleset}"))).await;
+    let list =
+        scene.put("list", json!({ "name": "tf", "items": [{ "ip": "192.0.2.1" }, { "ip": "192.0.2.2" }] }));
+    let (items, added) = (
+        account(&format!("rules/lists/{list}/items")),
+        json!([{ "ip": "192.0.2.2" }, { "ip": "192.0.2.3" }]),
+    );
+    scene.ask("POST", &items, added).await.ok();
+    tokio::time::sleep(Duration::from_secs(10)).await;
+    assert_eq!(scene.get(&items).await.ok().as_array().unwrap().len(), 3);
 }
 
 /// Creates, lists, reads, updates and deletes one object.

@@ -1,0 +1,26 @@
+# Generated from kinds/*.toml (sha256 19fc1d594858d9ea06172c787c2045f604308dd5293ce68ff6af16d6c5f0134c) by kindgen, do not edit.
+# Copy this file beside your kustomization.yaml, and list it there under `configurations`.
+nameReference:
+  - kind: AccessApplication
+    group: toys.example
+    fieldSpecs:
+      - {kind: Gateway, path: 'metadata/annotations/toys.example\/access'}
+      - {kind: HTTPRoute, path: 'metadata/annotations/toys.example\/access'}
+      - {kind: Ingress, path: 'metadata/annotations/toys.example\/access'}
+  - kind: CloudflareAccount
+    group: toys.example
+    fieldSpecs:
+      - {kind: GatewayClass, path: spec/parametersRef/name}
+  - kind: Secret
+    version: v1
+    fieldSpecs:
+      - {group: toys.example, kind: Shelf, path: spec/keyRef/name}
+  - kind: Shelf
+    group: toys.example
+    fieldSpecs:
+      - {group: toys.example, kind: RedWidget, path: spec/shelfRef/name}
+  - kind: Tunnel
+    group: toys.example
+    fieldSpecs:
+      - {kind: GatewayClass, path: spec/parametersRef/name}
+      - {kind: IngressClass, path: spec/parameters/name}
