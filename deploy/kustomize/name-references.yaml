@@ -1,6 +1,11 @@
 # Generated from kinds/*.toml (sha256 3b18472ad4d8ebcfff4ec2fdaba1206303c076b21082d0f5868ad4bbbb08d6fa) by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
+  # kustomize does not know these references of routes either.
+  - {kind: IngressClass, fieldSpecs: [{kind: Ingress, path: spec/ingressClassName}]}
+  - {kind: GatewayClass, fieldSpecs: [{kind: Gateway, path: spec/gatewayClassName}]}
+  - {kind: Gateway, fieldSpecs: [{kind: HTTPRoute, path: spec/parentRefs/name}]}
+  - {kind: Service, version: v1, fieldSpecs: [{kind: HTTPRoute, path: spec/rules/backendRefs/name}]}
   - kind: AccessApplication
     group: kflare.dev
     fieldSpecs:

@@ -9,6 +9,7 @@ use crate::cluster::installation::OperatorArguments;
 use crate::flags::cluster::ClusterArguments;
 use crate::flags::manifests::ManifestArguments;
 use crate::flags::overrides::Overrides;
+use crate::flags::ownership::OwnershipArguments;
 use crate::flags::text::trimmed;
 use crate::output::format::Format;
 
@@ -53,6 +54,10 @@ pub struct CheckArguments {
     /// The operator to check.
     #[command(flatten)]
     pub operator: OperatorArguments,
+
+    /// The operator's flags for deletion and adoption.
+    #[command(flatten)]
+    pub ownership: OwnershipArguments,
 }
 
 const EXAMPLES: &str = "\

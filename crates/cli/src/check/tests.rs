@@ -369,3 +369,15 @@ fn a_warning_that_still_applies_outlives_its_event() {
         }
     });
 }
+
+#[test]
+fn data_protection_is_recommended_only_for_what_a_deletion_would_destroy() {
+    in_world(Options::default(), async |world| {
+        assert!(!fails_with(world, &[]).await.contains("--protect-data"));
+        apply(world, include_str!("../../../../deploy/samples/queue.yaml"));
+        assert!(fails_with(world, &[]).await.contains("destroys no data or keys (Queue)"));
+        let retain = json!({"metadata": {"annotations": {names::DELETION_POLICY: "retain"}}});
+        world.kubernetes.patch("Queue", None, "jobs", retain).unwrap();
+        assert!(!fails_with(world, &[]).await.contains("--protect-data"));
+    });
+}

@@ -1,4 +1,4 @@
-//! The flags for deletion and adoption that `kflare run` and `kflare plan` share.
+//! The flags for deletion and adoption that `kflare run`, `plan` and `check` share.
 
 use clap::builder::BoolishValueParser;
 use clap::{ArgAction, Args};

@@ -226,7 +226,23 @@ mod tests {
         finalizers.ensure_stopped().await?;
         let found = finalizers.find().await?;
         let kinds = found.iter().map(|held| held.of.kind.clone()).collect();
+        finalizers.restore_garbage_collection(&found).await?;
         finalizers.remove(found).await.map(|()| kinds)
+    }
+
+    #[test]
+    fn a_generated_secret_goes_with_its_resource_once_kflare_is_gone() {
+        in_world(Options::default(), async |world| {
+            apply(world, include_str!("../../../../deploy/samples/turnstile_widget.yaml"));
+            world.start();
+            world.settle().await;
+            world.crash();
+            let secret = || world.kubernetes.get("Secret", None, "signup");
+            assert_eq!(secret().unwrap()["metadata"]["ownerReferences"][1]["kind"], "Namespace");
+            release(world, "").await.unwrap();
+            world.kubernetes.delete("TurnstileWidget", None, "signup").unwrap();
+            assert_eq!(secret(), None);
+        });
     }
 
     #[test]

@@ -135,8 +135,9 @@ fn resource(object: &Value) -> String {
     let annotations = metadata["annotations"].as_object().into_iter().flatten();
     // The creating annotation may outlive a rejected create if an earlier process wrote it, because the current process
     // cannot know the outcome of that process's attempts. An expired annotation has no effect, so it is ignored here.
-    let ours: BTreeMap<&String, &Value> = annotations
+    let ours: BTreeMap<&String, String> = annotations
         .filter(|(key, _)| key.starts_with(kinds::names::GROUP) && *key != kinds::names::CREATING)
+        .map(|(key, value)| (key, without_ids(value.as_str().unwrap_or_default())))
         .collect();
     let shown = json!({
         "key": format!("{}/{}", metadata["namespace"].as_str().unwrap_or_default(), metadata["name"]),

@@ -45,6 +45,11 @@ pub(crate) fn is_ready(object: &Value) -> bool {
     ready(object).0 == "True"
 }
 
+/// Whether the resources that refer to this one may be Ready. One whose deletion waits keeps serving them.
+pub(super) fn serves(object: &Value) -> bool {
+    is_ready(object) || is_going(object)
+}
+
 /// Its namespace and name.
 pub(super) fn key(object: &Value) -> (String, String) {
     (text(object, "/metadata/namespace").to_owned(), text(object, "/metadata/name").to_owned())

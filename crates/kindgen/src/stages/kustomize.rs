@@ -10,6 +10,11 @@ use crate::project::Project;
 const HEAD: &str = "\
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
+  # kustomize does not know these references of routes either.
+  - {kind: IngressClass, fieldSpecs: [{kind: Ingress, path: spec/ingressClassName}]}
+  - {kind: GatewayClass, fieldSpecs: [{kind: Gateway, path: spec/gatewayClassName}]}
+  - {kind: Gateway, fieldSpecs: [{kind: HTTPRoute, path: spec/parentRefs/name}]}
+  - {kind: Service, version: v1, fieldSpecs: [{kind: HTTPRoute, path: spec/rules/backendRefs/name}]}
 ";
 
 /// The places where routes and their classes name one of kflare's resources. `GROUP` stands for the API group.

@@ -162,10 +162,9 @@ impl<'c> Reconcile<'c> {
         for (id, member) in &mut self.snapshot.members {
             if member.object.is_deleting() {
                 member.dependents.extend(state.dependents(id));
-                if let Some((index, successor)) = state.ingress.as_ref().zip(member.successor.as_ref()) {
-                    member.former_dependents +=
-                        index.former_dependents(id, &member.dependents, &successor.key);
-                }
+                member.former_dependents +=
+                    state.ingress.as_ref().map_or(0, |it| it.former_dependents(member));
+                member.connector = state.connector_of(id);
                 member.tenants = state.tenants(id);
                 let others = state.cache.unwatched_users(member.kind, &member.object);
                 member.tenants.extend(others.map(|other| format!("{other} (outside --watch-selector)")));

@@ -94,17 +94,14 @@ impl State {
         });
     }
 
-    fn active_index(&self) -> Option<&Index> {
+    pub(crate) fn active_index(&self) -> Option<&Index> {
         self.ingress.as_ref().filter(|index| !index.is_passive())
     }
 
-    /// Describes the Ingresses or the connector that block a resource's deletion. Child resources are not included.
+    /// Describes the Ingresses that block a resource's deletion. Child resources are not included.
     #[must_use]
     pub fn dependents(&self, member: &MemberId) -> Vec<String> {
-        let Some(index) = self.active_index() else { return Vec::new() };
-        let ingresses = index.dependents(member, &self.cache);
-        let connector = self.connector_of(member).filter(|_| ingresses.is_empty());
-        ingresses.into_iter().chain(connector).collect()
+        self.active_index().map_or_else(Vec::new, |index| index.dependents(member, &self.cache))
     }
 
     /// Describes the Ingresses or connectors that would break if the resource's Cloudflare object were deleted.

@@ -42,13 +42,7 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         return Ok(release(member));
     }
     if !member.dependents.is_empty() {
-        let (dependents, kind) = (listed(&member.dependents), member.kind.name);
-        let message = format!(
-            "waiting for {dependents}; the deletion continues once nothing uses this {kind}; to keep their objects, \
-             annotate them with {}: retain before you delete them",
-            names::DELETION_POLICY
-        );
-        return Err(Hold::new(Reason::InUse, message));
+        return wait_for_dependents(task);
     }
     if member.kind.lifecycle == Lifecycle::Observed {
         if let Some(step) = registration::last_update(member) {
@@ -87,4 +81,26 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     }
     guards::BEFORE_READING.iter().try_for_each(|guard| guard(task))?;
     only_copy::discard(member)?.map_or_else(|| (shape::of(member.kind).delete)(task, context), Ok)
+}
+
+/// Holds a member that others use, unless they have no use for its object or wait for another resource to adopt it.
+fn wait_for_dependents(task: &DeleteTask<'_>) -> Result<Step, Hold> {
+    let DeleteTask { snapshot, member, .. } = *task;
+    if successor::is_foreign(member) {
+        return Ok(release(member));
+    }
+    if member.former_dependents == member.dependents.len() && !member.wanted_by.is_empty() {
+        if policy::retains_object(member, snapshot.deletion_default)? {
+            return Ok(release(member));
+        }
+        guards::ensure_not_wanted(task)?;
+    }
+    let (dependents, kind) = (listed(&member.dependents), member.kind.name);
+    let message = format!(
+        "waiting for {dependents}; the deletion continues once nothing uses this {kind}; to keep their objects, \
+         annotate them with {}: retain before you delete them{}",
+        names::DELETION_POLICY,
+        policy::protected(member).map_or("", |_| "; --protect-data also holds the deletion")
+    );
+    Err(Hold::new(Reason::InUse, message))
 }

@@ -54,7 +54,7 @@ fn ensure_no_tenants(task: &DeleteTask<'_>) -> Result<(), Hold> {
 }
 
 /// Fails while a resource that cannot be a successor asks for the object. It would get an empty one, or none.
-fn ensure_not_wanted(task: &DeleteTask<'_>) -> Result<(), Hold> {
+pub(crate) fn ensure_not_wanted(task: &DeleteTask<'_>) -> Result<(), Hold> {
     let DeleteTask { snapshot, id, member, .. } = *task;
     let has_object = || !member.kind.hands_over() || successor::owned(snapshot, id, member).is_some();
     if member.wanted_by.is_empty() || !is_guarded(member) || !has_object() {

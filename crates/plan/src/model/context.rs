@@ -151,7 +151,10 @@ pub(crate) fn found_parents(member: &Member) -> Parents<'_> {
 fn waits_for_dependents(reference: &Reference, resource: &Resource) -> bool {
     let has_object =
         |kind: &Kind| kind.identity.spec.is_some() || resource.status_str(kind.identity.status).is_some();
-    resource.is_deleting() && resource.has_finalizer() && kinds::kind(reference.kind).is_some_and(has_object)
+    resource.is_deleting()
+        && resource.has_finalizer()
+        && !resource.has_reason(Reason::AlreadyExists)
+        && kinds::kind(reference.kind).is_some_and(has_object)
 }
 
 /// Whether a referenced object works, although its Secret has a problem. That must not hold up a revocation of access.

@@ -38,7 +38,7 @@ pub(crate) fn may_await_prune(resource: &Resource, now: Timestamp) -> bool {
 
 /// Removes a route's labels and the annotations that are not `relevant`, except the marks of Flux and Argo CD.
 pub(crate) fn prune(metadata: &mut Meta, relevant: impl Fn(&str) -> bool) {
-    metadata.labels.retain(|name, _| name == FLUX_LABEL);
+    metadata.labels.retain(|name, _| name == FLUX_LABEL || ARGO_LABELS.contains(&name.as_str()));
     metadata.annotations.retain(|name, _| name == ARGO_TRACKING || relevant(name));
 }
 

@@ -245,6 +245,8 @@ pub struct Member {
     pub dependents: Vec<String>,
     /// How many of `dependents` no longer reference this resource in their spec, but still use its object.
     pub former_dependents: usize,
+    /// The Deployment of the cloudflared that must stop before the object of this resource can be deleted.
+    pub connector: Option<Key>,
     /// The resource that takes over the object of this one, which is being deleted.
     pub successor: Option<Box<Successor>>,
     /// Display names of the other resources that ask for the object of this one, which is being deleted.
@@ -313,6 +315,7 @@ impl Member {
             secrets: BTreeMap::new(),
             dependents: Vec::new(),
             former_dependents: 0,
+            connector: None,
             successor: None,
             wanted_by: Vec::new(),
             followers: Vec::new(),
@@ -449,8 +452,7 @@ pub struct DeletionState {
 /// A resource that can take over an object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Successor {
-    /// Its namespace and name.
-    pub key: Key,
+    pub(crate) key: Key,
     pub(crate) uid: String,
     pub(crate) version: String,
     pub(crate) finalizers: Vec<String>,

@@ -17,7 +17,7 @@ use crate::model::read::unexpected_response;
 use crate::model::request::is_placeholder_id;
 use crate::model::snapshot::{ExistingSecret, ReadFault};
 use crate::model::step::Step;
-use crate::model::{namespace_owner, policy};
+use crate::model::{gitops, namespace_owner, policy};
 use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::only_copy;
 use crate::{Hold, Lookup, Member, Observed, Patch, ReadResponse, Snapshot, Write};
@@ -188,8 +188,15 @@ pub(super) fn preconditions(secret: &ExistingSecret) -> Value {
 /// Returns the step that must precede the member's release: its Secret passes to a successor that names it too, or is
 /// deleted, because the garbage collector would leave it.
 pub(crate) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
+    // `--cascade=orphan` asks to keep the Secret of an object that stays. It removes the owner reference, but so does the
+    // foreground deletion of Argo CD.
+    let may_be_orphaned = !member.progress.delete.done
+        && member.successor.is_none()
+        && !gitops::is_from_argo(&member.object.metadata);
     for key in member.kept.keys().filter(|_| member.kind.once().is_none()) {
-        let is_left = |it: &&ExistingSecret| it.has_namespace_owner && !it.secret.is_deleting();
+        let is_left = |it: &&ExistingSecret| {
+            it.has_namespace_owner && !it.secret.is_deleting() && !(it.owners.is_empty() && may_be_orphaned)
+        };
         let Some(own) = secret(member, key)?.filter(is_left).filter(|it| is_ours(member, it)) else {
             continue;
         };
@@ -229,7 +236,9 @@ fn set_owners(secret: &mut Value, member: &Member, name: &str, uid: &str) {
     secret["metadata"]["ownerReferences"] = [resource].into_iter().chain(namespace_owner(member)).collect();
 }
 
-pub(crate) fn namespace_owner(member: &Member) -> Option<Value> {
+/// Returns the second owner reference of the member's Secret.
+#[must_use]
+pub fn namespace_owner(member: &Member) -> Option<Value> {
     namespace_owner::reference(&member.object.metadata.namespace, member.namespace.found())
 }
 

@@ -1,6 +1,7 @@
 //! Establishes which Cloudflare objects and Secrets belong to a resource, so that kflare changes and deletes only those.
 
 pub(crate) mod claim;
+pub(crate) mod connector;
 pub(crate) mod creating;
 pub(crate) mod fingerprint;
 pub mod issued_secret;

@@ -166,14 +166,17 @@ fn described(member: &Member) -> Option<String> {
     Some(json!([place, (kind.hooks.key)(&canonical), fields.collect::<Vec<_>>(), content]).to_string())
 }
 
+/// Whether someone else has replaced the member's object with another of the same name.
+pub(crate) fn is_foreign(member: &Member) -> bool {
+    member.object.has_reason(Reason::AlreadyExists) && member.kind.traits().detects_replacement
+}
+
 /// Returns the ID of the object that the member can pass on.
 pub(crate) fn owned<'m>(snapshot: &Snapshot, id: &MemberId, member: &'m Member) -> Option<&'m str> {
-    let is_foreign =
-        member.object.has_reason(Reason::AlreadyExists) && member.kind.traits().detects_replacement;
     let may_pass = member.kind.hands_over()
         && !policy::is_observed(member)
         && !member.progress.delete.done
-        && !is_foreign;
+        && !is_foreign(member);
     member.external_id().filter(|external| may_pass && ensure_no_conflict(snapshot, id, external).is_ok())
 }
 

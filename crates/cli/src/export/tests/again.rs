@@ -51,3 +51,22 @@ fn a_phase_with_a_rule_of_kflare_is_left_alone() {
         assert!(!output.summary.contains("Could not be read"), "{}", output.summary);
     });
 }
+
+#[test]
+fn resources_of_the_same_name_get_different_secrets() {
+    in_world(Options::default(), async |world| {
+        put(
+            world,
+            "turnstile",
+            ACCOUNT_ID,
+            json!({"name": "tf", "domains": ["example.com"], "mode": "managed"}),
+        );
+        put(world, "access-service-token", ACCOUNT_ID, json!({"name": "tf"}));
+        let objects = export(world, "").await.unwrap().objects();
+        let secrets = objects.iter().filter(|it| it["metadata"]["name"] == "tf");
+        let mut secrets =
+            Vec::from_iter(secrets.map(|it| it["spec"]["credentialsSecretRef"]["name"].as_str()));
+        secrets.sort_unstable();
+        assert!(matches!(secrets[..], [None, Some(other)] if other.starts_with("tf-")), "{secrets:?}");
+    });
+}

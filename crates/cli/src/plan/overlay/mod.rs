@@ -269,7 +269,10 @@ impl<'c> Layer<'c> {
             Intent::Apply => match self.admission.apply(manifest, base) {
                 Ok(stored) => {
                     let metadata = serde_json::from_value(stored["metadata"].clone()).unwrap_or_default();
-                    let labels = plan::protective::namespace_labels(metadata);
+                    let new = || placeholder_id(&MemberId { kind: "Namespace", key: Key::new("", &name) });
+                    let uid = base.map_or_else(new, |live| text(live, "uid"));
+                    let labels =
+                        plan::protective::namespace_labels(kinds::resource::Meta { uid, ..metadata });
                     if let Some(laid) = &mut self.overlay.traffic
                         && self.overlay.world.namespaces.get(&name) != Some(&labels)
                     {

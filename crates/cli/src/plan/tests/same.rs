@@ -37,8 +37,10 @@ const REFUSED: &str = "the plan is refused";
 fn what_a_plan_says_is_what_a_run_then_does() {
     let (mut writes, mut skipped, mut resources, mut problems) = (0, 0, 0, Vec::new());
     let is_gate = std::env::var("GATE").is_ok_and(|value| value == "1");
-    let seeds = if is_full() { SEEDS } else { SEEDS_BUDGET / if is_gate { 1 } else { 4 } };
-    for seed in 0..seeds {
+    let all = if is_full() { SEEDS } else { SEEDS_BUDGET };
+    let sample = Vec::from_iter((0..all).filter(|seed| is_full() || is_gate || seed % 4 == 2));
+    let seeds = sample.len() as u64;
+    for seed in sample {
         let mut left_out = BTreeSet::new();
         // A seed always gives the same world, so it can run again without the resources that were rejected.
         loop {
@@ -273,16 +275,7 @@ async fn compare(seed: u64, left_out: &BTreeSet<ResourceName>) -> Result<u64, Mi
         let pause = json!({ "metadata": { "annotations": { kinds::names::PAUSED: "true" } } });
         let _ = runner.world.kubernetes.patch(kind, Some(namespace), name, pause);
     }
-    // An account that is about to stop being Ready races with the writes of the resources below it.
-    let mut leaving = runner.world.kubernetes.list("CloudflareAccount");
-    leaving.retain(|it| {
-        it["metadata"]["deletionTimestamp"].is_string() && it["status"]["conditions"][0]["status"] == "True"
-    });
-    same(&runner.world, &withheld).await.map_err(|mut mismatch| {
-        mismatch.rejected.extend(leaving.iter().map(resource_name));
-        mismatch.has_race |= !leaving.is_empty();
-        mismatch
-    })
+    same(&runner.world, &withheld).await
 }
 
 /// Compares plan and run of manifests that are not applied yet, and of whatever else there is to do.

@@ -48,6 +48,13 @@ pub(super) fn drop_defaults(line: &mut String, id: &str, created: &Value) {
 
 /// A recorded request with stand-ins for the IDs that were not known before.
 pub(super) fn known(planned: &Findings, world: &World, mut line: String) -> String {
+    for namespace in world.kubernetes.list("Namespace") {
+        let text = |field: &str| namespace["metadata"][field].as_str().unwrap();
+        let stand_in = placeholder_id(&MemberId { kind: "Namespace", key: Key::new("", text("name")) });
+        if planned.acts.iter().any(|act| act_names(act, &stand_in)) {
+            line = line.replace(text("uid"), &stand_in);
+        }
+    }
     for object in &planned.objects {
         let member = &object.member;
         let Some(kind) = kinds::kind(member.kind) else { continue };
@@ -75,5 +82,6 @@ pub(super) fn known(planned: &Findings, world: &World, mut line: String) -> Stri
 }
 
 fn act_names(act: &Act, uid: &str) -> bool {
-    matches!(&act.request, Asked::Kubernetes(patch) if patch.body["metadata"]["uid"] == uid)
+    matches!(&act.request, Asked::Kubernetes(patch) if patch.body["metadata"]["uid"] == uid
+        || patch.body["metadata"]["ownerReferences"][1]["uid"] == uid)
 }

@@ -10,7 +10,7 @@ use kinds::names::{self, ACCESS};
 use sandbox::cloudflare::{Change, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::{annotation, is_going, items, text};
+use super::super::object::{annotation, items, text};
 use super::access_model::{Name, Route, access_keys, includes, routes};
 use super::paused;
 use crate::simulation::history::{History, before};
@@ -257,7 +257,7 @@ fn login(world: &World, object: &Value, host: &str) -> Option<String> {
     let wildcard = format!("*.{}", host.split_once('.')?.1);
     let is_covered =
         items(&live, "/destinations").iter().any(|one| one["uri"] == host || one["uri"] == wildcard);
-    (is_covered && !is_going(&resource)).then(|| format!("{TEAM}/{}", text(&live, "/aud")))
+    is_covered.then(|| format!("{TEAM}/{}", text(&live, "/aud")))
 }
 
 #[cfg(test)]

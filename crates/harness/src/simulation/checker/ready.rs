@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use sandbox::cloudflare::{Change, OUT_OF_BAND};
 use serde_json::{Map, Value, json};
 
-use super::super::object::{is_ready, items, key, path, text};
+use super::super::object::{is_ready, items, key, path, serves, text};
 use super::known_limits::KnownLimits;
 use super::oracle::{Oracle, Subject};
 use crate::simulation::history::History;
@@ -53,7 +53,7 @@ pub(super) fn record_mismatches(subject: &Subject<'_>) -> Option<String> {
     let Subject { world, facts, live, object, .. } = *subject;
     let (namespace, _) = key(object);
     let zone = world.kubernetes.get("Zone", Some(&namespace), text(object, "/spec/zoneRef/name"));
-    let zone = zone.filter(is_ready).ok_or("its Zone is not Ready");
+    let zone = zone.filter(serves).ok_or("its Zone is not Ready");
     let zone_id = match zone {
         Ok(zone) => text(&zone, "/status/cloudflareMetadata/zoneID").to_owned(),
         Err(why) => return Some(why.to_owned()),
@@ -143,7 +143,7 @@ pub(super) fn tunnel_mismatches(subject: &Subject<'_>) -> Option<String> {
 /// Compares the rules by what they match and where they lead. The origin settings must be the same ones, but Cloudflare
 /// stores their durations in another unit.
 pub(super) fn configuration_mismatches(subject: &Subject<'_>) -> Option<String> {
-    let Some(tunnel) = subject.tunnel().filter(is_ready) else {
+    let Some(tunnel) = subject.tunnel().filter(serves) else {
         return Some("its Tunnel is not Ready".to_owned());
     };
     let spec = &subject.object["spec"];
@@ -164,7 +164,7 @@ pub(super) fn configuration_mismatches(subject: &Subject<'_>) -> Option<String> 
 pub(super) fn zone_mismatches(subject: &Subject<'_>) -> Option<String> {
     let Subject { world, object, .. } = *subject;
     let account = world.kubernetes.get("CloudflareAccount", None, text(object, "/spec/accountRef/name"));
-    if !account.as_ref().is_some_and(is_ready) {
+    if !account.as_ref().is_some_and(serves) {
         return Some("its CloudflareAccount is not Ready".to_owned());
     }
     let id = text(object, "/status/cloudflareMetadata/zoneID");

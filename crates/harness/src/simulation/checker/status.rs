@@ -98,7 +98,7 @@ fn turns(life: &Versions) -> usize {
     let turned = pairs.filter(|pair| {
         pair[1].author == Author::Client && condition(&pair[0].object) != condition(&pair[1].object)
     });
-    // A misspelled or misplaced protection, an unusable token, exception or registry, or a wait for a person gets one more Event when the
+    // A misspelled or misplaced protection, an unusable token, exception or registry, an edited hint, or a wait for a person gets one more Event when the
     // message first mentions it.
     let phrases = [
         "is misspelled or misplaced",
@@ -114,6 +114,7 @@ fn turns(life: &Versions) -> usize {
         "the exception has no effect",
         "the ownership registry in zone",
         "has a newer format",
+        "counts only at creation",
     ];
     let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
     let has_new_misspelling = |pair: &[Version]| {

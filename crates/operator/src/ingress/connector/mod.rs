@@ -46,7 +46,10 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
             .has_deployment(&tunnel, index.source_of(&tunnel) == Some(&TunnelSource::Default));
         let is_watched =
             |key: &Key| !state.cache.is_unwatched(&MemberId { kind: PARAMETERS_KIND, key: key.clone() });
-        let labelled = Vec::from_iter(state.connectors.tunnels_of(&tunnel).into_iter().filter(is_watched));
+        let labelled = state
+            .connectors
+            .tunnels_of(&tunnel, |key| state.cache.get(PARAMETERS_KIND, key).found().is_some());
+        let labelled = Vec::from_iter(labelled.into_iter().filter(is_watched));
         (index.connector_need(&tunnel, &labelled, exists, &state.cache), index.changes())
     };
     if !matches!(need, ConnectorNeed::Run(_)) {
@@ -57,6 +60,7 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
     match need {
         ConnectorNeed::None => Ok(NextCheck::Forget),
         ConnectorNeed::Later => Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Retry)),
+        ConnectorNeed::Keep => Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift)),
         ConnectorNeed::Untaken => Ok(NextCheck::Wait),
         ConnectorNeed::Run(source) => {
             let token = token(work, &source, &tunnel, config.token_interval).await?;

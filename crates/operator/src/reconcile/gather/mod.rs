@@ -235,12 +235,10 @@ pub async fn credentials(
         if policy::is_paused(&member.object) {
             continue;
         }
-        if let Some(place) = token_place(member).filter(|place| needs_token(member, place)) {
-            places.insert(id.clone(), place);
-            kept.extend(kept_secrets(member));
-        } else if member.object.is_deleting() && member.kind.once().is_none() {
-            kept.extend(kept_secrets(member));
-        }
+        let place = token_place(member).filter(|place| needs_token(member, place));
+        let may_discard = member.object.is_deleting() && member.kind.once().is_none();
+        kept.extend(kept_secrets(member).filter(|_| place.is_some() || may_discard));
+        places.extend(place.map(|place| (id.clone(), place)));
         if member.kind.secret.is_some() {
             let own = protection::referenced(member).into_iter().chain(protection::recorded(member));
             let all = own.chain(member.secrets.keys().cloned());

@@ -22,6 +22,7 @@ use plan::model::act::{Patch, Target, Verb};
 use plan::model::read::ReadTarget;
 use plan::model::request::is_placeholder_id;
 use plan::model::snapshot::{Member, ReadFault};
+use plan::ownership::issued_secret::namespace_owner;
 use plan::predict::{self, KNOWN_AFTER_APPLY};
 use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, Snapshot, UnitKey, Write};
 use serde_json::{Value, json};
@@ -348,15 +349,14 @@ impl Inner {
             (Verb::Delete, ..) => drop(self.kept.insert(patch.key.clone(), None)),
             (_, Some(value), Some(member)) => {
                 let (kind, resource) = (member.kind.name, &member.object.metadata);
+                let owner = json!({"apiVersion": names::API_VERSION, "kind": kind, "name": resource.name, "uid": resource.uid});
                 let whole = json!({
                     "metadata": {
                         "namespace": patch.key.namespace,
                         "name": patch.key.name,
                         "uid": object.metadata.uid,
                         "annotations": object.metadata.annotations,
-                        "ownerReferences": [{
-                            "apiVersion": names::API_VERSION, "kind": kind, "name": resource.name, "uid": resource.uid,
-                        }],
+                        "ownerReferences": Vec::from_iter([owner].into_iter().chain(namespace_owner(member))),
                     },
                     "data": patch.body["data"],
                     "stringData": patch.body["stringData"],

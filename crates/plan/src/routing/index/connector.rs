@@ -7,6 +7,7 @@ use kinds::{Key, Resource};
 
 use super::tunnels::tunnel_id;
 use super::{Index, Moment, Resources, TunnelSource, Wakes};
+use crate::ownership::connector::waits_for_connector;
 use crate::routing::Notice;
 use crate::routing::source::Selection;
 use crate::{Lookup, MemberId};
@@ -35,6 +36,8 @@ pub enum ConnectorNeed {
     End(Key),
     /// Change nothing and check again later, for example because the managed tunnels are not known yet.
     Later,
+    /// Leave the connector running, because its Tunnel's deletion waits for something else or its routes still use it.
+    Keep,
     /// There is no connector to manage.
     None,
 }
@@ -51,7 +54,7 @@ impl Index {
         cache: &dyn Resources,
     ) -> ConnectorNeed {
         let is_gone = |key: &&Key| self.leads.is_some() && cache.get(PARAMETERS_KIND, key) == Lookup::Missing;
-        if let Some(key) = labelled.iter().filter(is_gone).find(|key| !self.outlives(key, id, cache)) {
+        if let Some(key) = labelled.iter().find(is_gone).filter(|_| !self.is_only_way_in(id)) {
             return ConnectorNeed::End(key.clone());
         }
         let key = match (self.source_of(id), labelled.first().cloned()) {
@@ -70,33 +73,33 @@ impl Index {
             (None, Some(key)) => key,
             (None, None) => return ConnectorNeed::None,
         };
-        let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { return ConnectorNeed::Later };
+        let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { return ConnectorNeed::Keep };
         if tunnel_id(&object) != Some(id) || self.needs_connector(&key, cache) {
             return ConnectorNeed::None;
         }
-        // Hosts that are moving away still point to this tunnel. Keep the existing objects, but create no new ones.
-        let waits = object.is_deleting()
-            && !self.dependents(&MemberId { kind: PARAMETERS_KIND, key: key.clone() }, cache).is_empty();
-        if waits || object.annotation(kinds::names::PAUSED) == Some("true") {
+        if object.annotation(kinds::names::PAUSED) == Some("true") {
             return ConnectorNeed::Later;
+        }
+        if object.is_deleting() && !waits_for_connector(&object) {
+            return ConnectorNeed::Keep;
         }
         ConnectorNeed::End(key)
     }
 
-    /// Whether the connector of a Tunnel that is gone still carries requests: its routes wait for that Tunnel to be created
-    /// again, or the connector of its successor has no available Pod yet.
-    fn outlives(&self, key: &Key, id: &str, cache: &dyn Resources) -> bool {
-        let claims = cache.claims(PARAMETERS_KIND, &[id]).into_values().flatten();
-        let mut successors = claims.map(|claim| claim.member.key).filter(|it| it.namespace == key.namespace);
+    /// Whether routes still lead to this tunnel, and only the connector of a Tunnel that is gone can carry their requests.
+    fn is_only_way_in(&self, id: &str) -> bool {
         let served = self.source_of(id).and_then(|source| self.of(source));
-        successors.any(|it| self.needs_connector(&it, cache))
-            && served.is_none_or(|it| it.is_connector_available != Some(true))
-            || self.view().is_none_or(|view| view.class_tunnels.values().any(|named| named == key))
+        served.is_none_or(|it| it.is_connector_available != Some(true))
+            && self.view().is_none_or(|view| {
+                view.exposed.iter().any(|one| {
+                    one.exposed.was_served_through(id)
+                        || one.source.is_some() && one.source.as_ref() == self.source_of(id)
+                })
+            })
     }
 
     /// Whether a Tunnel needs its connector, which it does if any IngressClass references it, whatever the controller.
-    /// A Tunnel that is being deleted needs it only while Ingresses use it, because a running connector blocks the
-    /// deletion.
+    /// The connector of a Tunnel that is being deleted is maintained only while Ingresses use it.
     fn needs_connector(&self, key: &Key, cache: &dyn Resources) -> bool {
         let may_name = |one| matches!(one, Selection::Unknown(_)) || one == Selection::Tunnel(key.clone());
         let source = TunnelSource::Tunnel(key.clone());

@@ -8,6 +8,7 @@ use super::last_sync::ZoneInfo;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::{Routed, RoutingView};
 use super::{Index, Resources, account_kind, zone_kind};
+use crate::Member;
 use crate::model::unit::MemberId;
 use crate::routing::DefaultTunnelAccess;
 use crate::routing::dns::zone::{Zone, is_below, zone_of};
@@ -57,13 +58,21 @@ impl Index {
         all
     }
 
-    /// Counts the `dependents` of a Tunnel whose class has moved on to its successor.
+    /// Counts the dependents of a Tunnel that need not hold it up once routes lead to another Tunnel that asks for its
+    /// object: those routes, and the deleted ones.
     #[must_use]
-    pub fn former_dependents(&self, member: &MemberId, dependents: &[String], successor: &Key) -> usize {
-        let view = self.view().filter(|_| member.kind == PARAMETERS_KIND).unwrap_or_default();
-        let moved = view.class_tunnels.iter().filter(|(_, tunnel)| *tunnel == successor);
-        let moved = BTreeSet::from_iter(moved.map(|(key, _)| key.member().to_string()));
-        dependents.iter().filter(|one| moved.contains(*one)).count()
+    pub fn former_dependents(&self, tunnel: &Member) -> usize {
+        let applies = tunnel.kind.name == PARAMETERS_KIND && !tunnel.wanted_by.is_empty();
+        let view = applies.then(|| self.view()).flatten().unwrap_or_default();
+        let is_next = |key: &Key| tunnel.wanted_by.contains(&format!("{PARAMETERS_KIND} {key}"));
+        let moved = view.class_tunnels.iter().filter(|(_, named)| is_next(named)).map(|(key, _)| key);
+        let all = view.exposed.iter().map(|one| &one.exposed.owner.key).chain(view.released.keys());
+        let deleted = all.filter(|key| self.is_deleted(key));
+        if moved.clone().next().is_none() {
+            return 0;
+        }
+        let former = BTreeSet::from_iter(moved.chain(deleted).map(|key| key.member().to_string()));
+        tunnel.dependents.iter().filter(|one| former.contains(*one)).count()
     }
 
     /// Whether an Ingress uses or may use a tunnel. An Ingress whose tunnel is unknown counts for every tunnel, except

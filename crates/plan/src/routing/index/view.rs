@@ -226,7 +226,7 @@ impl RoutingView {
             return;
         }
         let tunnel = if let Destination::To(source) = &destination { index.of(source) } else { None };
-        let lingering = tunnel.and_then(|_| index.lingering(from, object));
+        let lingering = index.lingering(from, object);
         let object = lingering.as_ref().unwrap_or(object);
         let account = tunnel.and_then(|tunnel| tunnel.account.as_deref());
         let mut exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
@@ -261,6 +261,8 @@ impl RoutingView {
             Destination::To(source) if is_prepared => self.lead(from, exposed, source, index),
             Destination::To(_) if object.is_deleting() => {}
             Destination::To(source) => self.lead(from, exposed.without_finalizer(), source, index),
+            // Its class was deleted with it.
+            _ if lingering.is_some() => self.exposed.push(Routed::new(before, exposed.without_tunnel())),
             Destination::Unknown(None) => self.hold(exposed),
             Destination::Unknown(Some(why)) => self.hold(exposed.without_class(why)),
             Destination::Others if !is_prepared => {}

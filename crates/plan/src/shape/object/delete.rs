@@ -16,6 +16,7 @@ use crate::model::snapshot::ReadFault;
 use crate::model::step::{DeleteTask, Planned, Step};
 use crate::model::{access, hosts, lag};
 use crate::ownership::claim::{self, proof_of};
+use crate::ownership::connector;
 use crate::ownership::creating::{await_create, duplicates};
 use crate::ownership::patches::{annotate_deleting, clear_deleting, release};
 use crate::shape::{singleton, upload};
@@ -203,6 +204,7 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
     if let Some(step) = losses::ensure_nothing_else_is_lost(task)? {
         return Ok(step);
     }
+    connector::ensure_stopped(member)?;
     if let Some(step) = entries::removal(member, context, external, None)? {
         return Ok(step);
     }

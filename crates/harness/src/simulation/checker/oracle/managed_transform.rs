@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::Subject;
 use crate::simulation::checker::reasons::is_paused;
 use crate::simulation::history::named_ids;
-use crate::simulation::object::{annotation, is_ready, items, key, text};
+use crate::simulation::object::{annotation, is_ready, items, key, serves, text};
 
 /// The kind.
 pub(in crate::simulation) const MANAGED_TRANSFORM: &str = "ManagedTransform";
@@ -45,7 +45,7 @@ pub(super) fn rivals(subject: &Subject<'_>) -> Vec<Value> {
 
 /// Checks that the resource is the one of its kind that holds its zone.
 pub(super) fn holds_zone(subject: &Subject<'_>) -> Result<(), String> {
-    subject.zone_object().filter(is_ready).ok_or("its Zone is not Ready")?;
+    subject.zone_object().filter(serves).ok_or("its Zone is not Ready")?;
     let held = text(subject.object, "/status/cloudflareMetadata/zoneID");
     if held != subject.scope(true) || !subject.live.iter().any(|live| live.id == held) {
         return Err(format!("its status names the zone {held:?}"));

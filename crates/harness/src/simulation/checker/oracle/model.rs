@@ -9,7 +9,7 @@ use super::{MODELS, Subject};
 use crate::random::Random;
 use crate::simulation::checker::account::decoded;
 use crate::simulation::history::{Versions, named_ids};
-use crate::simulation::object::{annotation, is_going, is_ready, key, path, text};
+use crate::simulation::object::{annotation, is_going, is_ready, key, path, serves, text};
 
 /// What the simulation knows about a kind. [`Model::PLAIN`] has the defaults.
 pub(in crate::simulation) struct Model {
@@ -226,7 +226,7 @@ impl Model {
         let spec = &subject.object["spec"];
         let is_withdrawn =
             ["R2CustomDomain", "EmailRoutingRule"].contains(&self.kind) && spec["enabled"] == false;
-        if !is_withdrawn && !subject.parent(self.is_in_zone).as_ref().is_some_and(is_ready) {
+        if !is_withdrawn && !subject.parent(self.is_in_zone).as_ref().is_some_and(serves) {
             return Some("its parent is not Ready".to_owned());
         }
         let Some(live) = self.own(subject) else {
@@ -313,7 +313,7 @@ impl Subject<'_> {
     /// Like [`Subject::referenced`], but fails with the reason that a missing or unready resource causes.
     pub(super) fn dependency(&self, kind: &str, reference: &Value) -> Result<Value, String> {
         let found = self.referenced(kind, reference).ok_or_else(|| format!("{kind}NotFound"))?;
-        let is_usable = is_ready(&found) && !named_ids(kind, &found).is_empty();
+        let is_usable = serves(&found) && !named_ids(kind, &found).is_empty();
         if is_usable { Ok(found) } else { Err(format!("{kind}NotReady")) }
     }
 

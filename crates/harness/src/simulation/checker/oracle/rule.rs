@@ -7,7 +7,7 @@ use super::model::same;
 use super::rule_models::{EXCEPTION, RULE_MODELS, RuleModel, Variant};
 use crate::scenario::resource_ref;
 use crate::simulation::checker::reasons::is_paused;
-use crate::simulation::object::{is_ready, items, key, path, text};
+use crate::simulation::object::{is_ready, items, key, path, serves, text};
 
 /// An expression that Cloudflare cannot parse.
 pub(in crate::simulation) const UNBALANCED: &str = "(ssl";
@@ -182,7 +182,7 @@ impl<'s> Phase<'s> {
 }
 
 pub(super) fn mismatch(subject: &Subject<'_>) -> Result<(), String> {
-    subject.zone_object().filter(is_ready).ok_or("its Zone is not Ready")?;
+    subject.zone_object().filter(serves).ok_or("its Zone is not Ready")?;
     let phase = Phase::of(subject)?;
     let own = phase.own.ok_or("its rule does not exist")?;
     phase.check_content(&phase.rules()[own])?;

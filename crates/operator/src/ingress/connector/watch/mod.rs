@@ -17,6 +17,7 @@ use kube::{Api, Client};
 use plan::MemberId;
 use plan::connector::Target;
 use plan::limits::CONNECTOR_POLL_INTERVAL;
+use plan::model::namespace_owner;
 use plan::model::unit::Projection;
 use plan::routing::index::TunnelSource;
 use serde_json::json;
@@ -88,6 +89,8 @@ impl ConnectorWatch {
 struct WatchedObject {
     /// The tunnel ID in its label.
     tunnel: Option<Box<str>>,
+    /// Whether kflare has made its Namespace an owner, and it is not being deleted. A copy in another namespace lacks that.
+    outlives_owner: bool,
     print: u64,
 }
 
@@ -112,15 +115,15 @@ impl Fingerprints {
         self.rows.insert((of, key), watched_object(of.target, answer));
     }
 
-    /// Finds the Tunnels for a tunnel ID, from the names of the connector objects that are labelled with that ID.
-    pub(crate) fn tunnels_of(&self, id: &str) -> BTreeSet<Key> {
-        let rows = self.rows.iter();
-        let rows =
-            rows.filter(|((of, _), it)| of.whose == WatchScope::Tunnels && it.tunnel.as_deref() == Some(id));
-        rows.filter_map(|((_, it), _)| {
-            Some(Key::new(it.namespace.clone(), it.name.strip_suffix(key::SUFFIX)?))
-        })
-        .collect()
+    /// Finds the Tunnels for a tunnel ID, from the names of the connector objects that are labelled with that ID. One that
+    /// does not `exist` counts only for an object that kflare must delete itself.
+    pub(crate) fn tunnels_of(&self, id: &str, exists: impl Fn(&Key) -> bool) -> BTreeSet<Key> {
+        let tunnel = |((of, key), seen): (&(ConnectorWatch, Key), &WatchedObject)| {
+            let name = key.name.strip_suffix(key::SUFFIX).filter(|_| seen.tunnel.as_deref() == Some(id))?;
+            let tunnel = Key::new(key.namespace.clone(), name);
+            (of.whose == WatchScope::Tunnels && (seen.outlives_owner || exists(&tunnel))).then_some(tunnel)
+        };
+        self.rows.iter().filter_map(tunnel).collect()
     }
 
     /// Whether the tunnel with this ID may have a connector Deployment. The default one is not labelled with an ID.
@@ -144,20 +147,18 @@ impl Fingerprints {
 }
 
 impl State {
-    /// The connector object that blocks a Tunnel's deletion. Cloudflare does not delete a tunnel with active connections,
-    /// and the garbage collector leaves these objects.
-    pub(crate) fn connector_of(&self, tunnel: &MemberId) -> Option<String> {
-        self.ingress.as_ref()?.config.connector.as_ref()?;
+    /// The connector Deployment that blocks a Tunnel's deletion. Cloudflare does not delete a tunnel with active
+    /// connections.
+    pub(crate) fn connector_of(&self, tunnel: &MemberId) -> Option<Key> {
+        self.active_index()?.config.connector.as_ref()?;
         let kind = kinds::kind(PARAMETERS_KIND).filter(|kind| kind.name == tunnel.kind)?;
         let object = self.cache.get(kind.name, &tunnel.key);
         let id = object.found()?.status_str(kind.identity.status)?;
         let name = format!("{}{}", tunnel.key.name, key::SUFFIX);
-        let object = Key::new(tunnel.key.namespace.clone(), name);
-        [Target::Deployment, Target::Budget, Target::Secret].into_iter().find_map(|target| {
-            let of = ConnectorWatch { target, whose: WatchScope::Tunnels };
-            let seen = self.connectors.rows.get(&(of, object.clone()))?;
-            (seen.tunnel.as_deref() == Some(id)).then(|| format!("{} {object}", target.kind()))
-        })
+        let deployment = Key::new(tunnel.key.namespace.clone(), name);
+        let of = ConnectorWatch { target: Target::Deployment, whose: WatchScope::Tunnels };
+        let seen = self.connectors.rows.get(&(of, deployment.clone()))?;
+        (seen.tunnel.as_deref() == Some(id)).then_some(deployment)
     }
 
     /// Handles a watch event for an object, and queues its connector if the fingerprint changed.
@@ -205,7 +206,10 @@ impl State {
 
 fn watched_object(target: Target, meta: &ObjectMeta) -> WatchedObject {
     let tunnel = meta.labels.as_ref().and_then(|labels| labels.get(names::TUNNEL_LABEL));
-    WatchedObject { tunnel: tunnel.map(|id| id.as_str().into()), print: print(target, meta) }
+    let mut owners = meta.owner_references.iter().flatten().filter(|_| meta.deletion_timestamp.is_none());
+    let outlives_owner =
+        owners.any(|it| it.kind == namespace_owner::KIND && Some(&it.name) == meta.namespace.as_ref());
+    WatchedObject { outlives_owner, tunnel: tunnel.map(|id| id.as_str().into()), print: print(target, meta) }
 }
 
 /// Hashes the metadata that can affect a connector, ignoring status updates. A Secret has no generation or status, so

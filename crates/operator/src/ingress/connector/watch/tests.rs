@@ -59,7 +59,10 @@ fn an_object_of_a_connector_leads_to_its_tunnel_by_its_name() {
     let mut wrote = |whose: WatchScope, name: &str| {
         let of = ConnectorWatch { target: Target::Deployment, whose };
         fingerprints.wrote(of, Key::new("apps", name), &labelled, Duration::ZERO);
-        (fingerprints.tunnels_of("an-id").pop_first(), fingerprints.tunnels_of("another-id").pop_first())
+        (
+            fingerprints.tunnels_of("an-id", |_| true).pop_first(),
+            fingerprints.tunnels_of("another-id", |_| true).pop_first(),
+        )
     };
     assert_eq!(wrote(WatchScope::Flags, "web-cloudflared"), (None, None));
     assert_eq!(wrote(WatchScope::Tunnels, "another"), (None, None));
