@@ -153,11 +153,13 @@ pub fn on_namespace(name: &str, labels: &BTreeMap<String, String>) -> impl Itera
     })
 }
 
+/// The key of a Namespace's UID among its [`namespace_labels`]. No label can have it.
+pub(crate) const NAMESPACE_UID: &str = " uid";
+
 /// Returns all that kflare keeps of a Namespace: its labels, and among them its UID and its protective annotations.
 #[must_use]
 pub fn namespace_labels(namespace: Meta) -> BTreeMap<String, String> {
-    let uid =
-        (!namespace.uid.is_empty()).then(|| (crate::model::namespace_owner::UID.to_owned(), namespace.uid));
+    let uid = (!namespace.uid.is_empty()).then(|| (NAMESPACE_UID.to_owned(), namespace.uid));
     let annotations = namespace.annotations.into_iter();
     let kept = annotations.filter(|(key, value)| !recognized(("annotation", key, value), None).is_empty());
     kept.map(|(key, value)| (format!("{ANNOTATION}{key}"), value))

@@ -7,14 +7,13 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+use crate::protective::NAMESPACE_UID;
+
 /// The kind in the owner reference.
 pub const KIND: &str = "Namespace";
-
-/// The key under which kflare keeps a Namespace's UID among its labels. No label can have it.
-pub(crate) const UID: &str = " uid";
 
 /// Returns the owner reference to a Namespace, if the operator watches it.
 #[must_use]
 pub fn reference(name: &str, labels: Option<&BTreeMap<String, String>>) -> Option<Value> {
-    Some(json!({ "apiVersion": "v1", "kind": KIND, "name": name, "uid": labels?.get(UID)? }))
+    Some(json!({ "apiVersion": "v1", "kind": KIND, "name": name, "uid": labels?.get(NAMESPACE_UID)? }))
 }
