@@ -624,6 +624,12 @@
   flaw: unheard
   why: The operation is not in the document.
   source: Wrangler, which calls it
+- operation: "*/zones/{}/settings"
+  side: answer
+  at: [""]
+  flaw: unheard
+  why: Neither the document nor the SDK's types describe reading or writing all settings at once.
+  source: Cloudflare's Go SDK v0, which calls it
 - operation: "POST */domains/changeset"
   side: answer
   at: [""]
