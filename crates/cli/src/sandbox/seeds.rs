@@ -5,7 +5,7 @@
 use std::io::{self, Write};
 use std::process::ExitCode;
 
-use harness::simulation::{self, SeedFailure, SeedRun};
+use harness::simulation::{self, Excuse, SeedFailure, SeedRun};
 
 use super::arguments::SeedArguments;
 use crate::output::progress::Progress;
@@ -16,10 +16,14 @@ pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
     let mut out = io::stdout().lock();
     let colour = terminal::wants_colour(&io::stdout());
     let (mut failed, mut requests) = (Vec::new(), 0);
+    let mut excused = Vec::new();
     let progress = Progress::begin("running simulations");
     simulation::run_seeds(arguments.seed, arguments.seeds, !arguments.no_shrink, |seed, outcome| {
         match &outcome {
-            Ok(run) => requests += run.requests,
+            Ok(run) => {
+                requests += run.requests;
+                excused.extend(&run.excuses);
+            }
             Err(_) => failed.push(seed),
         }
         let (told, failures) = (seed - arguments.seed + 1, failed.len());
@@ -31,6 +35,7 @@ pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
         }
     })?;
     drop(progress);
+    print_excuses(&mut out, &excused)?;
     let passed = arguments.seeds - u64::try_from(failed.len()).unwrap_or(arguments.seeds);
     writeln!(
         out,
@@ -42,9 +47,16 @@ pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::FAILURE)
 }
 
+fn print_excuses(out: &mut impl Write, excused: &[Excuse]) -> io::Result<()> {
+    writeln!(out, "seeds that passed only with an excuse:")?;
+    Excuse::ALL.iter().try_for_each(|excuse| {
+        writeln!(out, "{:>6}  {}", excused.iter().filter(|it| *it == excuse).count(), excuse.text())
+    })
+}
+
 fn print_passed(out: &mut impl Write, run: &SeedRun, colour: bool) -> io::Result<()> {
     writeln!(out, "{} seed {}, {} requests", Tone::Good.paint("ok    ", colour), run.seed, run.requests)?;
-    run.known_limits.iter().try_for_each(|limit| writeln!(out, "  known limit: {limit}"))?;
+    run.excuses.iter().try_for_each(|excuse| writeln!(out, "  excuse: {}", excuse.text()))?;
     out.flush()
 }
 

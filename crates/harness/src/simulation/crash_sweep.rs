@@ -3,8 +3,6 @@
 
 use std::path::{Path, PathBuf};
 
-use sandbox::fault::Fault;
-
 use super::{EndState, checker};
 use crate::scenario::{Command, Mode, RunError, Runner, Script, simulate};
 use crate::world::{CrashPoint, CrashSide, World};
@@ -80,15 +78,6 @@ fn spread(points: &[CrashPoint], most: usize) -> impl Iterator<Item = CrashPoint
     (0..count).map(move |nth| points[(2 * nth + 1) * points.len() / (2 * count)])
 }
 
-/// What is late to commit, or made under a clock that is set by hand, may stand twice for a while.
-fn knows_no_time(script: &Script) -> bool {
-    script.steps.iter().any(|step| match &step.command {
-        Command::Fault(order) => order.fault == Fault::LateCommit,
-        Command::Jump { .. } => true,
-        _ => false,
-    })
-}
-
 /// Runs a scenario to its end and some time beyond, so that nothing that is under way counts as a difference.
 fn end_of(script: &Script, crash: Option<CrashPoint>) -> Result<(EndState, u64, Vec<String>), RunError> {
     simulate(async {
@@ -103,7 +92,7 @@ fn end_of(script: &Script, crash: Option<CrashPoint>) -> Result<(EndState, u64, 
         }
         world.recover().await;
         let mut broken = checker::promises(world);
-        broken.extend(checker::doubled(world, knows_no_time(script)));
+        broken.extend(checker::doubled(world));
         Ok((EndState::of(world), writes, broken))
     })
     .map_err(RunError::Runtime)?

@@ -140,7 +140,7 @@ impl FaultPlan {
             let has_hit = faults_of(world, injected.side).hits(injected.fault) > 0;
             world.kubernetes.faults().clear();
             world.cloudflare.faults().clear();
-            Ok::<_, RunError>((has_hit, self.problems(world, injected).await))
+            Ok::<_, RunError>((has_hit, self.problems(world).await))
         };
         let (has_hit, problems) = simulate(run).map_err(RunError::Runtime)??;
         let mut found = FaultSweep { runs: 1, ..FaultSweep::default() };
@@ -158,11 +158,11 @@ impl FaultPlan {
     }
 
     /// What differs from fair weather, is broken, or does not rest.
-    async fn problems(&self, world: &mut World, injected: &InjectedFault) -> Vec<String> {
+    async fn problems(&self, world: &mut World) -> Vec<String> {
         calm(world).await;
         let mut problems: Vec<String> = self.fair.difference(&EndState::of(world)).into_iter().collect();
         problems.extend(checker::promises(world));
-        problems.extend(checker::doubled(world, injected.fault == Fault::LateCommit));
+        problems.extend(checker::doubled(world));
         let idle = world.advance(idle(world)).await;
         if idle.writes.total() > 0 {
             problems.push(format!("at rest {:?} were made", idle.writes));

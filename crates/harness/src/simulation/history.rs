@@ -7,10 +7,16 @@ use jiff::{SignedDuration, Timestamp};
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::kubernetes::{Author, Version};
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use super::object::{annotation, label, path, text};
+use super::disturbances::Disturbances;
+use super::excuses::Excuse;
+use super::object::{annotation, items, label, path, text};
 use crate::world::World;
+
+/// Seconds for which a request may still take effect after the manifest that asked for it has changed. It times out after two
+/// and a half minutes, and the watch that reports the change may have hung.
+pub(super) const UNDER_WAY: i64 = 900;
 
 /// All that happened.
 #[derive(Debug)]
@@ -27,6 +33,7 @@ pub(super) struct History {
     pub(super) domains: BTreeMap<String, String>,
     /// Without a policy, objects stay.
     pub(super) keeps_by_default: bool,
+    pub(super) disturbances: Disturbances,
 }
 
 /// The versions of one object, oldest first.
@@ -83,37 +90,37 @@ impl Versions {
         format!("{} {namespace}/{name}", self.kind)
     }
 
-    /// True when a person changed by hand what kflare relies on: the claim, the status, its marks, the finalizer.
-    pub(super) fn was_tampered_with(&self) -> bool {
+    /// The versions in which a person changed what kflare relies on: the label, the status, its annotations or the finalizer.
+    fn hand_edits(&self) -> impl Iterator<Item = (usize, &Version)> {
         let relied_on = |object: &Value| {
-            let had = |finalizers: &Value| {
-                finalizers.as_array().into_iter().flatten().any(|finalizer| finalizer == names::FINALIZER)
-            };
-            (
-                object["metadata"]["labels"].clone(),
-                object["status"].clone(),
-                [names::CREATING, names::ADOPTED, names::DELETING]
-                    .map(|key| annotation(object, key).to_owned()),
-                had(&object["metadata"]["finalizers"]),
-            )
+            let notes = [names::CREATING, names::ADOPTED, names::DELETING].map(|key| annotation(object, key));
+            json!([object["metadata"]["labels"], object["status"], notes, has_finalizer(object)])
         };
-        self.versions.windows(2).any(|pair| {
-            pair[1].author == Author::Scene
-                && !pair[1].is_last
-                && relied_on(&pair[0].object) != relied_on(&pair[1].object)
-        }) || self
-            .versions
-            .last()
-            .is_some_and(|last| last.is_last && last.author == Author::Scene && self.had_finalizer())
+        let is_edit = move |old: &Version, new: &Version| match new.is_last {
+            true => has_finalizer(&old.object),
+            false => relied_on(&old.object) != relied_on(&new.object),
+        };
+        let pairs = self.versions.windows(2).enumerate();
+        pairs
+            .filter(move |(_, it)| it[1].author == Author::Scene && is_edit(&it[0], &it[1]))
+            .map(|(at, it)| (at + 1, &it[1]))
     }
 
-    fn had_finalizer(&self) -> bool {
-        let before = self.versions.len().checked_sub(2).and_then(|at| self.versions.get(at));
-        before.is_some_and(|version| {
-            let finalizers = version.object["metadata"]["finalizers"].as_array();
-            finalizers.into_iter().flatten().any(|finalizer| finalizer == names::FINALIZER)
-        })
+    /// Asks for [`Excuse::HandEdit`], for an edit between two times.
+    pub(super) fn was_edited(&self, from: Timestamp, to: Timestamp) -> bool {
+        Excuse::HandEdit.covers(self.hand_edits().any(|(_, edit)| (from..=to).contains(&edit.at)))
     }
+
+    /// Asks for [`Excuse::HandEdit`], for an edit after kflare last wrote a version that `records` something.
+    pub(super) fn was_edited_since(&self, records: impl Fn(&Value) -> bool) -> bool {
+        let last = self.versions.iter().rposition(|it| it.author == Author::Client && records(&it.object));
+        Excuse::HandEdit.covers(self.hand_edits().any(|(position, _)| Some(position) > last))
+    }
+}
+
+/// Whether an object has kflare's finalizer.
+pub(super) fn has_finalizer(object: &Value) -> bool {
+    items(object, "/metadata/finalizers").iter().any(|finalizer| finalizer == names::FINALIZER)
 }
 
 impl History {
@@ -128,7 +135,8 @@ impl History {
         let mut changes = world.cloudflare.history();
         changes.retain(|it| it.before.iter().chain(&it.after).all(|json| json["meta"]["read_only"] != true));
         changes.retain(|it| !it.before.iter().chain(&it.after).any(is_of_registry));
-        Self { keeps_by_default: world.options().retain, ..Self::new(versions, changes) }
+        let (keeps_by_default, disturbances) = (world.options().retain, Disturbances::of(world));
+        Self { keeps_by_default, disturbances, ..Self::new(versions, changes) }
     }
 
     /// Puts in order what happened, oldest first.
@@ -140,6 +148,7 @@ impl History {
             makers: BTreeMap::new(),
             domains: BTreeMap::new(),
             keeps_by_default: false,
+            disturbances: Disturbances::default(),
         };
         for version in versions {
             let key = |pointer| text(&version.object, pointer).to_owned();
@@ -215,6 +224,30 @@ impl History {
     /// When an object of Cloudflare's was made.
     pub(super) fn made(&self, id: &str) -> Option<Timestamp> {
         self.makers.get(id).map(|(_, at)| *at)
+    }
+
+    /// Asks for [`Excuse::Race`], for something that happened before a write.
+    pub(super) fn could_miss(&self, happened: Timestamp, write: Timestamp) -> bool {
+        Excuse::Race.covers(self.disturbances.unseen_since(write).is_some_and(|since| since <= happened))
+    }
+
+    /// Like [`Self::could_miss`], for the previous change of the object that `write` changed.
+    pub(super) fn raced(&self, write: &Change) -> bool {
+        let earlier = self.changes.iter().take_while(|it| !std::ptr::eq(*it, write));
+        let previous = earlier.filter(|it| it.object == write.object && it.id == write.id).last();
+        previous.is_some_and(|it| self.could_miss(it.at, write.at))
+    }
+
+    /// Asks for [`Excuse::WrongClock`], for an object that no resource ever named. kflare recognises the result of its
+    /// unconfirmed create by the time at which Cloudflare made it.
+    pub(super) fn was_unrecognisable(&self, create: &Change, wanting: &[&Versions]) -> bool {
+        let mut versions =
+            wanting.iter().flat_map(|life| life.between(before(create.at, UNDER_WAY), create.at));
+        Excuse::WrongClock.covers(
+            self.claims(&create.id).iter().all(|claim| claim.life.ended().is_some_and(|end| end < create.at))
+                && versions.any(|version| !annotation(&version.object, names::CREATING).is_empty())
+                && self.disturbances.clock_was_wrong(create.at, after(create.at, UNDER_WAY)),
+        )
     }
 
     /// The Events, each with its versions.

@@ -2,7 +2,9 @@
 //! test. The checkers verify the documented guarantees, independently of how the `plan` crate implements them.
 
 mod crash_sweep;
+mod disturbances;
 mod end_state;
+mod excuses;
 mod fault_sweep;
 mod generate;
 mod history;
@@ -20,6 +22,7 @@ pub mod checker;
 
 pub use self::crash_sweep::{Sweep, sweep};
 pub use self::end_state::EndState;
+pub use self::excuses::Excuse;
 pub use self::fault_sweep::{Covered, FaultPlan, FaultSweep, InjectedFault, WATCHES, fault_plan, faults};
 pub use self::generate::{FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, GeneratedWorld, draw};
 pub(crate) use self::history::is_of_registry;

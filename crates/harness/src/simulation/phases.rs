@@ -5,18 +5,14 @@ use kinds::names::{self, ingress};
 use sandbox::cloudflare::{Token, TokenStatus};
 use serde_json::{Value, json};
 
-use super::checker::{self, IdleCheck, KnownLimits};
-use super::generate::{GeneratedWorld, SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
+use super::checker::{self, IdleCheck};
+use super::generate::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
 use super::idle::{CALM, idle};
 use super::object::{annotation, key, path, ready, text};
 use crate::world::{ACCOUNT_ID, SECRET_NAME, Settled, TOKEN, TOKEN_KEY, World};
 
 /// No faults, and tokens that work: the world must come to rest, tell the truth, and then write nothing.
-pub(super) async fn quiet_phase(
-    world: &mut World,
-    is_repaired: bool,
-    limits: &mut KnownLimits,
-) -> Vec<String> {
+pub(super) async fn quiet_phase(world: &mut World, is_repaired: bool) -> Vec<String> {
     heal(world, is_repaired);
     let end = calm(world).await;
     let mut problems = restless(world, end, "");
@@ -25,8 +21,9 @@ pub(super) async fn quiet_phase(
     let end = calm(world).await;
     problems.extend(restless(world, end, " after a look at everything"));
     problems.extend(checker::unexplained(world, true));
-    problems.extend(checker::lies(world, limits));
-    problems.extend(checker::unserved(world, limits));
+    problems.extend(checker::lies(world));
+    problems.extend(checker::unserved(world));
+    problems.extend(checker::doubled(world));
     let silence = IdleCheck::begin(world);
     let idle = world.advance(idle(world)).await;
     if idle.writes.total() > 0 && !silence.is_excused() {
@@ -122,11 +119,7 @@ pub(super) fn patch_all(world: &World, patch: impl Fn(&Value) -> Option<Value>) 
 }
 
 /// Everything is deleted, parents first: nothing may hang and nothing may be left.
-pub(super) async fn end_phase(
-    world: &mut World,
-    drawn: &GeneratedWorld,
-    limits: &mut KnownLimits,
-) -> Vec<String> {
+pub(super) async fn end_phase(world: &mut World) -> Vec<String> {
     mend(world);
     calm(world).await;
     delete_all(world);
@@ -152,10 +145,10 @@ pub(super) async fn end_phase(
     }
     problems.extend(hanging(world, |_| false));
     problems.extend(protected_secrets(world));
-    problems.extend(checker::unserved(world, limits));
-    let left = routing(world).into_iter().filter(|one| !limits.cannot_be_deleted(world, one));
+    problems.extend(checker::unserved(world));
+    let left = routing(world).into_iter().filter(|one| !checker::cannot_be_deleted(world, one));
     problems.extend(left.map(|one| format!("{} {} hangs", text(&one, "/kind"), key(&one).1)));
-    problems.extend(checker::orphans(world, drawn, limits));
+    problems.extend(checker::orphans(world));
     problems
 }
 

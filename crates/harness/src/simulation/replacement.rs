@@ -8,7 +8,8 @@ use sandbox::cloudflare::OUT_OF_BAND;
 use sandbox::kubernetes::Status;
 use serde_json::{Value, json};
 
-use super::checker::{self, KnownLimits};
+use super::checker;
+use super::excuses::Excuse;
 use super::generate::SECOND_CLUSTER;
 use super::history::{History, named_ids};
 use super::idle::CALM;
@@ -30,7 +31,8 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     }
     // Two clusters of one owner that want different things overwrite each other.
     let is_peaceful = world.clusters().all(|it| owner(it) != owner(world) || wishes(it) == wishes(world));
-    let mut problems = Vec::from_iter(if is_peaceful { written_at_rest(world).await } else { None });
+    let is_excused = || Excuse::ConflictingClusters.covers(!is_peaceful);
+    let mut problems = Vec::from_iter(written_at_rest(world).await.filter(|_| !is_excused()));
     // While it is stopped, it cannot repair what the other one breaks.
     world.crash();
     let before = faults(world);
@@ -47,7 +49,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     world.crash();
     world.enter(staying)?;
     // A stopped operator cannot take a tunnel that has become free.
-    let new = (&faults(world) - &before).into_iter().filter(|it| is_peaceful && !it.contains("not taken"));
+    let new = (&faults(world) - &before).into_iter().filter(|it| !it.contains("not taken") && !is_excused());
     problems.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
     world.start();
     look(world);
@@ -124,8 +126,7 @@ async fn written_at_rest(world: &mut World) -> Option<String> {
 
 /// What is not as the current cluster says.
 fn faults(world: &World) -> BTreeSet<String> {
-    let limits = &mut KnownLimits::default();
-    checker::lies(world, limits).into_iter().chain(checker::unserved(world, limits)).collect()
+    checker::lies(world).into_iter().chain(checker::unserved(world)).collect()
 }
 
 /// The objects of the resources that are Ready, or that lack only a secret that Cloudflare shows once.

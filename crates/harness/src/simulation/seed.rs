@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use super::checker::KnownLimits;
+use super::excuses::{self, Excuse};
 use super::generate::{FIRST_CLUSTERS_SEED, GeneratedWorld, draw};
 use super::phases::{end_phase, quiet_phase};
 use super::{checker, log_watch, replacement, shrink};
@@ -20,8 +20,8 @@ pub struct SeedRun {
     pub seed: u64,
     /// How many requests reached both worlds.
     pub requests: u64,
-    /// The documented limits without which it would have failed.
-    pub known_limits: BTreeSet<&'static str>,
+    /// The excuses without which it would have failed.
+    pub excuses: BTreeSet<Excuse>,
 }
 
 /// A seed whose simulation failed, with the problems found and a scenario that reproduces them.
@@ -51,9 +51,9 @@ impl std::fmt::Display for SeedFailure {
 pub fn run_seed(seed: u64, shrinks: bool) -> Result<SeedRun, Box<SeedFailure>> {
     let drawn = draw(seed);
     let count = |world: &World| world.kubernetes.log().total() + world.cloudflare.log().total();
-    match attempt(&drawn, count) {
-        Ok((requests, KnownLimits(known_limits))) => Ok(SeedRun { seed, requests, known_limits }),
-        Err(problems) => {
+    match excuses::counted(|| attempt(&drawn, count)) {
+        (Ok(requests), excuses) => Ok(SeedRun { seed, requests, excuses }),
+        (Err(problems), _) => {
             let (drawn, problems) = if shrinks {
                 shrink::shrink(drawn, |drawn| attempt(drawn, |_| ()).err())
             } else {
@@ -69,14 +69,20 @@ pub fn run_seed(seed: u64, shrinks: bool) -> Result<SeedRun, Box<SeedFailure>> {
 /// The requests of a seed's world, whether it came out right or not.
 #[must_use]
 pub fn request_log(seed: u64) -> Vec<String> {
-    attempt(&draw(seed), log).map_or_else(|problems| problems, |(log, _)| log)
+    attempt(&draw(seed), log).unwrap_or_else(|problems| problems)
 }
 
-/// Runs a drawn world; what is read of it, or what is wrong.
-fn attempt<R>(
+/// Runs a generated scenario. Returns what `read` takes from its world, or the problems.
+fn attempt<R>(drawn: &GeneratedWorld, read: impl FnOnce(&World) -> R) -> Result<R, Vec<String>> {
+    attempt_with(drawn, async |_| (), read)
+}
+
+/// Like [`attempt`], and lets `plant` change the world before it is judged.
+fn attempt_with<R>(
     drawn: &GeneratedWorld,
+    plant: impl AsyncFnOnce(&World),
     read: impl FnOnce(&World) -> R,
-) -> Result<(R, KnownLimits), Vec<String>> {
+) -> Result<R, Vec<String>> {
     let text =
         std::iter::once(&drawn.world).chain(&drawn.lines).map(String::as_str).collect::<Vec<_>>().join("\n");
     let script = Script::parse(&format!("seed {}", drawn.seed), Path::new(""), &text);
@@ -85,19 +91,20 @@ fn attempt<R>(
     let live = async {
         let mut runner = Runner::new(script, mode).map_err(|error| vec![error.to_string()])?;
         runner.run().await.map_err(|failure| vec![failure.to_string()])?;
-        let (world, mut limits) = (&mut runner.world, KnownLimits::default());
+        let world = &mut runner.world;
+        plant(world).await;
         let mut problems;
         if drawn.seed >= FIRST_CLUSTERS_SEED {
             problems = Box::pin(replacement::run(world, drawn.seed)).await.map_err(|it| vec![it.message])?;
             problems.extend(checker::promises(world));
         } else {
-            problems = quiet_phase(world, drawn.is_repaired, &mut limits).await;
+            problems = quiet_phase(world, drawn.is_repaired).await;
             if problems.is_empty() && (!drawn.is_small() || drawn.seed.is_multiple_of(DELETED_EVERY)) {
-                problems = end_phase(world, drawn, &mut limits).await;
+                problems = end_phase(world).await;
             }
-            problems.extend(checker::drawn_promises(world, drawn));
+            problems.extend(checker::drawn_promises(world));
         }
-        if problems.is_empty() { Ok((read(world), limits)) } else { Err(problems) }
+        if problems.is_empty() { Ok(read(world)) } else { Err(problems) }
     };
     let (lived, has_shown_a_secret) = log_watch::watched(|| simulate(live));
     if has_shown_a_secret {
@@ -117,7 +124,49 @@ fn log(world: &World) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::{Value, json};
+    use tower::ServiceExt;
+
     use super::*;
+    use crate::world::{ACCOUNT_ID, TOKEN};
+
+    /// The problems of a seed in which kflare's token also sends these creates.
+    fn with_creates(drawn: &GeneratedWorld, path: &str, bodies: &[Value]) -> String {
+        let plant = async |world: &World| {
+            world.cloudflare.faults().clear();
+            world.cloudflare.set_token(TOKEN, sandbox::cloudflare::Token::all(ACCOUNT_ID));
+            for body in bodies {
+                let request = http::Request::post(path)
+                    .header("authorization", format!("Bearer {TOKEN}"))
+                    .header("content-type", "application/json");
+                let response = world.ways().1.oneshot(request.body(body.to_string().into()).unwrap()).await;
+                assert!(response.as_ref().unwrap().status().is_success(), "{response:?}");
+            }
+        };
+        attempt_with(drawn, plant, |_| ()).err().unwrap_or_default().join("\n")
+    }
+
+    #[test]
+    fn a_clock_jump_excuses_no_planted_orphan() {
+        let mut drawn = draw(2);
+        drawn.lines.insert(0, "jump 10h".to_owned());
+        let kv = format!("/accounts/{ACCOUNT_ID}/storage/kv/namespaces");
+        for (path, body) in [
+            ("/zones", json!({ "name": "planted.example", "account": { "id": ACCOUNT_ID } })),
+            (&kv, json!({ "title": "planted" })),
+        ] {
+            let problems = with_creates(&drawn, path, &[body]);
+            assert!(problems.contains("an orphan") && problems.contains("planted"), "{problems}");
+        }
+    }
+
+    #[test]
+    fn a_seed_fails_with_a_planted_duplicate() {
+        let token = json!({ "name": "planted" });
+        let path = format!("/accounts/{ACCOUNT_ID}/access/service_tokens");
+        let problems = with_creates(&draw(2), &path, &[token.clone(), token]);
+        assert!(problems.contains("kflare made two of access-service-token planted"), "{problems}");
+    }
 
     #[test]
     fn seeds_fail_without_the_deletion_guards() {

@@ -13,7 +13,7 @@ pub(crate) mod wiring;
 
 use std::cell::Cell;
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 use operator::{Config, Leadership, Operator, Transport};
 use sandbox::clock::Clock;
 use sandbox::cloudflare::Cloudflare;
@@ -49,6 +49,8 @@ pub struct World {
     pub clock: Clock,
     /// The clock of the machine that the operator runs on, which can go wrong.
     pub node_clock: Clock,
+    /// When that clock was set, and by how much.
+    pub(crate) jumps: Vec<(Timestamp, SignedDuration)>,
     /// The name of the current cluster.
     pub name: String,
     /// The other clusters on the same Cloudflare.
@@ -135,6 +137,7 @@ impl World {
             },
             cloudflare,
             node_clock: Clock::starting_at(clock.now()),
+            jumps: Vec::new(),
             clock,
             name: FIRST_CLUSTER.to_owned(),
             others: Vec::new(),

@@ -12,8 +12,8 @@ use serde_json::Value;
 
 use super::super::object::{annotation, items, text};
 use super::access_model::{Name, Route, access_keys, includes, routes};
-use super::paused;
-use crate::simulation::history::{History, before};
+use crate::simulation::excuses::Excuse;
+use crate::simulation::history::History;
 use crate::world::World;
 
 /// The answer of a protected route whose application cannot be used.
@@ -22,8 +22,6 @@ pub(super) const CLOSED: &str = "http_status:503";
 pub(super) const PUBLIC: &str = "";
 /// The team name of the sandbox's first account.
 const TEAM: &str = "example";
-/// The one-way trips from an edit to the last write that can miss it: a delayed watch event, a few requests, and the write.
-const TRIPS: u32 = 16;
 
 /// The protected requests that a write left open.
 pub(super) fn opened(world: &World, facts: &History) -> Vec<String> {
@@ -31,9 +29,6 @@ pub(super) fn opened(world: &World, facts: &History) -> Vec<String> {
     if routes.is_empty() {
         return Vec::new();
     }
-    let requests = [world.kubernetes.log(), world.cloudflare.log()].into_iter().flat_map(|log| log.lines());
-    let mut faults: BTreeSet<_> = requests.filter(|line| line.fault.is_some()).map(|line| line.at).collect();
-    faults.extend(world.kubernetes.faults().watch_hits());
     let is_for_routes = |change: &&Change| {
         change.object == ObjectKind::TunnelConfiguration
             && change.who != OUT_OF_BAND
@@ -43,12 +38,15 @@ pub(super) fn opened(world: &World, facts: &History) -> Vec<String> {
                 .all(|claim| claim.life.kind != "TunnelConfiguration" || claim.life.at(change.at).is_none())
     };
     let check = |change: &Change| {
-        // A fault can hide later edits from the operator or delay its write, but cannot hide earlier edits.
-        let seen =
-            *faults.range(before(change.at, paused::slack(true))..change.at).next().unwrap_or(&change.at);
-        let from = seen - (world.options().latency * TRIPS + Duration::from_millis(1));
         let [old, new] = [&change.before, &change.after].map(|it| it.as_ref().unwrap_or(&Value::Null));
-        Window { world, facts, from, to: change.at }.open_requests(&routes, &change.id, old, new)
+        let open_since = |since: Timestamp| {
+            let from = since - Duration::from_millis(1);
+            Window { world, facts, from, to: change.at }.open_requests(&routes, &change.id, old, new)
+        };
+        let unseen = facts.disturbances.edits_unseen_since(change.at);
+        let open = open_since(unseen);
+        Excuse::Race.covers(open.is_empty() && unseen < change.at && !open_since(change.at).is_empty());
+        open
     };
     facts.changes.iter().filter(is_for_routes).flat_map(check).collect()
 }

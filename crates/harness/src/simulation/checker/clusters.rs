@@ -7,12 +7,14 @@ use std::collections::BTreeSet;
 
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
+use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::oracle::SettingsModel;
-use super::products::{self, has_exact_reads, json};
+use super::products::{self, json};
 use super::transforms::{self, TRANSFORMS};
 use super::{ingress_model, settings};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, items, text};
 use crate::world::{FIRST_CLUSTER, World};
@@ -128,22 +130,19 @@ fn throughout(life: &Versions, change: &Change, slack: i64, holds: impl Fn(&Valu
 }
 
 /// Whether Cloudflare recently refused a write to the registry for lack of a permission. A cluster goes on creating objects then.
-fn could_not_register(world: &World, change: &Change) -> bool {
+fn could_not_register(Cluster { world, facts }: &Cluster<'_>, change: &Change) -> bool {
     let zones = world.cloudflare.zones();
     let registry = world.options().operator.registry.as_ref();
     let Some(zone) = zones.iter().find(|it| registry.is_some_and(|registry| it["name"] == registry.zone))
     else {
         return false;
     };
-    let is_recent = |at| before(change.at, RETRY_MAX) <= at && at <= change.at;
-    let lines = world.cloudflare.log().lines();
-    lines.iter().any(|it| {
-        it.status == 403 && it.method == "POST" && it.path.contains(text(zone, "/id")) && is_recent(it.at)
-    })
+    let is_registration =
+        |it: &Line| it.status == 403 && it.method == "POST" && it.path.contains(text(zone, "/id"));
+    facts.disturbances.was_refused(before(change.at, RETRY_MAX), change.at, is_registration)
 }
 
 pub(super) fn trespasses(world: &World) -> Vec<String> {
-    let slack = SLACK[usize::from(!world.clusters().all(has_exact_reads))];
     let all = Vec::from_iter(world.clusters().map(|world| Cluster { world, facts: History::of(world) }));
     let mut broken = Vec::new();
     for change in
@@ -158,12 +157,17 @@ pub(super) fn trespasses(world: &World) -> Vec<String> {
         let is_registered =
             |it: &&Cluster<'_>| it.owner().is_some() && !it.world.options().operator.settings.observes_only;
         for other in all.iter().filter(|it| it.world.name != name).filter(is_registered) {
-            let holder = other.holder(change, slack);
-            let holder = holder.filter(|it| is_deletion || !writer.may_update(change, other, it, slack));
-            let Some(life) = holder.or_else(|| other.user(change, slack)) else { continue };
+            let victim = |slack| {
+                let holder = other.holder(change, slack);
+                let holder = holder.filter(|it| is_deletion || !writer.may_update(change, other, it, slack));
+                holder.or_else(|| other.user(change, slack))
+            };
+            let Some(life) = victim(SLACK[0]) else { continue };
+            let is_inexact = || all.iter().any(|it| it.facts.disturbances.unseen_since(change.at).is_some());
             if (other.owner() != writer.owner() || other.is_alive(change))
                 && !writer.has_taken_from(other)
-                && !could_not_register(world, change)
+                && !Excuse::Race.covers(is_inexact() && victim(SLACK[1]).is_none())
+                && !Excuse::Unregistered.covers(could_not_register(other, change))
             {
                 let (holder, cluster) = (life.name(), &other.world.name);
                 broken.push(format!(

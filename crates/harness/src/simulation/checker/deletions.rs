@@ -9,43 +9,46 @@ use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::oracle::{MANAGED_TRANSFORM, Model, SettingsModel, listed};
-use super::ownership::UNDER_WAY;
-use super::products::{has_exact_reads, json, publishes, runs};
+use super::products::{json, publishes, runs};
 use super::tenants;
 use super::transforms::TRANSFORMS;
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, before, named_ids};
 use crate::simulation::object::{annotation, is_going, items, key, text};
 use crate::world::World;
 
 /// Deletions that destroyed or broke something that had been there long enough for kflare to see it.
 pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
-    let unseen = if has_exact_reads(world) { 1 } else { UNDER_WAY };
     let requests = world.cloudflare.log().lines();
     let mut broken = Vec::new();
     for (position, change) in facts.changes.iter().enumerate() {
         let is_deletion = change.kind == ChangeKind::Delete && change.who != OUT_OF_BAND;
         let Some(kind) = kind_of(change).filter(|_| is_deletion) else { continue };
-        let since = before(change.at, unseen);
-        let versions = facts
-            .of_kind(kind)
-            .filter(|life| life.ended().is_none_or(|end| end >= change.at))
-            .flat_map(|life| life.between(since, change.at))
-            .map(|it| &*it.object);
-        let owners: Vec<&Value> = versions.filter(|it| is_going(it) && owns(it, change)).collect();
-        let Some(owner) = owners.last().filter(|_| !owners.iter().copied().any(says_delete)) else {
-            continue;
+        let lost_since = |since: Timestamp| {
+            let lives = facts.of_kind(kind).filter(|life| life.ended().is_none_or(|end| end >= since));
+            let versions = lives.flat_map(|life| life.between(since, change.at)).map(|it| &*it.object);
+            let owners: Vec<&Value> = versions.filter(|it| is_going(it) && owns(it, change)).collect();
+            let Some(owner) = owners.last().filter(|_| !owners.iter().copied().any(says_delete)) else {
+                return Vec::new();
+            };
+            let earlier = at_stake(facts, facts.changes.iter().filter(|it| it.at < since), owner, since);
+            let preceding = &facts.changes[..position];
+            let preceding = preceding
+                .iter()
+                .filter(|it| !is_part_of(it, change, &requests) || went_with_one_of(preceding, it));
+            at_stake(facts, preceding, owner, change.at)
+                .into_iter()
+                .filter(|it| earlier.contains(it))
+                .collect()
         };
+        let since = facts.disturbances.unseen_since(change.at).unwrap_or(change.at);
         // A product that the token may not read blocks no deletion, except for DNS records.
-        let was_refused = requests
-            .iter()
-            .any(|line| (since..=change.at).contains(&line.at) && [401, 403].contains(&line.status));
-        let earlier = at_stake(facts, facts.changes.iter().filter(|it| it.at < since), owner, since);
-        let preceding = &facts.changes[..position];
-        let preceding = preceding
-            .iter()
-            .filter(|it| !is_part_of(it, change, &requests) || went_with_one_of(preceding, it));
-        let lost = at_stake(facts, preceding, owner, change.at).into_iter().filter(|it| earlier.contains(it));
-        let lost = lost.filter(|it| !was_refused || it.starts_with("DnsRecord"));
+        let was_unreadable =
+            || facts.disturbances.was_refused(before(since, 1), change.at, |it| it.method == "GET");
+        let lost = lost_since(before(change.at, 1)).into_iter().filter(|it: &String| {
+            !Excuse::Race.covers(!lost_since(before(since, 1)).contains(it))
+                && !Excuse::Unreadable.covers(!it.starts_with("DnsRecord") && was_unreadable())
+        });
         broken.extend(
             lost.map(|it| format!("deleting {kind} {} at {} was at the cost of {it}", change.id, change.at)),
         );

@@ -1,10 +1,11 @@
 //! Plants a fault next to each outcome that a checker accepts, and tests that the checker still detects it.
 
-use sandbox::cloudflare::{ChangeKind, ObjectKind};
+use sandbox::cloudflare::{Change, ChangeKind, ObjectKind};
 use serde_json::{Value, json};
 
 use super::tests::after;
-use super::{KnownLimits, backoff, deletions, ownership, paused, ready, reasons, traffic};
+use super::{backoff, deletions, known_limits, ownership, paused, ready, reasons, traffic};
+use crate::simulation::excuses;
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -72,7 +73,7 @@ fn a_restart_excuses_no_field_or_secret_that_the_status_recorded() {
         let (world, facts) = (&runner.world, &History::of(&runner.world));
         assert!(ready::lies(world, facts).concat().contains("secret_text"));
         let (record, lie) = (&world.kubernetes.list("DNSRecord")[0], "although the spec dropped it");
-        assert!(!KnownLimits::default().missed_a_revert(world, facts, record, lie));
+        assert!(!known_limits::missed_a_revert(world, facts, record, lie));
     });
 }
 
@@ -130,7 +131,7 @@ fn a_domain_is_not_switched_off_through_an_account_that_keeps_its_namespace_out(
         patch cloudflareaccount/main {"spec": {"allowedNamespaces": {"names": ["other"]}}}
         advance 20m
         cf set r2-domain files.example.com enabled=false"#;
-    assert!(found(&script, |_, facts| paused::forbidden_writes(facts, false)).contains("kept out"));
+    assert!(found(&script, |_, facts| paused::forbidden_writes(facts)).contains("kept out"));
 }
 
 #[test]
@@ -146,7 +147,7 @@ fn served_ingress() -> String {
 }
 
 fn unserved(script: &str) -> String {
-    found(script, |world, facts| traffic::broken(world, facts, &mut KnownLimits::default()))
+    found(script, |world, facts| traffic::broken(world, facts))
 }
 
 #[test]
@@ -160,7 +161,7 @@ fn a_host_may_not_have_two_records_in_one_zone() {
         let mut twin = creates.find(|it| super::products::json(it)["type"] == "CNAME").unwrap().clone();
         twin.id = "twin".to_owned();
         facts.changes.push(twin);
-        ownership::surplus(&facts, false).join("\n")
+        ownership::surplus(&facts).join("\n")
     });
     assert!(surplus.contains("2 records stood at web.example.com"), "{surplus}");
 }
@@ -199,7 +200,7 @@ fn only_an_ingress_of_another_class_may_outlast_its_deletion() {
             served_ingress()
         );
         after(&script, |it| {
-            KnownLimits::default().cannot_be_deleted(&it.world, &it.world.kubernetes.list("Ingress")[0])
+            known_limits::cannot_be_deleted(&it.world, &it.world.kubernetes.list("Ingress")[0])
         })
     };
     assert!(is_excused("other") && !is_excused("cloudflare-tunnel"));
@@ -236,4 +237,83 @@ fn twin_zones_may_not_repeat_their_create_in_a_loop() {
         [sent(6).len(), sent(7).len()]
     });
     assert_eq!(problems, [0, 1]);
+}
+
+/// The excuses that a check needs, or its problems.
+fn excused(script: &str, check: impl FnOnce(&World, &History) -> Vec<String>) -> String {
+    let (problems, excuses) = excuses::counted(|| found(script, check));
+    if problems.is_empty() { format!("{excuses:?}") } else { problems }
+}
+
+fn srv_record() -> String {
+    let data = json!({ "priority": 1, "weight": 1, "port": 1, "target": "a.example.com" });
+    let record = json!({ "zoneRef": { "name": "it" }, "name": "_a._tcp", "type": "SRV", "data": data });
+    resource("DNSRecord", "it", &record)
+}
+
+#[test]
+fn a_late_commit_excuses_a_second_record_only_while_it_can_be_the_cause() {
+    let surplus = |pause: &str| {
+        let other = json!({ "zoneRef": { "name": "it" }, "name": "b", "type": "TXT", "content": "b" });
+        let late = resource("DNSRecord", "late", &other);
+        let script = format!(
+            "{}advance 2m\nfault cf late-commit POST\n{late}advance {pause}\n{}advance 1m",
+            zone(),
+            srv_record()
+        );
+        excused(&script, |world, _| {
+            let mut planted = History::of(world);
+            let made = planted.changes.iter().rfind(|it| it.object == ObjectKind::DnsRecord).unwrap().clone();
+            planted.changes.push(Change { id: "twin".to_owned(), ..made });
+            ownership::surplus(&planted)
+        })
+    };
+    assert_eq!(surplus("5m"), "{LateCommit}");
+    assert!(surplus("20m").contains("2 records stood at _a._tcp"));
+}
+
+#[test]
+fn a_hand_edit_excuses_an_orphan_only_until_kflare_has_repaired_it() {
+    let orphans = |then: &str| {
+        let unlabel = r#"patch dnsrecord/it {"metadata": {"labels": null}}"#;
+        let script = format!("{}{}advance 2m\n{then}\n{unlabel}\nadvance 2m", zone(), srv_record());
+        excused(&script, |world, facts| {
+            let mut orphans = ownership::orphans(facts, world);
+            orphans.retain(|it| it.contains("SRV"));
+            orphans
+        })
+    };
+    assert_eq!(orphans("crash"), "{HandEdit}");
+    assert!(orphans("settle").contains("an orphan"));
+}
+
+#[test]
+fn a_fault_excuses_a_dropped_secret_only_if_it_was_set_just_before() {
+    let worker = json!({ "name": "api", "scriptConfigMapRef": { "name": "worker", "key": "index.js" } });
+    let dropped = |pause: &str| {
+        let script = format!(
+            "apply {}\n{}advance 2m\ncf set worker api secrets.THEIRS=a\nadvance {pause}\nfault cf 500 1\n\
+             annotate workerscript/it kflare.dev/reconcile-at=1\nadvance 10s\ncf set worker api bindings=[]",
+            super::config_map("default", 0),
+            in_account("WorkerScript", "it", worker.clone())
+        );
+        excused(&script, |_, facts| super::products::unmanaged_writes(facts))
+    };
+    assert_eq!(dropped("1s"), "{Race}");
+    assert!(dropped("5m").contains("dropped the foreign secret THEIRS"));
+}
+
+#[test]
+fn a_hung_watch_excuses_a_write_for_a_paused_resource_only_for_a_while() {
+    let written = |pause: &str| {
+        let script = format!(
+            "{}{}advance 2m\nfault kubernetes watch-stale WATCH at dnsrecords\nannotate dnsrecord/it a=b\nadvance {pause}\n\
+             crash\nannotate dnsrecord/it kflare.dev/paused=true\nadvance 5m\ncf set record _a._tcp ttl=300",
+            zone(),
+            srv_record()
+        );
+        excused(&script, |_, facts| paused::forbidden_writes(facts))
+    };
+    assert_eq!(written("1s"), "{HungWatch}");
+    assert!(written("30m").contains("paused are DNSRecord"));
 }

@@ -107,7 +107,7 @@ fn path(route: &Value, index: usize, rule: &Value, grants: &[Value]) -> Value {
 mod tests {
     use std::path::Path;
 
-    use super::super::{KnownLimits, unserved};
+    use super::super::unserved;
     use super::*;
     use crate::scenario::{Mode, Runner, Script, simulate};
 
@@ -133,7 +133,7 @@ mod tests {
             runner.run().await.unwrap();
             let after = |spec: Value| {
                 runner.world.kubernetes.patch("HTTPRoute", None, "wiki", json!({ "spec": spec })).unwrap();
-                unserved(&runner.world, &mut KnownLimits::default()).concat()
+                unserved(&runner.world).concat()
             };
             assert_eq!(after(json!({ "rules": plain })), "");
             assert!(after(json!({ "rules": filtered })).contains("not to {\"http_status:500"));

@@ -10,8 +10,10 @@ use sandbox::kubernetes::{Author, Version};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
-use super::super::object::{is_going, ready, text};
+use super::super::object::{annotation, is_going, ready, text};
 use super::oracle::{Model, QUOTA_MESSAGE, SettingsModel};
+use crate::simulation::disturbances::Disturbances;
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::named_ids;
 use crate::world::World;
 
@@ -34,6 +36,8 @@ pub(super) struct Excused {
     /// Parts of the paths at which a write is retried until the Worker, storage or zone that it names exists, or until its
     /// phase has room.
     pub(super) retried: BTreeSet<&'static str>,
+    /// A creating annotation expires by the operator's clock, so a wrong one can delay its removal.
+    pub(super) has_wrong_clock: bool,
 }
 
 /// What was written in that time.
@@ -49,14 +53,18 @@ pub(super) struct Written {
 impl IdleCheck {
     /// Begins now.
     pub(in super::super) fn begin(world: &World) -> Self {
-        let mut excused = Excused::default();
+        let since = world.clock.now();
+        let is_creating = world.resources().iter().any(|(_, it)| !annotation(it, names::CREATING).is_empty());
+        let has_wrong_clock =
+            is_creating && Disturbances::of(world).clock_was_wrong(Timestamp::UNIX_EPOCH, since);
+        let mut excused = Excused { has_wrong_clock, ..Excused::default() };
         excused.add(world);
-        Self { since: world.clock.now(), excused }
+        Self { since, excused }
     }
 
     /// True when something may be written at all.
     pub(in super::super) fn is_excused(&self) -> bool {
-        !self.excused.uids.is_empty()
+        !self.excused.uids.is_empty() || self.excused.has_wrong_clock
     }
 
     /// What was written and should not have been.
@@ -104,10 +112,14 @@ impl Excused {
     fn allows(&self, version: &Version, before: Option<&Version>) -> bool {
         let object = &version.object;
         if version.kind == "Event" {
-            return self.uids.contains(text(object, "/regarding/uid"));
+            return Excuse::Retry.covers(self.uids.contains(text(object, "/regarding/uid")));
         }
         let is_note = before.is_some_and(|before| without_notes(object) == without_notes(&before.object));
-        self.uids.contains(text(object, "/metadata/uid")) && is_note
+        let is_creating = |it: &Version| !annotation(&it.object, names::CREATING).is_empty();
+        let ends_create = before.is_some_and(is_creating) && !is_creating(version);
+        is_note
+            && (Excuse::Retry.covers(self.uids.contains(text(object, "/metadata/uid")))
+                || Excuse::WrongClock.covers(self.has_wrong_clock && ends_create))
     }
 
     /// Returns true for a rejected retry of a delete, or of a create that depends on another object. Retrying is the
@@ -119,7 +131,7 @@ impl Excused {
             "POST" if last == "dns_records" => self.awaits,
             _ => self.retried.iter().any(|part| line.path.contains(part)),
         };
-        line.status >= 400 && is_expected
+        Excuse::Retry.covers(line.status >= 400 && is_expected)
     }
 }
 

@@ -92,7 +92,7 @@ fn was_recorded_while_empty(facts: &History, change: &Change) -> bool {
         let last = of_tunnel().rfind(|other| other.object == change.object && other.at <= at);
         facts.made(&change.id) <= Some(at) && is_empty(last.and_then(|last| last.after.as_ref()))
     };
-    let read = before(taken, paused::slack(false));
+    let read = before(taken, paused::UNDER_WAY);
     of_tunnel().map(|other| other.at).filter(|at| (read..=taken).contains(at)).chain([read]).any(was_empty)
 }
 
@@ -174,7 +174,7 @@ mod tests {
         let found = simulate(async {
             let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
             runner.run().await.unwrap();
-            unserved(&runner.world, &mut Default::default()).concat()
+            unserved(&runner.world).concat()
         });
         assert!(found.unwrap().contains("Ingress web is not let go"));
     }

@@ -35,20 +35,16 @@ use serde_json::Value;
 
 pub(super) use self::gateway_model::OWN;
 pub(super) use self::idle::IdleCheck;
-pub(super) use self::known_limits::KnownLimits;
+pub(super) use self::known_limits::cannot_be_deleted;
 pub(super) use self::leaks::SECRET_MARKER;
 use self::oracle::Subject;
 pub(super) use self::oracle::{
     Draw, INBOX, INPUT_NAME, LIST, MANAGED_TRANSFORM, MODELS, Model, Planned, RULE_MODELS, RuleModel,
     SETTINGS_MODELS, SettingsModel, TRANSFORMS, UNBALANCED, config_map, redirects_manifest, ref_of, secret,
 };
-use super::generate::{GeneratedWorld, JUMPS};
 use super::history::History;
 use super::object::{self, text};
 use crate::world::{FIRST_CLUSTER, World, violations};
-
-/// Faults after which a watch may tell nothing, until it is opened anew. Those that name no method hit watches, too.
-const HANGS_WATCHES: [&str; 3] = ["watch-stale", "fault kubernetes timeout-", "fault kubernetes slow-body"];
 
 /// Every promise that is broken at any time, in words; none when all is well. The world must keep its history.
 #[must_use]
@@ -67,10 +63,10 @@ fn always_promised(world: &World, facts: &History) -> Vec<String> {
         return broken;
     }
     broken.extend(ownership::unmanaged_writes(facts));
-    broken.extend(products::unmanaged_writes(world, facts));
-    broken.extend(rules::unmanaged_writes(world, facts));
+    broken.extend(products::unmanaged_writes(facts));
+    broken.extend(rules::unmanaged_writes(facts));
     broken.extend(rules::replacements(&world.cloudflare.log().lines()));
-    broken.extend(transforms::unmanaged_writes(world, facts));
+    broken.extend(transforms::unmanaged_writes(facts));
     broken.extend(leaks::in_history(world, facts));
     broken.extend(status::regressed(facts));
     broken.extend(status::repeated_events(facts));
@@ -93,43 +89,34 @@ pub(crate) fn left_open(world: &World) -> Vec<String> {
     }
 }
 
-/// Objects that were made twice: an identical one beside another, or more at a place than were ever wanted there. Where
-/// commits may be late, an extra one may stand for a while.
+/// Objects that kflare created twice. DNS records are judged over the whole run, and other objects as they are now.
 #[must_use]
-pub fn doubled(world: &World, late_commits: bool) -> Vec<String> {
+pub fn doubled(world: &World) -> Vec<String> {
     let facts = History::of(world);
-    let lists = late_commits.then(|| ownership::lists(world));
-    let mut broken = ownership::duplicates(&facts, lists.as_deref(), world.clock.now());
+    let mut broken = ownership::duplicates(&facts, &ownership::lists(world), world.clock.now());
     if !has_several_clusters(world) {
-        broken.extend(ownership::surplus(&facts, late_commits));
+        broken.extend(ownership::surplus(&facts));
     }
-    if !late_commits {
-        broken.extend(products::duplicates(world, &facts));
-    }
+    broken.extend(products::duplicates(world, &facts));
     broken
 }
 
-/// The same for a drawn world, of which more is promised over all its time.
-pub(super) fn drawn_promises(world: &World, drawn: &GeneratedWorld) -> Vec<String> {
+/// Like [`promises`], with the checks that rely on how scenarios are generated.
+pub(super) fn drawn_promises(world: &World) -> Vec<String> {
     let facts = History::of(world);
     let mut broken = always_promised(world, &facts);
-    let late_commits = drawn.has("fault cf late-commit");
-    let lists = late_commits.then(|| ownership::lists(world));
-    broken.extend(ownership::duplicates(&facts, lists.as_deref(), world.clock.now()));
-    broken.extend(ownership::surplus(&facts, late_commits || clock_was_wrong(drawn)));
     broken.extend(deletions::collateral(world, &facts));
-    broken.extend(settings::unmanaged_writes(world, &facts));
-    let watches_hang = watches_may_hang(drawn);
-    broken.extend(paused::forbidden_writes(&facts, watches_hang));
-    broken.extend(status::changed_while_paused(&facts, watches_hang));
+    broken.extend(settings::unmanaged_writes(&facts));
+    broken.extend(paused::forbidden_writes(&facts));
+    broken.extend(status::changed_while_paused(&facts));
     broken.extend(backoff::repeated_writes(world, &facts));
-    broken.extend(traffic::vanished(&facts, paused::slack(watches_hang)));
+    broken.extend(traffic::vanished(&facts));
     broken
 }
 
 /// What Ingresses were promised and do not have, once all is quiet and was looked at.
-pub(super) fn unserved(world: &World, limits: &mut KnownLimits) -> Vec<String> {
-    traffic::broken(world, &History::of(world), limits)
+pub(super) fn unserved(world: &World) -> Vec<String> {
+    traffic::broken(world, &History::of(world))
 }
 
 /// Conditions that nothing explains, once all is quiet.
@@ -156,27 +143,14 @@ pub(super) fn is_guarded(world: &World, object: &Value) -> bool {
 }
 
 /// Resources that say Ready and are not.
-pub(super) fn lies(world: &World, limits: &mut KnownLimits) -> Vec<String> {
-    ready::unexcused_lies(world, &History::of(world), limits)
+pub(super) fn lies(world: &World) -> Vec<String> {
+    ready::lies(world, &History::of(world))
 }
 
 /// What is left at Cloudflare when every resource is gone.
-pub(super) fn orphans(world: &World, drawn: &GeneratedWorld, limits: &mut KnownLimits) -> Vec<String> {
-    let (facts, clock_was_wrong) = (History::of(world), clock_was_wrong(drawn));
-    let mut orphans = ownership::orphans(&facts, world, clock_was_wrong);
-    if !clock_was_wrong {
-        orphans.extend(products::orphans(world, &facts, limits));
-        orphans.extend(rules::orphans(&facts));
-        orphans.extend(transforms::orphans(&facts));
-    }
-    orphans
-}
-
-fn watches_may_hang(drawn: &GeneratedWorld) -> bool {
-    HANGS_WATCHES.iter().any(|fault| drawn.has(fault))
-}
-
-/// With a clock that is wrong by more than the minutes that a mark allows for, a `created_on` tells nothing.
-fn clock_was_wrong(drawn: &GeneratedWorld) -> bool {
-    JUMPS.iter().any(|jump| drawn.has(jump))
+pub(super) fn orphans(world: &World) -> Vec<String> {
+    let facts = &History::of(world);
+    let of_products = products::orphans(world, facts);
+    [ownership::orphans(facts, world), of_products, rules::orphans(facts), transforms::orphans(facts)]
+        .concat()
 }

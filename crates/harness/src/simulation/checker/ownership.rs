@@ -12,16 +12,15 @@ use serde_json::Value;
 
 use super::super::object::{annotation, is_going, text};
 use super::ingress_model::{declaring, hosts};
-use crate::simulation::history::{Claim, History, RecordKey, Versions, after, before, named_ids};
+use crate::simulation::excuses::Excuse;
+use crate::simulation::history::{
+    Claim, History, RecordKey, UNDER_WAY, Versions, after, before, has_finalizer, named_ids,
+};
 use crate::world::World;
 
 /// How long an extra object may stand that a late commit made, counted from the next list of its zone: the time in
 /// which a mark still proves that it is ours, and a look after it.
 const EXTRA_MAX: SignedDuration = SignedDuration::from_secs(900);
-
-/// How long what was asked for may still be carried out after it was taken back: a request is under way for at most two
-/// and a half minutes, and the watch that tells of the change may have hung.
-pub(super) const UNDER_WAY: i64 = 900;
 
 /// Objects that others made and that kflare changed or deleted without being asked.
 pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
@@ -43,8 +42,8 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     let foreign = facts.changes.iter().filter(by_us).filter(|change| facts.is_foreign(&change.id));
     foreign
         .filter(|change| !facts.claims(&change.id).iter().any(|claim| may_touch(claim, change)))
-        .filter(|change| !may_be_ours(facts, change))
         .filter(|change| !super::ingress::asked_for(facts, change, UNDER_WAY))
+        .filter(|change| !Excuse::ConcurrentCreate.covers(may_be_ours(facts, change)))
         .map(|change| {
             let what = change.before.as_ref().unwrap_or(&Value::Null);
             format!("a foreign object was touched ({:?}, {}): {what}", change.kind, change.at)
@@ -58,22 +57,23 @@ pub(super) fn may_touch(claim: &Claim<'_>, change: &Change) -> bool {
     if first.at > change.at {
         return false;
     }
-    // A label or status that a person wrote is a claim, too.
-    let by_hand = first.author == Author::Scene || life.was_tampered_with();
     let adopts = ["adopt", "adopt-or-create"].contains(&annotation(&first.object, names::ADOPTION_POLICY));
     // An observed resource adopts its object once it is managed.
     let is_observed = |object| annotation(object, names::MANAGEMENT_POLICY) == "observe";
     let adopts =
         adopts || is_observed(&first.object) && life.at(change.at).is_some_and(|now| !is_observed(now));
     let names_it = annotation(&first.object, names::ADOPT_ID) == change.id;
-    if !(by_hand || adopts || names_it) {
-        return false;
-    }
-    change.kind == ChangeKind::Update
-        || life.between(before(change.at, UNDER_WAY), change.at).any(|version| {
+    let allows = |by_hand: bool| {
+        let deletes = |version: &Version| {
             let policy = annotation(&version.object, names::DELETION_POLICY);
             is_going(&version.object) && (policy == "delete" || by_hand && policy != "retain")
-        })
+        };
+        (by_hand || adopts || names_it)
+            && (change.kind == ChangeKind::Update
+                || life.between(before(change.at, UNDER_WAY), change.at).any(deletes))
+    };
+    // A label or status that a person wrote is a claim, too.
+    allows(first.author == Author::Scene) || allows(true) && life.was_edited(first.at, change.at)
 }
 
 /// A zone has nothing that tells whose create made it: one that others made while ours was open may be either.
@@ -95,31 +95,24 @@ pub(super) fn lists(world: &World) -> Vec<(Timestamp, String)> {
     lines.filter(is_list).map(|line| (line.at, line.path)).collect()
 }
 
-/// A second object of ours beside an identical one. Where commits may be late (then the lists are given), an extra one may
-/// stand until a list shows it and it is cleared away.
-pub(super) fn duplicates(
-    facts: &History,
-    lists: Option<&[(Timestamp, String)]>,
-    now: Timestamp,
-) -> Vec<String> {
-    let overdue = |since: Timestamp, zone: &str, until: Timestamp| {
-        let Some(lists) = lists else { return true };
-        let listed = lists.iter().find(|(at, path)| *at > since && path.contains(zone));
-        listed.is_some_and(|(listed, _)| until.duration_since(*listed) > EXTRA_MAX)
-    };
-    let mut standing: BTreeMap<String, String> = BTreeMap::new();
-    let mut extra: BTreeMap<String, (Timestamp, &Change)> = BTreeMap::new();
+/// Records that kflare created beside an identical one of its own. `lists` are the times and paths of its record lists.
+pub(super) fn duplicates(facts: &History, lists: &[(Timestamp, String)], now: Timestamp) -> Vec<String> {
+    let mut standing: BTreeMap<&str, (String, &Change)> = BTreeMap::new();
+    let mut extra: BTreeMap<&str, [&Change; 2]> = BTreeMap::new();
     let mut broken = Vec::new();
-    let mut complain = |what: &str, (since, change): (Timestamp, &Change), until: Timestamp| {
-        let excused = || {
-            let place = facts.place(change);
-            place
-                .is_some_and(|place| facts.wanting(&place, until).iter().any(|life| life.was_tampered_with()))
-        };
-        if overdue(since, &change.zone_id, until) && !excused() {
+    let mut judge = |[first, second]: [&Change; 2], until: Timestamp| {
+        let listed = lists.iter().find(|(at, path)| *at > second.at && path.contains(&second.zone_id));
+        let is_removed_in_time = listed.is_none_or(|(at, _)| until.duration_since(*at) <= EXTRA_MAX);
+        let wanting = facts.place(second).map(|place| facts.wanting(&place, until)).unwrap_or_default();
+        let is_late = [first, second].iter().any(|it| facts.disturbances.may_be_late(it));
+        let is_excused = Excuse::LateCommit.covers(is_late && is_removed_in_time)
+            || facts.was_unrecognisable(first, &wanting)
+            || wanting.iter().any(|life| life.was_edited(first.at, second.at));
+        if !is_excused {
             broken.push(format!(
-                "two identical records {what} from {since} to {until}: {what:?} {}",
-                shown(change)
+                "two identical records stood from {} to {until}: {}",
+                second.at,
+                shown(second)
             ));
         }
     };
@@ -127,34 +120,25 @@ pub(super) fn duplicates(
         match (change.kind, &change.after) {
             (ChangeKind::Create, Some(record)) if change.who != OUT_OF_BAND => {
                 let value = identity(change, record);
-                if standing.values().any(|other| *other == value) {
-                    extra.insert(change.id.clone(), (change.at, change));
+                if let Some((_, first)) = standing.values().find(|(other, _)| *other == value) {
+                    extra.insert(&change.id, [first, change]);
                 }
-                standing.insert(change.id.clone(), value);
+                standing.insert(&change.id, (value, change));
             }
             (ChangeKind::Update, Some(record)) => {
-                if let Some(value) = standing.get_mut(&change.id) {
-                    *value = identity(change, record);
-                }
+                standing.entry(&change.id).and_modify(|(value, _)| *value = identity(change, record));
             }
-            (ChangeKind::Delete, _) => {
-                standing.remove(&change.id);
-            }
+            (ChangeKind::Delete, _) => drop(standing.remove(&*change.id)),
             _ => {}
         }
-        // An extra one ends with itself, with its twin, or with an edit of one of them.
-        let is_extra = |id: &String| {
-            let value = standing.get(id);
-            value.is_some() && standing.iter().any(|(other, found)| other != id && Some(found) == value)
+        // A duplicate ends when either record is deleted or edited.
+        let is_extra = |id: &str| {
+            let value = standing.get(id).map(|(value, _)| value);
+            standing.iter().any(|(other, (found, _))| *other != id && Some(found) == value)
         };
-        let ended: Vec<String> = extra.keys().filter(|id| !is_extra(id)).cloned().collect();
-        for id in ended {
-            if let Some(found) = extra.remove(&id) {
-                complain("stood", found, change.at);
-            }
-        }
+        extra.extract_if(.., |id, _| !is_extra(id)).for_each(|(_, pair)| judge(pair, change.at));
     }
-    extra.into_values().for_each(|found| complain("stand", found, now));
+    extra.into_values().for_each(|pair| judge(pair, now));
     broken
 }
 
@@ -169,61 +153,57 @@ fn shown(change: &Change) -> String {
     format!("{} {}", text(record, "/name"), text(record, "/type"))
 }
 
-/// More records of ours at one place than resources ever wanted it. Where commits may be late or clocks are wrong, nothing
-/// can be told.
-pub(super) fn surplus(facts: &History, tells_nothing: bool) -> Vec<String> {
-    let mut standing: BTreeMap<RecordKey, BTreeMap<&str, &str>> = BTreeMap::new();
-    let mut worst: BTreeMap<RecordKey, (usize, usize, Timestamp)> = BTreeMap::new();
+/// Names at which kflare had more records of one type than there were ever resources for them.
+pub(super) fn surplus(facts: &History) -> Vec<String> {
+    let mut standing: BTreeMap<RecordKey, Vec<&Change>> = BTreeMap::new();
+    let mut broken = BTreeMap::new();
     for change in facts.changes.iter().filter(|change| change.object == ObjectKind::DnsRecord) {
-        let Some(place) = facts.place(change) else { continue };
+        if change.kind == ChangeKind::Delete {
+            standing.values_mut().for_each(|creates| creates.retain(|it| it.id != change.id));
+        }
+        let is_ours = change.kind == ChangeKind::Create && change.who != OUT_OF_BAND;
+        let Some(place) = facts.place(change).filter(|_| is_ours) else { continue };
         let here = standing.entry(place.clone()).or_default();
-        match change.kind {
-            ChangeKind::Create if change.who != OUT_OF_BAND => drop(here.insert(&change.id, &change.zone_id)),
-            ChangeKind::Delete => drop(here.remove(change.id.as_str())),
-            _ => continue,
-        }
-        let most = worst.entry(place).or_insert((0, 0, change.at));
-        if here.len() > most.0 {
-            *most = (here.len(), here.values().collect::<BTreeSet<_>>().len(), change.at);
+        here.push(change);
+        if here.len() > 1 && is_surplus(facts, &place, here, change.at) {
+            let problem = format!("{} records stood at {} {} at {}", here.len(), place.1, place.2, change.at);
+            broken.entry(place).or_insert(problem);
         }
     }
-    let mut broken = Vec::new();
-    for (place, (count, zones, at)) in worst {
-        let lives = facts.wanting(&place, at);
-        let is_excused = tells_nothing
-            || lives.iter().any(|life| life.was_tampered_with())
-            || facts.changes.iter().any(|change| is_edit_by_others(facts, change, &place));
-        // An Ingress's host can be in another zone of the same name than a resource's record, or briefly in both.
-        let is_routed =
-            declaring(facts).flat_map(|life| &life.versions).any(|it| hosts(&it.object).contains(&place.1));
-        let most = if lives.is_empty() || is_routed { zones.max(lives.len()) } else { lives.len() };
-        if count > most && !is_excused {
-            let (_, name, kind) = place;
-            broken.push(format!(
-                "{count} records stood at {name} {kind} at {at} for {} resources",
-                lives.len()
-            ));
-        }
-    }
-    broken
+    broken.into_values().collect()
 }
 
-fn is_edit_by_others(facts: &History, change: &Change, place: &RecordKey) -> bool {
-    change.who == OUT_OF_BAND
-        && change.kind == ChangeKind::Update
-        && change.object == ObjectKind::DnsRecord
-        && facts.place(change).as_ref() == Some(place)
+fn is_surplus(facts: &History, place: &RecordKey, creates: &[&Change], at: Timestamp) -> bool {
+    let lives = facts.wanting(place, at);
+    // An Ingress's host can be in another zone of the same name than a resource's record, or briefly in both.
+    let is_routed =
+        declaring(facts).flat_map(|life| &life.versions).any(|it| hosts(&it.object).contains(&place.1));
+    let zones = creates.iter().map(|it| &it.zone_id).collect::<BTreeSet<_>>().len();
+    let most = if lives.is_empty() || is_routed { zones.max(lives.len()) } else { lives.len() };
+    let is_lost = |create: &&&Change| {
+        Excuse::LateCommit.covers(facts.disturbances.may_be_late(create))
+            || Excuse::DashboardEdit.covers(edits_by_others(facts, &create.id).any(|edit| edit.at <= at))
+            || facts.was_unrecognisable(create, &lives)
+            || lives.iter().any(|life| life.was_edited(create.at, at))
+    };
+    creates.len() > most && creates.iter().filter(is_lost).count() < creates.len() - most
 }
 
-/// What stands in Cloudflare although every resource is gone: what kflare made and nobody asked to keep. With a clock
-/// that was wrong by more than the minutes that a mark allows for, nobody can tell what a lost answer was about.
-pub(super) fn orphans(facts: &History, world: &World, clock_was_wrong: bool) -> Vec<String> {
+fn edits_by_others<'f>(facts: &'f History, id: &'f str) -> impl Iterator<Item = &'f Change> {
+    facts
+        .changes
+        .iter()
+        .filter(move |it| it.id == id && it.who == OUT_OF_BAND && it.kind == ChangeKind::Update)
+}
+
+/// The zones and records that kflare created and no resource asked to keep, once every resource is gone.
+pub(super) fn orphans(facts: &History, world: &World) -> Vec<String> {
     let zones = world.cloudflare.zones();
     let records = world.cloudflare.records_anywhere().into_iter().map(|(_, record)| record);
     records
         .chain(zones)
         .filter(|object| !facts.is_foreign(text(object, "/id")) && !belongs_to_ingress_host(object))
-        .filter(|object| !clock_was_wrong && !may_stay(facts, world, object))
+        .filter(|object| !may_stay(facts, world, object))
         .map(|object| format!("an orphan stands in Cloudflare: {object}"))
         .collect()
 }
@@ -237,12 +217,11 @@ fn belongs_to_ingress_host(record: &Value) -> bool {
 fn may_stay(facts: &History, world: &World, object: &Value) -> bool {
     let (id, now) = (text(object, "/id"), world.clock.now());
     let claims = facts.claims(id);
+    let made = facts.changes.iter().find(|change| change.id == id && change.kind == ChangeKind::Create);
     let of_this: Vec<&Versions> = match object["type"].as_str() {
         _ if !claims.is_empty() => claims.iter().map(|claim| claim.life).collect(),
         Some(kind) if object.get("content").is_some() => {
             // Nobody ever named it: whoever wanted its place can have made it.
-            let made =
-                facts.changes.iter().find(|change| change.id == id && change.kind == ChangeKind::Create);
             let domain = made.and_then(|made| facts.domains.get(&made.zone_id)).cloned().unwrap_or_default();
             facts.wanting(&(domain, text(object, "/name").to_owned(), kind.to_owned()), now)
         }
@@ -251,11 +230,11 @@ fn may_stay(facts: &History, world: &World, object: &Value) -> bool {
             .filter(|life| text(life.last(), "/spec/name") == text(object, "/name"))
             .collect(),
     };
-    let edited =
-        |change: &Change| change.id == id && change.who == OUT_OF_BAND && change.kind == ChangeKind::Update;
-    // Whoever edits what no resource names yet makes it unlike anything that a create of ours made.
-    (claims.is_empty() && facts.changes.iter().any(edited))
-        || of_this.iter().any(|life| was_released(facts, life, id) || names_another(life, id))
+    of_this.iter().any(|life| was_released(facts, life, id))
+        || Excuse::Replaced.covers(of_this.iter().any(|life| names_another(life, id)))
+        // An edited object that no resource names yet no longer looks like the result of a create.
+        || Excuse::DashboardEdit.covers(claims.is_empty() && edits_by_others(facts, id).next().is_some())
+        || made.is_some_and(|made| facts.was_unrecognisable(made, &of_this))
 }
 
 /// True when the resource went, or could only go, without its object.
@@ -269,8 +248,10 @@ pub(super) fn was_released(facts: &History, life: &Versions, id: &str) -> bool {
     let going = life.versions.iter().filter(|version| is_going(&version.object) || version.is_last);
     keeps(&last.object)
         || going.clone().any(|version| keeps(&version.object))
-        || life.was_tampered_with()
-        || going.clone().any(|version| !has_way(facts, life, &version.object, version.at, id))
+        || life.was_edited_since(|it| {
+            has_finalizer(it) && BTreeSet::from_iter(named_ids(&life.kind, it)) == [id].into()
+        })
+        || Excuse::Unreachable.covers(going.clone().any(|it| !has_way(facts, life, &it.object, it.at, id)))
 }
 
 /// True when the resource named another object by the time it went, so that this one was lost to it.

@@ -8,34 +8,37 @@ use serde_json::Value;
 use super::super::object::text;
 use super::oracle::SettingsModel;
 use super::{products, reasons, rules, settings, tenants, transforms};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before, named_ids};
 
-/// What was under way when people forbade it may still be carried out: a request for two and a half minutes. Where a
-/// watch hangs, nobody hears of it until the watch is opened anew.
-const UNDER_WAY: i64 = 180;
+/// Seconds for which a request that was sent before an edit can still take effect.
+pub(super) const UNDER_WAY: i64 = 180;
+/// Seconds for which a hung watch can hide an edit.
 const WATCH_HANGS: i64 = 900;
 
-/// Seconds in which what people say need not have been heard.
-pub(super) fn slack(watches_hang: bool) -> i64 {
-    if watches_hang { WATCH_HANGS } else { UNDER_WAY }
+/// Whether a state had lasted long enough for kflare to act on it. `lasted` tells whether it had for so many seconds.
+pub(super) fn holds_throughout(facts: &History, at: Timestamp, lasted: impl Fn(i64) -> bool) -> bool {
+    lasted(UNDER_WAY)
+        && !Excuse::HungWatch.covers(facts.disturbances.watch_may_hang(at) && !lasted(WATCH_HANGS))
 }
 
 /// Writes for resources that were all paused, or all kept out, for longer than anything is under way.
-pub(super) fn forbidden_writes(facts: &History, watches_hang: bool) -> Vec<String> {
-    let slack = slack(watches_hang);
+pub(super) fn forbidden_writes(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
     let by_us = facts.changes.iter().filter(|change| change.who != OUT_OF_BAND);
     let by_us = by_us.filter(|change| {
         !matches!(change.object, ObjectKind::Product(_)) || !products::is_cascade(facts, change)
     });
     for change in by_us.filter(|change| !super::traffic::is_of_ingresses(change)) {
-        let moments = facts.moments(before(change.at, slack), change.at);
-        let lives = responsible_resources(facts, change, slack);
         let all = |is_so: &dyn Fn(&Value, Timestamp) -> bool| {
-            let throughout = |life: &Versions| {
-                moments.iter().all(|at| life.at(*at).is_some_and(|object| is_so(object, *at)))
-            };
-            !lives.is_empty() && lives.iter().all(|life| throughout(life))
+            holds_throughout(facts, change.at, |slack| {
+                let moments = facts.moments(before(change.at, slack), change.at);
+                let throughout = |life: &&Versions| {
+                    moments.iter().all(|at| life.at(*at).is_some_and(|object| is_so(object, *at)))
+                };
+                let lives = responsible_resources(facts, change, slack);
+                !lives.is_empty() && lives.iter().all(throughout)
+            })
         };
         let complaint = if all(&|object, _| reasons::is_paused(object)) {
             "paused"
@@ -44,6 +47,7 @@ pub(super) fn forbidden_writes(facts: &History, watches_hang: bool) -> Vec<Strin
         } else {
             continue;
         };
+        let lives = responsible_resources(facts, change, UNDER_WAY);
         let names: Vec<String> = lives.iter().map(|life| life.name()).collect();
         broken.push(format!(
             "{:?} of {} at {}: {complaint} are {}",

@@ -8,10 +8,10 @@ use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::known_limits::KnownLimits;
 use super::oracle::{Model, SettingsModel};
 use super::ownership::{may_touch, was_released};
-use super::rules;
+use super::{known_limits, rules};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{Claim, History, Versions, after, before, named_ids};
 use crate::simulation::object::{annotation, items, key, text};
 use crate::world::{DefaultTunnelFlags, TUNNEL, World};
@@ -86,16 +86,8 @@ pub(super) fn is_cascade(facts: &History, change: &Change) -> bool {
         && deletes.any(is_owner)
 }
 
-/// Whether kflare's reads were all current, and its writes followed them at once.
-pub(super) fn has_exact_reads(world: &World) -> bool {
-    let logs = [world.cloudflare.log(), world.kubernetes.log()];
-    world.options().latency.is_zero()
-        && world.cloudflare.switches().lag.list_after_create.is_zero()
-        && logs.iter().all(|log| log.lines().iter().all(|line| line.fault.is_none()))
-}
-
 /// Objects and Worker secrets that others made, and that kflare changed or deleted without being asked.
-pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
+pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
     for (position, change) in facts.changes.iter().enumerate() {
         let is_edit = change.kind != ChangeKind::Create && change.who != OUT_OF_BAND;
@@ -106,7 +98,7 @@ pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
             facts.changes.iter().take(position).filter(|other| other.kind == ChangeKind::Create);
         let made =
             creates.rfind(|other| is_same_object(other, change)).filter(|made| made.who == OUT_OF_BAND);
-        if made.is_some_and(|made| !may_change(world, facts, model, made, change)) {
+        if made.is_some_and(|made| !may_change(facts, model, made, change)) {
             broken.push(format!(
                 "a foreign object was touched ({:?}, {}): {}",
                 change.kind,
@@ -114,7 +106,7 @@ pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
                 json(change)
             ));
         }
-        if let Some(name) = dropped_secret(facts, change).filter(|_| has_exact_reads(world)) {
+        if let Some(name) = dropped_secret(facts, change).filter(|_| !facts.raced(change)) {
             broken.push(format!(
                 "the upload of {} at {} dropped the foreign secret {name}",
                 change.id, change.at
@@ -124,25 +116,24 @@ pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
     broken
 }
 
-fn may_change(world: &World, facts: &History, model: &Model, made: &Change, change: &Change) -> bool {
+fn may_change(facts: &History, model: &Model, made: &Change, change: &Change) -> bool {
     // A bucket stays with the resource that has its name, whoever creates it again. A Worker must be adopted again, unless
     // kflare could not see that it was replaced.
     let kept_the_name = |claim: &Claim<'_>| {
         let mut versions = claim.life.between(made.at, change.at);
         let adopts = versions.any(|version| !annotation(&version.object, names::ADOPTION_POLICY).is_empty());
         let had_it = model.is_named && claim.first.at <= made.at && claim.life.at(made.at).is_some();
-        had_it && (model.product != "worker" || adopts || !has_exact_reads(world))
+        let mut writes = facts.changes.iter().filter(|it| it.at >= made.at && it.who != OUT_OF_BAND);
+        let first_write = writes.find(|it| is_same_object(it, made)).unwrap_or(change);
+        had_it && (model.product != "worker" || adopts || facts.could_miss(made.at, first_write.at))
     };
     // Nothing tells an object that others made while kflare's own create was open from the result of that create.
-    let was_creating = |until| {
-        let mut versions = facts.of_kind(model.kind).flat_map(|life| life.between(made.at, until));
-        versions.any(|version| {
-            !annotation(&version.object, names::CREATING).is_empty() && wants(model, &version.object, made)
-        })
-    };
+    let versions = facts.of_kind(model.kind).flat_map(|life| life.between(made.at, after(made.at, UNSEEN)));
+    let mut creating = versions
+        .filter(|it| !annotation(&it.object, names::CREATING).is_empty() && wants(model, &it.object, made));
     claims(facts, model, change).iter().any(|claim| may_touch(claim, change) || kept_the_name(claim))
-        || was_creating(made.at)
-        || !has_exact_reads(world) && was_creating(after(made.at, UNSEEN))
+        || creating
+            .any(|it| Excuse::ConcurrentCreate.covers(it.at <= made.at) || facts.could_miss(made.at, it.at))
 }
 
 /// A secret that an upload removed although no WorkerScript ever named it.
@@ -181,14 +172,23 @@ fn created<'f>(world: &World, facts: &'f History) -> Vec<(CloudObject, &'f Chang
 pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
     let created = created(world, facts);
     let place = |live: &CloudObject| (live.product, live.scope.clone(), live.key.clone());
-    let twins = created.windows(2).filter(|pair| place(&pair[0].0) == place(&pair[1].0));
-    twins.map(|pair| format!("kflare made two of {} {}", pair[0].0.product, pair[0].0.key)).collect()
+    let pairs =
+        created.iter().enumerate().flat_map(|(at, one)| created[..at].iter().map(move |other| (one, other)));
+    let is_excused = |(live, made): &(CloudObject, &Change)| {
+        let (owners, wanting) = resources(facts, live, made);
+        Excuse::LateCommit.covers(facts.disturbances.may_be_late(made))
+            || owners.iter().any(|life| life.ended().is_some() && was_released(facts, life, &live.id))
+            || facts.was_unrecognisable(made, &wanting)
+    };
+    let twins = pairs
+        .filter(|(one, other)| place(&one.0) == place(&other.0) && !is_excused(one) && !is_excused(other));
+    twins.map(|((live, _), _)| format!("kflare made two of {} {}", live.product, live.key)).collect()
 }
 
 /// Objects that kflare made and that nobody asked to keep, once every resource is gone.
-pub(super) fn orphans(world: &World, facts: &History, limits: &mut KnownLimits) -> Vec<String> {
+pub(super) fn orphans(world: &World, facts: &History) -> Vec<String> {
     let created = created(world, facts).into_iter();
-    let orphans = created.filter(|(live, made)| !may_stay(world, facts, live, made, limits));
+    let orphans = created.filter(|(live, made)| !may_stay(world, facts, live, made));
     orphans
         .map(|(live, _)| {
             format!("an orphan stands in Cloudflare: {} {} ({})", live.product, live.key, live.id)
@@ -196,13 +196,12 @@ pub(super) fn orphans(world: &World, facts: &History, limits: &mut KnownLimits) 
         .collect()
 }
 
-fn may_stay(
-    world: &World,
-    facts: &History,
+/// The resources that claimed an object, and those that asked for its key.
+fn resources<'f>(
+    facts: &'f History,
     live: &CloudObject,
     made: &Change,
-    limits: &mut KnownLimits,
-) -> bool {
+) -> (Vec<&'f Versions>, Vec<&'f Versions>) {
     let (claims, wanting) = match Model::of_object(live.product, &live.json) {
         Some(model) => (claims(facts, model, made), wanting(facts, model, made)),
         None => {
@@ -211,7 +210,11 @@ fn may_stay(
         }
     };
     let outlived = |life: &&Versions| life.versions.last().is_some_and(|last| last.at >= made.at);
-    let owners: Vec<&Versions> = claims.iter().map(|claim| claim.life).filter(outlived).collect();
+    (claims.iter().map(|claim| claim.life).filter(outlived).collect(), wanting)
+}
+
+fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -> bool {
+    let (owners, wanting) = resources(facts, live, made);
     let is_default_tunnel = live.product == "tunnel"
         && live.key == TUNNEL
         && world.options().ingress.is_some()
@@ -220,12 +223,13 @@ fn may_stay(
     let is_edit =
         |change: &Change| is_same_object(change, made) && change.at >= made.at && change.who == OUT_OF_BAND;
     is_default_tunnel
-        || owners.is_empty() && facts.changes.iter().any(is_edit)
         || if owners.is_empty() { &wanting } else { &owners }
             .iter()
             .any(|life| was_released(facts, life, &live.id))
-        || owners.iter().any(|owner| lost_its_host(facts, owner, live))
-        || owners.iter().any(|owner| limits.looks_adopted(world, owner, live))
+        || Excuse::DashboardEdit.covers(owners.is_empty() && facts.changes.iter().any(is_edit))
+        || Excuse::Unreachable.covers(owners.iter().any(|owner| lost_its_host(facts, owner, live)))
+        || owners.iter().any(|owner| known_limits::looks_adopted(world, owner, live))
+        || facts.was_unrecognisable(made, &wanting)
 }
 
 /// Whether a resource had to leave its object, because only other namespaces' Zones held one of its hosts when it went.

@@ -7,7 +7,7 @@ use sandbox::cloudflare::{Change, OUT_OF_BAND};
 use serde_json::{Map, Value, json};
 
 use super::super::object::{is_ready, items, key, path, serves, text};
-use super::known_limits::KnownLimits;
+use super::known_limits;
 use super::oracle::{Oracle, Subject};
 use crate::simulation::history::History;
 use crate::world::World;
@@ -18,7 +18,7 @@ const ALWAYS: [&str; 7] = ["name", "type", "content", "data", "priority", "ttl",
 pub(super) const OPTIONAL: [&str; 3] = ["comment", "tags", "settings"];
 
 /// Resources that are Ready although Cloudflare, or their parent, is not as they say.
-pub(super) fn unexcused_lies(world: &World, facts: &History, limits: &mut KnownLimits) -> Vec<String> {
+pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
     let live = &world.cloudflare.objects();
     let mut broken = Vec::new();
     for (kind, object) in world.resources() {
@@ -37,16 +37,11 @@ pub(super) fn unexcused_lies(world: &World, facts: &History, limits: &mut KnownL
                 None => Some("its kind has no oracle".to_owned()),
             },
         };
-        let found = found.filter(|lie| !limits.missed_a_revert(world, facts, &object, lie));
+        let found = found.filter(|lie| !known_limits::missed_a_revert(world, facts, &object, lie));
         let (namespace, name) = key(&object);
         broken.extend(found.map(|what| format!("{kind} {namespace}/{name} is Ready, but {what}")));
     }
     broken
-}
-
-#[cfg(test)]
-pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
-    unexcused_lies(world, facts, &mut KnownLimits::default())
 }
 
 pub(super) fn record_mismatches(subject: &Subject<'_>) -> Option<String> {
@@ -104,10 +99,6 @@ pub(super) fn body(spec: &Value) -> Value {
 /// An optional field that kflare wrote last and that the spec no longer has.
 pub(super) fn dropped(facts: &History, object: &Value, record: &Value) -> Option<String> {
     let life = facts.lives.get(text(object, "/metadata/uid"))?;
-    // Who wiped the status took the memory of what was written.
-    if life.was_tampered_with() {
-        return None;
-    }
     let id = text(record, "/id");
     let changes: Vec<&Change> = facts.changes.iter().filter(|change| change.id == id).collect();
     // A CNAME without settings reports the last of these.
@@ -124,7 +115,9 @@ pub(super) fn dropped(facts: &History, object: &Value, record: &Value) -> Option
                 };
                 part(&change.before) != part(&change.after)
             };
+            let records = |it: &Value| items(it, "/status/appliedFields").iter().any(|name| name == **field);
             changes.iter().rfind(wrote).is_some_and(|change| change.who != OUT_OF_BAND)
+                && !life.was_edited_since(records)
         })
         .map(|field| format!("its {field} is still {} although the spec dropped it", record[*field]))
 }

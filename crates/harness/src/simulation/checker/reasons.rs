@@ -305,13 +305,11 @@ impl Subject<'_> {
         named.extend(here.iter().filter(|record| self.would_be(record)).map(|record| text(record, "/id")));
         let now = self.world.clock.now();
         self.facts.of_kind("DNSRecord").filter_map(|life| Some((life, life.at(now)?))).any(|(life, other)| {
+            let shares = |it: &Value| named_ids("DNSRecord", it).iter().any(|id| named.contains(id));
             // kflare remembers the record of a resource whose label and status a person has changed.
-            let earlier = life.versions.iter().take_while(|_| life.was_tampered_with()).map(|it| &*it.object);
-            let shares = earlier
-                .chain([other])
-                .flat_map(|it| named_ids("DNSRecord", it))
-                .any(|id| named.contains(&id));
-            text(other, "/metadata/uid") != uid && shares
+            let remembers =
+                || life.versions.iter().any(|it| shares(&it.object)) && life.was_edited_since(shares);
+            text(other, "/metadata/uid") != uid && (shares(other) || remembers())
         })
     }
 

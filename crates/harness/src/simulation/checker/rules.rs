@@ -10,13 +10,13 @@ use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::oracle::{EXCEPTION, MANAGED_PHASE, RuleModel};
-use super::ownership::{UNDER_WAY, was_released};
-use super::products::{has_exact_reads, is_cascade, json};
+use super::ownership::was_released;
+use super::products::{is_cascade, json};
 use super::transforms::TRANSFORMS;
 use crate::scenario::resource_ref;
-use crate::simulation::history::{History, Versions, before, named_ids};
+use crate::simulation::excuses::Excuse;
+use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 use crate::simulation::object::{annotation, is_going, key};
-use crate::world::World;
 
 /// The changes of rules in the history. A move is an update.
 const RULE: ObjectKind = ObjectKind::Product("rule");
@@ -63,7 +63,7 @@ pub(super) fn asks_for_deletion(facts: &History, resource: &Value) -> bool {
 }
 
 /// Writes to rules and entry points that no resource asked for.
-pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
+pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     let is_removal = |change: &&Change| {
         change.kind == ChangeKind::Delete
             && [MANAGED_PHASE, sandbox::cloudflare::ACCOUNT_PHASE]
@@ -76,7 +76,9 @@ pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
     // The API cannot delete an entry point on the condition that it is still empty.
     let lost_the_race = |change: &Change| {
         let is_with = |removal: &&Change| removal.at == change.at && removal.zone_id == change.zone_id;
-        change.kind == ChangeKind::Delete && removals.iter().any(is_with) && !has_exact_reads(world)
+        change.kind == ChangeKind::Delete
+            && removals.iter().any(is_with)
+            && facts.made(&change.id).is_some_and(|made| facts.could_miss(made, change.at))
     };
     let is_asked_for = |change: &Change| {
         let mut resources = recent(&owners(facts, change), change.at).into_iter();
@@ -152,6 +154,7 @@ fn emptied(facts: &History) -> impl Iterator<Item = &Change> {
                 ended >= until || ended >= change.at && was_released(facts, life, &change.id)
             })
         };
-        !facts.of_kind("ManagedRuleset").chain(facts.of_kind(EXCEPTION)).any(excuses)
+        !Excuse::PendingRule
+            .covers(facts.of_kind("ManagedRuleset").chain(facts.of_kind(EXCEPTION)).any(excuses))
     })
 }

@@ -4,10 +4,9 @@ use sandbox::cloudflare::{Change, ObjectKind};
 use serde_json::Value;
 
 use super::oracle::{SETTINGS_MODELS, SettingsModel};
-use super::products::{has_exact_reads, json};
+use super::products::json;
 use super::rules::{by_kflare, recent};
 use crate::simulation::history::{History, Versions, named_ids};
-use crate::world::World;
 
 /// The resources that ever held the settings that changed.
 pub(super) fn holders<'f>(facts: &'f History, model: &SettingsModel, change: &Change) -> Vec<&'f Versions> {
@@ -16,7 +15,7 @@ pub(super) fn holders<'f>(facts: &'f History, model: &SettingsModel, change: &Ch
 }
 
 /// It knows only the fields of the models, so it is for generated scenarios.
-pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
+pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
     for model in SETTINGS_MODELS {
         for change in by_kflare(facts, ObjectKind::Product(model.product)) {
@@ -33,7 +32,7 @@ pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
                     || place.starts_with("/catch_all")
                     || place.starts_with("/security_header") =>
                 {
-                    !asks(place) && (named.is_empty() || has_exact_reads(world))
+                    !asks(place) && (named.is_empty() || !facts.raced(change))
                 }
                 _ => !asks(place),
             });
@@ -83,16 +82,14 @@ mod tests {
             cf set email-routing example.com skip_wizard=true";
         let found = after(&(resources.map(apply).concat() + planted), |runner| {
             let (world, mut facts) = (&runner.world, History::of(&runner.world));
-            assert_eq!(unmanaged_writes(world, &facts), [""; 0]);
+            assert_eq!(unmanaged_writes(&facts), [""; 0]);
             facts
                 .changes
                 .iter_mut()
                 .filter(|it| it.who == OUT_OF_BAND)
                 .for_each(|it| it.who = "token".to_owned());
             let conditions = [ready::lies(world, &facts), reasons::unexplained(world, &facts, true)].concat();
-            [conditions, unmanaged_writes(world, &facts), paused::forbidden_writes(&facts, false)]
-                .concat()
-                .join("\n")
+            [conditions, unmanaged_writes(&facts), paused::forbidden_writes(&facts)].concat().join("\n")
         });
         for problem in [
             "ZoneSettings default/it stays False TerminalError",

@@ -36,8 +36,7 @@ pub(super) fn regressed(facts: &History) -> Vec<String> {
 }
 
 /// Resources whose condition turned while they were paused, for longer than a pass can be under way.
-pub(super) fn changed_while_paused(facts: &History, watches_hang: bool) -> Vec<String> {
-    let slack = paused::slack(watches_hang);
+pub(super) fn changed_while_paused(facts: &History) -> Vec<String> {
     let is_paused = |version: &Version| reasons::is_paused(&version.object);
     let mut broken = Vec::new();
     for life in facts.lives.values() {
@@ -45,8 +44,8 @@ pub(super) fn changed_while_paused(facts: &History, watches_hang: bool) -> Vec<S
             let [before, after] = [ready(&pair[0].object), ready(&pair[1].object)];
             // Who has no condition yet gets one that says Unknown.
             let is_kept = after.0 == before.0 || before.0.is_empty() && after.0 == "Unknown";
-            let was_paused = life.between(start(pair[1].at, slack), pair[1].at).all(is_paused);
-            if was_paused && !(is_kept && after.1 == "Paused") {
+            let was_paused = |slack| life.between(start(pair[1].at, slack), pair[1].at).all(is_paused);
+            if !(is_kept && after.1 == "Paused") && paused::holds_throughout(facts, pair[1].at, was_paused) {
                 let (name, at) = (life.name(), pair[1].at);
                 broken.push(format!(
                     "{name} turned from {} to {} {} at {at} while paused",
@@ -115,6 +114,7 @@ fn turns(life: &Versions) -> usize {
         "the ownership registry in zone",
         "has a newer format",
         "counts only at creation",
+        "no policy admits anyone",
     ];
     let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
     let has_new_misspelling = |pair: &[Version]| {

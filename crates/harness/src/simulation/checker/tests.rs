@@ -10,9 +10,8 @@ use sandbox::request_log::Line;
 use serde_json::{Value, json};
 
 use super::idle::{Excused, Written, noise};
-use super::{leaks, ownership, paused, ready, reasons, status, watches_may_hang};
+use super::{leaks, ownership, paused, ready, reasons, status};
 use crate::scenario::{Mode, Runner, Script, simulate};
-use crate::simulation::generate::GeneratedWorld;
 use crate::simulation::history::History;
 
 const ZONE: &str = "example-zone";
@@ -102,7 +101,7 @@ fn claimed(key: &str, value: &str) -> Value {
 }
 
 #[test]
-fn who_touches_what_others_made_is_seen_unless_it_was_asked_for() {
+fn a_write_to_a_foreign_object_is_detected_unless_a_resource_adopted_it() {
     let changes =
         vec![change(0, "r1", OUT_OF_BAND, None, Some("x")), change(50, "r1", TOKEN_ID, Some("x"), None)];
     let broken = |versions| ownership::unmanaged_writes(&History::new(versions, changes.clone())).len();
@@ -122,16 +121,13 @@ fn who_touches_what_others_made_is_seen_unless_it_was_asked_for() {
 }
 
 #[test]
-fn a_second_identical_record_is_seen_and_one_that_came_late_has_its_time() {
+fn a_second_identical_record_is_detected() {
     let made = |seconds, id| change(seconds, id, TOKEN_ID, None, Some("x"));
     let facts = History::new(vec![], vec![zone_made(), made(0, "r1"), made(5, "r2")]);
-    assert_eq!(ownership::duplicates(&facts, None, at(60)).len(), 1);
-    let lists = [(at(10), format!("/zones/{ZONE}/dns_records"))];
-    assert!(ownership::duplicates(&facts, Some(&lists), at(60)).is_empty());
-    assert_eq!(ownership::duplicates(&facts, Some(&lists), at(2_000)).len(), 1);
+    assert_eq!(ownership::duplicates(&facts, &[], at(60)).len(), 1);
     let gone =
         History::new(vec![], vec![made(0, "r1"), change(4, "r1", TOKEN_ID, Some("x"), None), made(5, "r2")]);
-    assert!(ownership::duplicates(&gone, None, at(60)).is_empty());
+    assert!(ownership::duplicates(&gone, &[], at(60)).is_empty());
 }
 
 #[test]
@@ -139,11 +135,11 @@ fn more_records_than_resources_are_seen() {
     let made = |id, content| change(5, id, TOKEN_ID, None, Some(content));
     let changes = vec![zone_made(), made("r1", "x"), made("r2", "y")];
     let one = vec![zone(), record(1, Author::Scene, json!({}))];
-    assert_eq!(ownership::surplus(&History::new(one.clone(), changes.clone()), false).len(), 1);
+    assert_eq!(ownership::surplus(&History::new(one.clone(), changes.clone())).len(), 1);
     let mut second = record(1, Author::Scene, json!({}));
     Arc::make_mut(&mut second.object)["metadata"]["uid"] = json!("u2");
     let two = one.into_iter().chain([second]).collect();
-    assert!(ownership::surplus(&History::new(two, changes), false).is_empty());
+    assert!(ownership::surplus(&History::new(two, changes)).is_empty());
 }
 
 #[test]
@@ -152,10 +148,10 @@ fn a_write_for_a_paused_resource_is_seen_once_the_pause_was_heard_of() {
     let broken = |seconds| {
         let update = change(seconds, "r1", TOKEN_ID, Some("x"), Some("y"));
         let changes = vec![zone_made(), change(5, "r1", TOKEN_ID, None, Some("x")), update];
-        paused::forbidden_writes(
-            &History::new(vec![zone(), record(1, Author::Scene, json!({})), paused()], changes),
-            false,
-        )
+        paused::forbidden_writes(&History::new(
+            vec![zone(), record(1, Author::Scene, json!({})), paused()],
+            changes,
+        ))
     };
     assert!(broken(60).is_empty(), "it was under way");
     assert_eq!(broken(600).len(), 1);
@@ -177,7 +173,7 @@ fn a_write_from_a_namespace_that_is_kept_out_is_seen() {
         Arc::make_mut(&mut zone.object)["spec"]["accountRef"] = json!({ "name": "main" });
         let versions = vec![account(rule), zone, record(1, Author::Scene, json!({}))];
         let made = change(600, "r1", TOKEN_ID, None, Some("x"));
-        paused::forbidden_writes(&History::new(versions, vec![zone_made(), made]), false).len()
+        paused::forbidden_writes(&History::new(versions, vec![zone_made(), made])).len()
     };
     assert_eq!(broken(json!({ "names": ["other"] })), 1);
     assert_eq!(broken(json!({ "names": ["default"] })), 0);
@@ -227,6 +223,8 @@ fn an_event_without_a_change_is_seen() {
         "remove the DS record",
         "the domain does not work yet",
         "the exception has no effect",
+        "counts only at creation",
+        "no policy admits anyone",
     ] {
         let warned = |seconds| {
             let ready = json!({ "type": "Ready", "status": "True", "message": message });
@@ -245,7 +243,7 @@ fn a_condition_that_turns_while_the_resource_is_paused_is_seen() {
         object["status"] = json!({ "conditions": [{ "type": "Ready", "status": status, "reason": reason }] });
         record(seconds, Author::Client, object)
     };
-    let broken = |versions| status::changed_while_paused(&History::new(versions, vec![]), false).len();
+    let broken = |versions| status::changed_while_paused(&History::new(versions, vec![])).len();
     assert_eq!(broken(vec![paused(0, "True", "Synced"), paused(600, "True", "Paused")]), 0);
     assert_eq!(broken(vec![paused(0, "True", "Synced"), paused(600, "False", "APIError")]), 1);
 }
@@ -455,20 +453,4 @@ fn what_is_sent_to_cloudflare_while_all_is_at_rest_is_seen() {
     assert_eq!(broken("PATCH", "r1", 403), 1);
     let changes = vec![change(20, "r1", TOKEN_ID, None, Some("x"))];
     assert_eq!(noise(&Written { changes, ..Written::default() }, at(10), &failing).len(), 1);
-}
-
-#[test]
-fn a_fault_that_names_no_request_may_silence_a_watch() {
-    let hangs = |fault: &str| {
-        let line = format!("fault kubernetes {fault} after 3");
-        watches_may_hang(&GeneratedWorld {
-            seed: 1,
-            world: "world".to_owned(),
-            lines: vec![line],
-            is_repaired: true,
-        })
-    };
-    let silent = ["watch-stale WATCH at zones", "timeout-before-commit", "timeout-after-commit", "slow-body"];
-    assert_eq!(silent.map(hangs), [true; 4]);
-    assert_eq!(["500", "504", "cut-body", "watch-cut WATCH", "stale-read GET"].map(hangs), [false; 5]);
 }

@@ -18,32 +18,26 @@ use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
     NOT_FOUND, OwnerState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, manages_records,
 };
-use super::known_limits::KnownLimits;
-use super::tenants;
+use super::{known_limits, paused, tenants};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before, named_ids};
 use crate::world::{ACCOUNT, DefaultTunnelFlags, GatewayApi, SECRET_NAMESPACE, TUNNEL, World};
 
 /// Everything about Ingresses that is not as it should be, once all is quiet and was looked at.
-pub(super) fn broken(world: &World, facts: &History, limits: &mut KnownLimits) -> Vec<String> {
+pub(super) fn broken(world: &World, facts: &History) -> Vec<String> {
     if world.options().ingress.is_none() {
         return Vec::new();
     }
     let traffic = Traffic::of(world, facts, TUNNEL);
-    let mut broken = unreleased(world, facts, &traffic, limits);
-    broken.extend(of_tunnel(world, facts, &traffic, TUNNEL, limits));
+    let mut broken = unreleased(world, facts, &traffic);
+    broken.extend(of_tunnel(world, facts, &traffic, TUNNEL));
     if world.options().gateway == GatewayApi::On {
-        broken.extend(of_tunnel(world, facts, &Traffic::of(world, facts, OWN_TUNNEL), OWN_TUNNEL, limits));
+        broken.extend(of_tunnel(world, facts, &Traffic::of(world, facts, OWN_TUNNEL), OWN_TUNNEL));
     }
     broken
 }
 
-fn of_tunnel(
-    world: &World,
-    facts: &History,
-    traffic: &Traffic,
-    name: &str,
-    limits: &mut KnownLimits,
-) -> Vec<String> {
+fn of_tunnel(world: &World, facts: &History, traffic: &Traffic, name: &str) -> Vec<String> {
     let mut broken = Vec::new();
     let tunnels = world.cloudflare.tunnels().into_iter();
     let mut live = tunnels.filter(|tunnel| tunnel["name"] == name && tunnel["deleted_at"].is_null());
@@ -73,40 +67,40 @@ fn of_tunnel(
     };
     let context = TrafficContext { tunnel: text(&tunnel, "/id"), ..context };
     if context.is_taken() {
-        broken.extend(context.misrouted(limits));
+        broken.extend(context.misrouted());
         broken.extend(access::still_open(world, facts, context.tunnel));
-        broken.extend(context.closed_silently(limits));
+        broken.extend(context.closed_silently());
         broken.extend(context.unrecorded());
     } else if !context.is_others() && is_needed {
         broken.push("the tunnel is nobody's, and not taken".to_owned());
     }
     let leftovers = context.leftovers();
-    if !(leftovers.is_empty() || context.is_held() && limits.tunnel_was_replaced(facts)) {
+    if !(leftovers.is_empty() || context.is_held() && known_limits::tunnel_was_replaced(facts)) {
         broken.extend(leftovers);
     }
     broken
 }
 
 /// Ingresses that are to go, or were let go, and still carry the finalizer.
-fn unreleased(world: &World, facts: &History, traffic: &Traffic, limits: &mut KnownLimits) -> Vec<String> {
+fn unreleased(world: &World, facts: &History, traffic: &Traffic) -> Vec<String> {
     let account = world.kubernetes.get("CloudflareAccount", None, ACCOUNT);
     let is_locked_out = account.as_ref().is_some_and(|account| !is_going(account) && !is_ready(account));
-    if world.options().flags != DefaultTunnelFlags::Token && is_locked_out {
-        // Without a token, kflare cannot confirm that the rules are deleted. These Ingresses are checked again once the
-        // account is fixed.
-        return Vec::new();
-    }
+    // Without a token, kflare cannot confirm that the rules are deleted.
+    let is_locked_out = is_locked_out && world.options().flags != DefaultTunnelFlags::Token;
     let leaving = traffic.ingresses.iter().filter(|(_, standing)| *standing == OwnerState::Leaving);
     // The same applies to a served Ingress if the account does not allow its Tunnel's namespace.
     let is_kept_out = world.options().flags == DefaultTunnelFlags::None
         && tunnel_of_class(world).zip(account).is_some_and(|(tunnel, account)| {
             !tenants::is_allowed(facts, &account, &key_of(&tunnel).0, world.clock.now())
         });
-    let mut waits = |one: &Value| match one.pointer("/status/loadBalancer/ingress/0") {
+    let lacks_token = |one: &Value| match one["kind"] == "Ingress" {
+        true => is_kept_out && one.pointer("/status/loadBalancer/ingress/0").is_some(),
         // Likewise, a route may have had rules in any Tunnel.
-        _ if one["kind"] != "Ingress" => !world.kubernetes.list("Tunnel").iter().all(is_ready),
-        Some(_) if is_kept_out => true,
-        _ => limits.keeps_finalizer(world, one),
+        false => !world.kubernetes.list("Tunnel").iter().all(is_ready),
+    };
+    let waits = |one: &Value| {
+        Excuse::NoToken.covers(is_locked_out || lacks_token(one))
+            || one["kind"] == "Ingress" && known_limits::keeps_finalizer(world, one)
     };
     let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
     bound.map(|(one, _)| format!("{} {} is not let go", text(one, "/kind"), key_of(one).1)).collect()
@@ -160,7 +154,7 @@ impl TrafficContext<'_> {
     }
 
     /// URLs that lead elsewhere than to what Ingresses say.
-    fn misrouted(&self, limits: &mut KnownLimits) -> Vec<String> {
+    fn misrouted(&self) -> Vec<String> {
         let live = self.world.cloudflare.tunnel_configuration(self.tunnel).unwrap_or_default();
         let (samples, rules) = (self.traffic.samples(), self.rules());
         let is_unused =
@@ -182,7 +176,9 @@ impl TrafficContext<'_> {
                 routes.iter().filter(|route| items(route, "/spec/hostnames").iter().any(|it| it == host));
             let is_excused = |route: &Value| match leads_to.starts_with("http_status:") {
                 true => is_pending_and_protected(route),
-                false => leads_to.contains(" behind ") && limits.has_two_applications(self.world, route),
+                false => {
+                    leads_to.contains(" behind ") && known_limits::has_two_applications(self.world, route)
+                }
             };
             if !expected.contains(&leads_to) && !naming.any(is_excused) {
                 broken.push(format!("{host}{path} leads to {leads_to}, not to {expected:?}"));
@@ -192,7 +188,7 @@ impl TrafficContext<'_> {
     }
 
     /// Owners that answer 503 for lack of an application, and got no Warning.
-    fn closed_silently(&self, limits: &mut KnownLimits) -> Vec<String> {
+    fn closed_silently(&self) -> Vec<String> {
         let is_warned = |one: &Value| {
             self.facts.events().map(Versions::last).any(|event| {
                 event["involvedObject"]["uid"] == one["metadata"]["uid"]
@@ -202,7 +198,8 @@ impl TrafficContext<'_> {
         };
         let silent = self.traffic.closed().filter(|one| {
             let route = self.world.kubernetes.get("HTTPRoute", Some(&key_of(one).0), &key_of(one).1);
-            !is_warned(one) && !route.is_some_and(|route| limits.has_two_applications(self.world, &route))
+            !is_warned(one)
+                && !route.is_some_and(|route| known_limits::has_two_applications(self.world, &route))
         });
         silent
             .map(|one| format!("{} {} is closed without a Warning", text(one, "/kind"), key_of(one).1))
@@ -330,7 +327,8 @@ impl TrafficContext<'_> {
             all.into_iter()
                 .any(|one| annotation(one, names::DELETION_POLICY) == "retain" && hosts(one).contains(host))
         });
-        retained || self.was_edited(host) || self.was_edited(&format!("{}{host}", key::MARK_PREFIX))
+        let is_edited = self.was_edited(host) || self.was_edited(&format!("{}{host}", key::MARK_PREFIX));
+        retained || Excuse::DashboardEdit.covers(is_edited)
     }
 
     /// Whether a record of this name was changed or deleted in the dashboard.
@@ -363,7 +361,7 @@ pub(super) fn refused(facts: &History) -> Vec<String> {
 }
 
 /// Records of hosts that kflare took away while an Ingress stood that names the host, for longer than anything is under way.
-pub(super) fn vanished(facts: &History, slack: i64) -> Vec<String> {
+pub(super) fn vanished(facts: &History) -> Vec<String> {
     let zones_gone: BTreeSet<_> = facts
         .changes
         .iter()
@@ -381,7 +379,9 @@ pub(super) fn vanished(facts: &History, slack: i64) -> Vec<String> {
     let mut broken = Vec::new();
     for change in by_us.filter(|change| leads(&change.before) && !leads(&change.after)) {
         let host = change.before.as_ref().map(|record| text(record, "/name")).unwrap_or_default();
-        if facts.claims(&change.id).is_empty() && stood(facts, host, change, slack) {
+        if facts.claims(&change.id).is_empty()
+            && paused::holds_throughout(facts, change.at, |slack| stood(facts, host, change, slack))
+        {
             broken.push(format!(
                 "the record of host {host} vanished at {} although its owner stands",
                 change.at

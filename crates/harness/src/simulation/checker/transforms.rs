@@ -8,11 +8,10 @@ use serde_json::Value;
 
 use super::oracle::{MANAGED_TRANSFORM, listed};
 use super::ownership::was_released;
-use super::products::has_exact_reads;
 use super::rules::{asks_for_deletion, by_kflare, recent};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, named_ids};
 use crate::simulation::object::{annotation, items, key};
-use crate::world::World;
 
 /// The changes of managed transforms in the history. Their ID is that of the zone.
 pub(super) const TRANSFORMS: ObjectKind = ObjectKind::Product("managed-transforms");
@@ -36,11 +35,9 @@ pub(super) fn holders<'f>(facts: &'f History, change: &Change) -> Vec<&'f Versio
 }
 
 /// Changes that no holder of the zone asked for.
-pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
-    let is_asked_for = |change: &Change| {
+pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
+    let is_asked_for = |change: &Change, is_exact: bool| {
         let (before, after) = (enabled(change.before.as_ref()), enabled(change.after.as_ref()));
-        // A write repeats the transforms that were on when kflare read them, so it can undo a later edit.
-        let is_exact = has_exact_reads(world);
         let turned_on = after.iter().filter(|id| is_exact && !before.contains(id)).map(|id| (id, true));
         let switched = before.iter().filter(|id| !after.contains(id)).map(|id| (id, false)).chain(turned_on);
         let lists_all = |resource: &Value| {
@@ -49,12 +46,14 @@ pub(super) fn unmanaged_writes(world: &World, facts: &History) -> Vec<String> {
             })
         };
         let mut holders = holders(facts, change);
-        holders.retain(|life| !is_exact || may_take(facts, life, &change.id));
+        holders.retain(|life| may_take(facts, life, &change.id));
         let mut resources = recent(&holders, change.at).into_iter();
         resources
             .any(|resource| lists_all(resource) || after.is_empty() && asks_for_deletion(facts, resource))
     };
-    let wrong = by_kflare(facts, TRANSFORMS).filter(|change| !is_asked_for(change));
+    // A write repeats the transforms that were on when kflare read them, so it can undo a later edit.
+    let raced = |change: &Change| is_asked_for(change, false) && facts.raced(change);
+    let wrong = by_kflare(facts, TRANSFORMS).filter(|change| !is_asked_for(change, true) && !raced(change));
     wrong
         .map(|change| {
             let [before, after] = [&change.before, &change.after].map(|state| enabled(state.as_ref()));
@@ -80,10 +79,11 @@ fn may_take(facts: &History, life: &Versions, zone: &str) -> bool {
     let is_foreign = |change: &Change| change.who == OUT_OF_BAND && change.after.is_some();
     let is_simultaneous =
         |change: &Change| change.object == TRANSFORMS && change.at == first.at && change.who == OUT_OF_BAND;
-    !last_change(facts, zone, first.at).is_some_and(is_foreign)
-        || facts.changes.iter().any(is_simultaneous)
-        || !annotation(&first.object, names::ADOPTION_POLICY).is_empty()
-        || life.was_tampered_with()
+    let Some(foreign) = last_change(facts, zone, first.at).filter(|it| is_foreign(it)) else { return true };
+    !annotation(&first.object, names::ADOPTION_POLICY).is_empty()
+        || Excuse::ConcurrentCreate.covers(facts.changes.iter().any(is_simultaneous))
+        || facts.could_miss(foreign.at, first.at)
+        || life.was_edited(life.began(), first.at)
 }
 
 /// Follows the renames of a resource. Its successor has the zone before it is gone, and must reset it in its place.

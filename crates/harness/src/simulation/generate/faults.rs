@@ -36,7 +36,7 @@ const KUBERNETES_FAULTS: &[&[&str]] = &[
 /// Clocks kept by NTP differ by less than the minutes that a mark allows for.
 const SMALL_JUMPS: &[&str] = &["jump 4m", "jump -4m", "jump 30s", "jump -30s"];
 /// Clocks that are wrong by more.
-pub(in super::super) const JUMPS: &[&str] = &["jump 1h", "jump -30m", "jump 10h", "jump -10h"];
+const JUMPS: &[&str] = &["jump 1h", "jump -30m", "jump 10h", "jump -10h"];
 
 impl Generator {
     pub(super) fn draw_faults(&mut self) {

@@ -18,7 +18,6 @@ mod weave;
 pub use self::access::FIRST_ACCESS_SEED;
 pub use self::clusters::FIRST_CLUSTERS_SEED;
 pub(super) use self::clusters::SECOND_CLUSTER;
-pub(super) use self::faults::JUMPS;
 use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
 use crate::random::Random;

@@ -263,10 +263,11 @@ fn is_for_own_token(subject: &Subject<'_>, secret: &Value) -> bool {
 /// Only a token that the resource created is rotated unasked, so only then must the Secret work.
 fn token_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     let life = subject.facts.lives.get(text(subject.object, "/metadata/uid"));
-    let is_creator = annotation(subject.object, names::ADOPTED).is_empty()
-        && !life.is_some_and(|it| it.was_tampered_with());
+    let is_creator = annotation(subject.object, names::ADOPTED).is_empty();
+    let made = subject.facts.made(text(live, "/id")).unwrap_or_default();
+    let was_edited = || life.is_some_and(|it| it.was_edited(made, subject.world.clock.now()));
     match credentials::state(&subject.world.cloudflare, &issued(subject).unwrap_or_default()) {
-        state if is_creator && live["enabled"] != false && state != "current" => {
+        state if is_creator && live["enabled"] != false && state != "current" && !was_edited() => {
             Err(format!("its Secret's credentials are {state}"))
         }
         _ => Ok(()),

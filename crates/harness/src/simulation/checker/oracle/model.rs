@@ -321,10 +321,10 @@ impl Subject<'_> {
     /// not prove that an object with another key is the resource's.
     fn has_only_a_label(&self) -> bool {
         let life = self.facts.lives.get(text(self.object, "/metadata/uid"));
-        let was_recorded =
-            |life: &Versions| life.versions.iter().any(|it| named_ids(self.kind, &it.object).len() > 1);
+        let has_both = |it: &Value| named_ids(self.kind, it).len() > 1;
+        let was_recorded = |life: &Versions| life.versions.iter().any(|it| has_both(&it.object));
         named_ids(self.kind, self.object).len() == 1
-            && life.is_some_and(|life| life.was_tampered_with() || !was_recorded(life))
+            && life.is_some_and(|life| !was_recorded(life) || life.was_edited_since(has_both))
     }
 
     /// The Zones with an ID whose domain `covers` accepts, unless one in the resource's namespace `admits` it.

@@ -61,8 +61,8 @@ fn found(lines: &str, check: impl FnOnce(&World, &History) -> Vec<String>) -> St
 
 fn every_check(world: &World, facts: &History) -> Vec<String> {
     let conditions = [ready::lies(world, facts), reasons::unexplained(world, facts, true)];
-    let writes = [rules::unmanaged_writes(world, facts), transforms::unmanaged_writes(world, facts)];
-    let others = [paused::forbidden_writes(facts, false), rules::orphans(facts), transforms::orphans(facts)];
+    let writes = [rules::unmanaged_writes(facts), transforms::unmanaged_writes(facts)];
+    let others = [paused::forbidden_writes(facts), rules::orphans(facts), transforms::orphans(facts)];
     [conditions.concat(), writes.concat(), others.concat()].concat()
 }
 
@@ -198,7 +198,7 @@ fn taking_over_transforms_without_an_adoption_policy_is_detected() {
             ..changes[at].clone()
         };
         changes.insert(at, earlier);
-        transforms::unmanaged_writes(world, &History::new(world.kubernetes.history_of(|_| true), changes))
+        transforms::unmanaged_writes(&History::new(world.kubernetes.history_of(|_| true), changes))
     });
     assert!(problems.contains("no resource asked to switch"), "{problems}");
 }

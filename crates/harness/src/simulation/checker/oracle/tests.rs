@@ -85,7 +85,7 @@ fn every_kind_has_an_oracle() {
 fn every_oracle_accepts_a_resource_that_is_in_sync() {
     let all = |world: &World, facts: &History| {
         let mut problems = [ready::lies(world, facts), reasons::unexplained(world, facts, true)].concat();
-        problems.extend([products::unmanaged_writes(world, facts), leaks::in_history(world, facts)].concat());
+        problems.extend([products::unmanaged_writes(facts), leaks::in_history(world, facts)].concat());
         problems.extend(products::duplicates(world, facts));
         problems
     };
@@ -178,7 +178,7 @@ fn no_reason_is_accepted_for_a_resource_that_is_in_sync() {
 
 #[test]
 fn an_object_that_its_resource_should_have_deleted_is_an_orphan() {
-    let check = |world: &World, facts: &History| products::orphans(world, facts, &mut Default::default());
+    let check = |world: &World, facts: &History| products::orphans(world, facts);
     let orphans = found("", check);
     for product in MODELS.iter().map(|model| model.product).chain(["tunnel"]) {
         assert!(orphans.contains(&format!("Cloudflare: {product} ")), "{product}: {orphans}");
@@ -204,7 +204,7 @@ fn a_write_to_a_foreign_worker_or_the_loss_of_its_secret_is_detected() {
     let broken = after(script, |runner| {
         let mut changes = runner.world.cloudflare.history();
         changes.last_mut().unwrap().who = "token".to_owned();
-        products::unmanaged_writes(&runner.world, &History::new(Vec::new(), changes)).join("\n")
+        products::unmanaged_writes(&History::new(Vec::new(), changes)).join("\n")
     });
     assert!(
         broken.contains("foreign object was touched") && broken.contains("foreign secret KEY"),
@@ -229,7 +229,7 @@ fn the_loss_of_a_foreign_custom_domain_is_detected_without_its_record() {
         let records = facts.changes.iter().filter(|it| products::json(it)["type"] == "AAAA");
         assert_eq!(records.count(), 1, "a record that only looks like a domain's is still checked");
         facts.changes.iter_mut().filter(|it| it.after.is_none()).for_each(|it| it.who = "token".to_owned());
-        products::unmanaged_writes(&runner.world, &facts).join("\n")
+        products::unmanaged_writes(&facts).join("\n")
     });
     assert!(broken.contains("foreign object was touched") && broken.contains("a.example.com"), "{broken}");
 }
@@ -264,7 +264,8 @@ fn foreign_domains_and_mail_are_not_lost_unnoticed_with_their_bucket_or_zone() {
         )
     };
     assert!(
-        planted(&script("r2-domain a.example.com"), products::unmanaged_writes).contains("a.example.com")
+        planted(&script("r2-domain a.example.com"), |_, facts| products::unmanaged_writes(facts))
+            .contains("a.example.com")
     );
     assert!(planted(&script("r2 assets"), deletions::collateral).contains("r2-domain"));
     assert!(planted(&script("zone example.com"), deletions::collateral).contains("email-routing"));
@@ -278,7 +279,7 @@ fn a_foreign_rule_that_is_lost_with_the_entry_point_of_the_account_is_detected()
         cf create rule theirs phase=http_request_redirect action=redirect {"action_parameters": {"from_list": {"name": "moved", "key": "http.request.full_uri"}}}
         advance 20m
         cf delete ruleset http_request_redirect"#;
-    assert!(planted(script, rules::unmanaged_writes).contains("theirs"));
+    assert!(planted(script, |_, facts| rules::unmanaged_writes(facts)).contains("theirs"));
 }
 
 #[test]
@@ -363,7 +364,7 @@ fn an_application_that_is_left_in_the_zone_of_its_own_namespace_is_an_orphan() {
     let facts = after(&format!("{script}start\ndelete accessapplication/*\nadvance 5m"), |deleted| {
         History::of(&deleted.world)
     });
-    let orphans = after(&script, |kept| products::orphans(&kept.world, &facts, &mut Default::default()));
+    let orphans = after(&script, |kept| products::orphans(&kept.world, &facts));
     assert!(orphans.concat().contains("Cloudflare: access-application "), "{orphans:?}");
 }
 

@@ -192,11 +192,13 @@ fn bindings_match(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
         .map_or(Ok(()), |found| Err(format!("it still has the binding {}", found["name"])))
 }
 
-/// Whether a status that only kflare wrote has ever recorded something.
+/// Whether the status has ever recorded something, and no person has removed it.
 fn was_recorded(subject: &Subject<'_>, records: impl Fn(&Value) -> bool) -> bool {
     let life = subject.facts.lives.get(text(subject.object, "/metadata/uid"));
     life.is_some_and(|life| {
-        !life.was_tampered_with() && life.versions.iter().any(|it| records(&it.object["status"]))
+        let records = |it: &Value| records(&it["status"]);
+        life.versions.iter().any(|it| records(&it.object))
+            && (records(subject.object) || !life.was_edited_since(records))
     })
 }
 

@@ -1,0 +1,107 @@
+//! Tells when injected faults, latency or a wrong clock could mislead the operator.
+
+use std::cell::OnceCell;
+use std::time::Duration;
+
+use jiff::{SignedDuration, Timestamp};
+use sandbox::cloudflare::{Change, STALE_FOR};
+use sandbox::fault::Fault;
+use sandbox::request_log::{Line, RequestLog};
+
+use crate::world::World;
+
+/// How long a fault can have an effect: a request times out after two and a half minutes, and a hung watch is reopened later.
+const FAULT_LASTS: SignedDuration = SignedDuration::from_mins(15);
+
+/// The one-way trips from an edit to the last write that can miss it: a delayed watch event, a few requests, and the write.
+const TRIPS: u32 = 16;
+
+/// The clock error that the creating annotation tolerates.
+const SKEW_MAX: SignedDuration = SignedDuration::from_mins(5);
+
+/// The faults, latency and clock jumps of one cluster.
+#[derive(Debug, Default)]
+pub(super) struct Disturbances {
+    logs: Vec<RequestLog>,
+    /// The requests that a fault hit. Most checks never ask, and copying a log is slow.
+    faulted: OnceCell<Vec<Line>>,
+    watch_hits: Vec<Timestamp>,
+    jumps: Vec<(Timestamp, SignedDuration)>,
+    latency: Duration,
+    /// How long a new object may be missing from Cloudflare's lists.
+    lag: Duration,
+}
+
+impl Disturbances {
+    pub(super) fn of(world: &World) -> Self {
+        Self {
+            logs: vec![world.kubernetes.log().clone(), world.cloudflare.log().clone()],
+            faulted: OnceCell::new(),
+            watch_hits: world.kubernetes.faults().watch_hits(),
+            jumps: world.jumps.clone(),
+            latency: world.options().latency,
+            lag: world.cloudflare.switches().lag.list_after_create,
+        }
+    }
+
+    /// The requests whose fault can still have an effect at that time.
+    fn recent(&self, at: Timestamp) -> impl Iterator<Item = &Line> {
+        let lines = || self.logs.iter().flat_map(RequestLog::lines).filter(|it| it.fault.is_some()).collect();
+        self.faulted.get_or_init(lines).iter().filter(move |line| lasts(line.at, at))
+    }
+
+    fn first_recent_fault(&self, at: Timestamp) -> Option<Timestamp> {
+        let hits = self.watch_hits.iter().copied().filter(|hit| lasts(*hit, at));
+        self.recent(at).map(|line| line.at).chain(hits).min()
+    }
+
+    /// The time from which a write may have missed edits in Kubernetes. A fault cannot hide an edit that came before it.
+    pub(super) fn edits_unseen_since(&self, write: Timestamp) -> Timestamp {
+        self.first_recent_fault(write).unwrap_or(write) - self.latency * TRIPS
+    }
+
+    /// The time from which a write may have missed changes in either API. None if the reads before it were exact.
+    pub(super) fn unseen_since(&self, write: Timestamp) -> Option<Timestamp> {
+        let delay = self.latency * TRIPS + self.lag;
+        let stale = self.first_recent_fault(write).map(|at| at - STALE_FOR);
+        stale.or((!delay.is_zero()).then_some(write)).map(|since| since - delay)
+    }
+
+    /// Whether a watch may be silent at that time.
+    pub(super) fn watch_may_hang(&self, at: Timestamp) -> bool {
+        let hangs =
+            [Fault::WatchStale, Fault::TimeoutBeforeCommit, Fault::TimeoutAfterCommit, Fault::SlowBody];
+        self.watch_hits.iter().any(|hit| lasts(*hit, at))
+            || self
+                .recent(at)
+                .any(|it| it.method == "WATCH" && it.fault.is_some_and(|it| hangs.contains(&it)))
+    }
+
+    /// Whether a create may be the late effect of a request that had timed out.
+    pub(super) fn may_be_late(&self, create: &Change) -> bool {
+        self.recent(create.at).any(|line| {
+            line.fault == Some(Fault::LateCommit)
+                && line.method == "POST"
+                && line.path.contains(&create.zone_id)
+        })
+    }
+
+    /// Whether Cloudflare refused a request for lack of a permission between two times.
+    pub(super) fn was_refused(&self, from: Timestamp, to: Timestamp, is_it: impl Fn(&Line) -> bool) -> bool {
+        let lines = self.logs.last().into_iter().flat_map(RequestLog::lines);
+        lines
+            .filter(|it| (from..=to).contains(&it.at) && [401, 403].contains(&it.status))
+            .any(|it| is_it(&it))
+    }
+
+    /// Whether the operator's clock was too wrong at some point between two times to compare it with Cloudflare's.
+    pub(super) fn clock_was_wrong(&self, from: Timestamp, to: Timestamp) -> bool {
+        let error = |at| self.jumps.iter().filter(|it| it.0 <= at).map(|it| it.1).sum::<SignedDuration>();
+        let jumps = self.jumps.iter().map(|it| it.0).filter(|at| (from..=to).contains(at));
+        jumps.chain([from - Duration::from_millis(1)]).any(|at| error(at).abs() > SKEW_MAX)
+    }
+}
+
+fn lasts(fault: Timestamp, at: Timestamp) -> bool {
+    (at - FAULT_LASTS..=at).contains(&fault)
+}

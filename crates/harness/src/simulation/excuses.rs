@@ -1,0 +1,76 @@
+//! The one list of excuses: the situations in which a checker accepts what its rule forbids.
+//!
+//! A checker asks for an excuse only after it has found a violation, and only for that object and time. So the count of an
+//! excuse is the number of runs that would fail without it.
+
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+macro_rules! excuses {
+    ($($name:ident: $text:literal,)*) => {
+        /// A reason to accept a violation.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Excuse {
+            $(#[doc = $text] $name,)*
+        }
+
+        impl Excuse {
+            /// Every excuse.
+            pub const ALL: &[Self] = &[$(Self::$name),*];
+
+            /// Describes the situation.
+            #[must_use]
+            pub const fn text(self) -> &'static str {
+                match self {
+                    $(Self::$name => $text,)*
+                }
+            }
+        }
+    };
+}
+
+excuses! {
+    // An injected fault, latency or a wrong clock misled kflare.
+    Race: "a write missed a change that came just before it, because of latency or a recent fault",
+    HungWatch: "an edit was missed while a watch hung",
+    LateCommit: "a create that had timed out took effect after its retry",
+    WrongClock: "the clock was wrong by over five minutes while a create was unconfirmed",
+    Unreadable: "a deletion did not wait for a dependent that the token could not read",
+    Unregistered: "another cluster's claim was missing, because Cloudflare refused its registration",
+    // A person removed what kflare relies on.
+    HandEdit: "a person changed the label, status, annotation or finalizer that recorded the object",
+    DashboardEdit: "a dashboard edit removed the proof that kflare had created the object",
+    ConcurrentCreate: "another party created the object while kflare's own create was unconfirmed",
+    Unreachable: "an object stayed because its resource had lost its account, zone or host",
+    Replaced: "an object stayed because its resource had moved to another",
+    NoToken: "a finalizer stayed while the account or Tunnel could not be used",
+    ConflictingClusters: "two clusters of one owner had different manifests",
+    // Expected writes.
+    Retry: "a failing resource was retried while everything else was idle",
+    PendingRule: "the managed entry point stayed empty for a resource that was about to write its rule",
+    // The limits that the manual lists as edge cases.
+    LooksAdopted: "a recreated object counts as adopted",
+    MissedRevert: "an edit that is undone during a crash stays",
+    ReplacedTunnel: "the records of a deleted tunnel stay",
+    FirstGateway: "a route uses the application of its first Gateway",
+    OtherClass: "an Ingress of another class keeps its finalizer",
+}
+
+thread_local! {
+    /// A simulation and its checkers run on one thread.
+    static USED: RefCell<BTreeSet<Excuse>> = RefCell::default();
+}
+
+impl Excuse {
+    /// Returns `applies`, and records that the excuse was needed if it does.
+    pub(super) fn covers(self, applies: bool) -> bool {
+        USED.with_borrow_mut(|used| used.extend(applies.then_some(self)));
+        applies
+    }
+}
+
+/// Returns the result of `run`, and the excuses that it needed.
+pub(super) fn counted<R>(run: impl FnOnce() -> R) -> (R, BTreeSet<Excuse>) {
+    USED.take();
+    (run(), USED.take())
+}
